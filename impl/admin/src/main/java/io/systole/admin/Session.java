@@ -164,7 +164,7 @@ public class Session implements AutoCloseable {
       requireOwnCluster();
     }
     ClusterClient client = new ClusterClient(configuration().run(), caller.command(), user());
-    client.holdChanges(changeTimeout, caller.notices());
+    client.holdChanges(changeTimeout, caller);
     clients.add(client);
     return client;
   }

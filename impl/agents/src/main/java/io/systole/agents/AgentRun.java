@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An agent at work, or one that has ended. Safe to use from any thread. */
@@ -7,11 +8,23 @@ public final class AgentRun {
 
   private final CompletableFuture<AgentResult> result;
   private final Runnable cancel;
+  private final Optional<Pauses> pauses;
 
   /** A run whose result never completes exceptionally. */
   public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel) {
+    this(result, cancel, Optional.empty());
+  }
+
+  /** A run whose timeout is longer by its {@code pauses}. */
+  public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel, Optional<Pauses> pauses) {
     this.result = result;
     this.cancel = cancel;
+    this.pauses = pauses;
+  }
+
+  /** Empty if the timeout cannot be paused. */
+  public Optional<Pauses> pauses() {
+    return pauses;
   }
 
   static AgentRun ended(AgentResult result) {

@@ -162,7 +162,9 @@ public final class AgentRunner {
     CommandRun run = commands.start(launches.of(call, program, () -> launch(call, found.get())));
     String what = call.action() + " of " + call.resource() + " (" + agent + ")";
     return new AgentRun(
-        run.result().thenApply(result -> AgentResults.of(result, what)), run::cancel);
+        run.result().thenApply(result -> AgentResults.of(result, what)),
+        run::cancel,
+        Optional.of(run.pauses()));
   }
 
   private CommandRunner.Launch launch(AgentCall call, Found found) {

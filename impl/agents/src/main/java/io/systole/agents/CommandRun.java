@@ -8,6 +8,7 @@ public final class CommandRun {
 
   private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
   private final ProcessGroups groups;
+  private final Pauses pauses = new Pauses(System::nanoTime);
   private boolean cancelled;
   private @Nullable Process process;
 
@@ -26,6 +27,10 @@ public final class CommandRun {
     if (process != null) {
       groups.kill(process);
     }
+  }
+
+  Pauses pauses() {
+    return pauses;
   }
 
   synchronized boolean isCancelled() {

@@ -218,17 +218,19 @@ public final class CommandRunner {
       // A configured timeout may be longer than a long has nanoseconds.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
       long look = Math.min(FIRST_LOOK_NANOS, deadline - started);
+      long paused = 0;
       boolean timedOut = false;
       while (!process.waitFor(look, TimeUnit.NANOSECONDS)) {
         look = drain() ? SHORTEST_LOOK_NANOS : Math.min(2 * look, LONGEST_LOOK_NANOS);
-        long left = deadline - System.nanoTime();
+        paused = timedOut ? paused : run.pauses().totalNanos();
+        long left = deadline + paused - System.nanoTime();
         if (!timedOut && left <= 0) {
           timedOut = true;
           groups.kill(process);
         } else if (left < -KILL_GRACE.toNanos()) {
           break;
         }
-        look = left > 0 ? Math.min(look, left) : look;
+        look = left > 0 ? Math.min(look, Math.max(left, SHORTEST_LOOK_NANOS)) : look;
       }
       drain();
       return ended(timedOut, run);

@@ -29,6 +29,18 @@ public record NodeState(Element element) {
   /** The transient attribute by which a node reports why it can't store the CIB. */
   public static final String DISK_FAULT = "#sick-disk";
 
+  /** The transient attribute that names the operations and commands whose changes wait. */
+  public static final String WAITING_CHANGES = "#waiting-changes";
+
+  /** The transient attribute that names the configurations that a node has set aside. */
+  public static final String SET_ASIDE = "#set-aside";
+
+  /** The attribute of the DC's {@code <node_state>} that explains why no change is taken. */
+  public static final String OBSTACLE = "systole_obstacle";
+
+  /** The attribute with the remedy for the {@link #OBSTACLE}. */
+  public static final String REMEDY = "systole_remedy";
+
   /** The node's name; empty if the element has none that can be one. */
   public Optional<NodeName> name() {
     return element.attribute("uname").filter(NodeName::isValid).map(NodeName::new);

@@ -1,7 +1,10 @@
 package io.systole.cib;
 
+import io.systole.cib.lineage.Lineage;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
+import java.util.Optional;
 
 /**
  * The part of the CIB that a replica keeps on stable storage. It has no status, because the nodes
@@ -10,8 +13,10 @@ import io.systole.kernel.NodeName;
  * @param cib the configuration with an empty status
  * @param term the epoch in which the configuration was last changed or made everybody's
  * @param seen the greatest epoch that the replica has taken part in; not less than the term
+ * @param lineage empty if only majorities have changed the configuration
  */
-public record StoredCib(Cib cib, Epoch term, Epoch seen) {
+public record StoredCib(
+    Cib cib, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
 
   /** Before every epoch of a coordinator. */
   public static final Epoch BEFORE_ALL = new Epoch(0, new NodeName("none"));
@@ -21,5 +26,9 @@ public record StoredCib(Cib cib, Epoch term, Epoch seen) {
 
   public StoredCib {
     cib = cib.withoutStatus();
+  }
+
+  public StoredCib(Cib cib, Epoch term, Epoch seen) {
+    this(cib, term, seen, Optional.empty());
   }
 }

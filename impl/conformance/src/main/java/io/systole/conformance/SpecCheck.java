@@ -165,7 +165,8 @@ public final class SpecCheck {
   }
 
   private List<String> differences(Protocol protocol, Trace.TracedStep step) throws TlcException {
-    if (protocol == Protocol.FENCING && UnspecifiedFencing.has(step)) {
+    if ((protocol == Protocol.FENCING && UnspecifiedFencing.has(step))
+        || (protocol == Protocol.CIB && UnspecifiedRounds.has(step))) {
       unspecified++;
       return List.of();
     }

@@ -22,6 +22,11 @@ public final class Lrmd {
   /** In the reply to a registration: the state in which the remote node wants to begin. */
   public static final String START_STATE = "node_start_state";
 
+  /**
+   * Only between Systole's daemons: the token of an operation whose agent waits for the cluster.
+   */
+  public static final String PAUSED = "systole_paused";
+
   private Lrmd() {}
 
   /** A number in a message, or {@code otherwise} if there is none. */

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,10 @@ public final class RemoteLink {
   private final Map<String, CompletableFuture<Element>> awaited = new ConcurrentHashMap<>();
 
   private final Map<String, AgentName> registered = new ConcurrentHashMap<>();
+
+  /** The tokens of the awaited operations whose timeout the remote executor has paused. */
+  private final Set<String> paused = ConcurrentHashMap.newKeySet();
+
   private volatile boolean welcomed;
 
   /**
@@ -146,13 +151,26 @@ public final class RemoteLink {
               .child(operation.parameters())
               .build(),
           operation);
-      return Optional.of(await(result, operation.timeout().plus(PATIENCE)));
-    } catch (TimeoutException e) {
-      poke(PATIENCE);
-      return Optional.empty();
+      return result(token, result, operation.timeout().plus(PATIENCE));
     } finally {
       awaited.remove(token);
+      paused.remove(token);
     }
+  }
+
+  /**
+   * A paused operation is awaited while the remote executor answers, since that bounds the pause.
+   */
+  private Optional<Element> result(
+      String token, CompletableFuture<Element> result, Duration timeout) throws IOException {
+    do {
+      try {
+        return Optional.of(await(result, timeout));
+      } catch (TimeoutException e) {
+        poke(PATIENCE);
+      }
+    } while (paused.contains(token));
+    return Optional.empty();
   }
 
   /** Sends to a tool on the remote node. */
@@ -230,6 +248,8 @@ public final class RemoteLink {
       tunnel.accept(new TunnelMessage(message));
     } else if (welcomed && message.attribute(Lrmd.OPERATION, "").equals("lrmd_rsc_new_client")) {
       close("another client has taken the remote node over");
+    } else if (awaited.containsKey(message.attribute(Lrmd.PAUSED, ""))) {
+      paused.add(message.attribute(Lrmd.PAUSED, ""));
     } else {
       complete(message.attribute(Lrmd.TOKEN, ""), message);
     }

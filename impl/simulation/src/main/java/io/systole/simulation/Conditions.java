@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import java.util.Optional;
+
 /** How unfriendly the world is at present. One of a run; the chaos changes it. */
 final class Conditions {
 
@@ -7,6 +9,16 @@ final class Conditions {
   private int switchFailuresPerMille;
   private boolean healed;
   private boolean devicesReportOff;
+  private Optional<Votequorum> votes = Optional.empty();
+
+  /** Empty while the simulated engine decides the quorum itself. */
+  Optional<Votequorum> votes() {
+    return votes;
+  }
+
+  void countVotesBy(Votequorum corosync) {
+    votes = Optional.of(corosync);
+  }
 
   /** Whether each device reports its outlet as off, whatever is true. */
   boolean devicesReportOff() {

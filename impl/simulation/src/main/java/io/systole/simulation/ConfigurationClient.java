@@ -94,7 +94,7 @@ final class ConfigurationClient {
             Integer.toString(changes * 10)));
   }
 
-  private void acknowledged(SimNode by, String id, Element answer) {
+  void acknowledged(SimNode by, String id, Element answer) {
     cluster.story().told(id + " by way of " + by.name() + ": " + answer);
     acknowledged++;
     Optional<Epoch> epoch =
@@ -107,7 +107,12 @@ final class ConfigurationClient {
 
   /** The edit of {@code systole node standby}. */
   static CibEdit standby(int id, NodeName node) {
-    Element pair = Element.of("nvpair", "id", "standby-" + id, "name", "standby", "value", "on");
+    return attribute(id, node, "standby", "on");
+  }
+
+  /** Sets a permanent attribute of a node. */
+  static CibEdit attribute(int id, NodeName node, String name, String value) {
+    Element pair = Element.of("nvpair", "id", name + "-" + id, "name", name, "value", value);
     return new CibEdit.Modify(
         "nodes",
         Element.of("node", "id", Integer.toString(id), "uname", node.value())

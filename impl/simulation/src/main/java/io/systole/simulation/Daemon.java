@@ -53,6 +53,8 @@ final class Daemon implements RoleContext, Platform {
   private final List<SimulatedSocket> sockets = new ArrayList<>();
   private final List<SimulatedEngine> engines = new ArrayList<>();
 
+  private final List<Runnable> engineHandlers = new ArrayList<>();
+
   /** The process of a daemon, as it answers a ping. */
   record Identity(long pid, String build) {}
 
@@ -129,6 +131,15 @@ final class Daemon implements RoleContext, Platform {
   /** Puts the role out of the group {@code epoch}. */
   void dropFromEpochs() {
     ImmutableList.copyOf(engines).forEach(SimulatedEngine::dropFromEpochs);
+  }
+
+  void engineChanged() {
+    engineHandlers.forEach(handler -> loop.post("list of nodes", handler));
+  }
+
+  @Override
+  public void onEngineChange(Runnable handler) {
+    engineHandlers.add(handler);
   }
 
   Role kind() {

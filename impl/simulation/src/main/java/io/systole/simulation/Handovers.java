@@ -107,7 +107,7 @@ final class Handovers {
           case ExecutorEvent.Ordered e -> List.of("order", e.epoch(), e.order().key());
           case ExecutorEvent.ForgetOrdered e -> List.of("order", e.epoch(), e.key());
           case FencingEvent.DevicesConfigured e -> List.of("devices", e.epoch());
-          case FencingEvent.FenceRequested(FenceRequest r) ->
+          case FencingEvent.FenceRequested(FenceRequest r) when !r.isConfirmed() ->
               List.of("fence", r.epoch(), r.aim().target(), r.aim().action().word(), r.timeout());
           case ControllerEvent.CibChanged e when e.cib().version().numUpdates() > 0 ->
               List.of("cib", e.cib().digest());

@@ -110,7 +110,7 @@ final class Observer implements Trace {
       }
       case FencingEvent.DevicesConfigured told when taken ->
           promises.orderObeyed(devices(), told.epoch(), "devices");
-      case FencingEvent.FenceRequested(FenceRequest request) when taken ->
+      case FencingEvent.FenceRequested(FenceRequest request) when taken && !request.isConfirmed() ->
           promises.orderObeyed(name, request.epoch().orElseThrow(), request.aim().toString());
       default -> {}
     }

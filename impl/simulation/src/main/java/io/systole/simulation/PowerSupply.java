@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.FencingAction;
 import java.time.Duration;
@@ -16,6 +17,7 @@ final class PowerSupply {
   private final Cluster cluster;
   private final Map<NodeName, Machine> machines = new TreeMap<>();
   private final Set<String> outletsOff = new TreeSet<>();
+  private ImmutableSet<NodeName> keptOff = ImmutableSet.of();
   private boolean attended;
 
   PowerSupply(Cluster cluster) {
@@ -26,9 +28,14 @@ final class PowerSupply {
     machines.put(machine.name(), machine);
   }
 
+  /** From now on, these machines and no others stay down once they are down. */
+  void keepOff(Set<NodeName> names) {
+    keptOff = ImmutableSet.copyOf(names);
+  }
+
   /** Boots a machine that is down, if it has power. */
   void powerOn(Machine machine) {
-    if (!machine.isUp() && hasPower(machine)) {
+    if (!machine.isUp() && hasPower(machine) && !keptOff.contains(machine.name())) {
       cluster.story().told(machine.name() + " boots");
       machine.boot();
     }

@@ -20,6 +20,8 @@ public enum Promise {
   OTHERS_RECOVER,
   /** 8: routine work costs no fencing, and no restart that nobody asked for. */
   ROUTINE_IS_FREE,
+  /** A part that may run resources takes changes, and waiting for that fails no operation. */
+  SURVIVORS_CARRY_ON,
   /** A resource that requires unfencing starts only on a node that has its storage. */
   UNFENCED_BEFORE_START,
   /** Recovery on evidence expels only nodes that have lost their power, if no device lies. */

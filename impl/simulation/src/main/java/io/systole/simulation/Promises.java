@@ -3,6 +3,7 @@ package io.systole.simulation;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
+import io.systole.cib.lineage.Lineage;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
@@ -46,6 +47,11 @@ final class Promises {
   /** Whether promise 3 still holds: it rests on disks that keep what they have synced. */
   private boolean disksAreHonest = true;
 
+  private boolean branchesAllowed;
+
+  /** After a branch, terms have no order. {@link SurvivorChecks} then looks for each change. */
+  private boolean branched;
+
   private Consumer<ClusterStep> listener = _ -> {};
 
   void listen(Consumer<ClusterStep> newListener) {
@@ -74,6 +80,11 @@ final class Promises {
     disksAreHonest = false;
   }
 
+  /** The administrator has chosen availability. */
+  void allowBranches() {
+    branchesAllowed = true;
+  }
+
   void replicasDiffer(String how) {
     if (disksAreHonest) {
       broken(Promise.REPLICAS_AGREE, how);
@@ -95,6 +106,10 @@ final class Promises {
     if (state.mode() instanceof CibState.Mode.Synchronised synchronised) {
       Cib cib = state.copy().cib();
       if (synchronised.leads()) {
+        branched |= state.copy().lineage().filter(Lineage::hasBranched).isPresent();
+        if (branched && !branchesAllowed) {
+          broken(Promise.ACKNOWLEDGED_STAYS, node + " branches, although nobody has chosen that");
+        }
         epochBegun(synchronised.epoch(), cib);
         agrees(
             node,
@@ -143,7 +158,7 @@ final class Promises {
   }
 
   private void isIn(String change, Epoch of, Epoch epoch, ImmutableSet<String> present) {
-    if (disksAreHonest && !present.contains(change)) {
+    if (disksAreHonest && !branched && !present.contains(change)) {
       broken(
           Promise.ACKNOWLEDGED_STAYS,
           "change "

@@ -44,7 +44,7 @@ final class SimNode implements Machine {
   private final NodeName name;
   private final PowerSupply power;
   private final SimulatedDisk disk;
-  private final NodeConfiguration configuration;
+  private NodeConfiguration configuration;
   private final Map<Role, Daemon> daemons = new EnumMap<>(Role.class);
   private final Map<String, Agent> marked = new TreeMap<>();
   private final Map<CibVersion, Epoch> acknowledgements = new TreeMap<>();
@@ -71,7 +71,15 @@ final class SimNode implements Machine {
     this.name = name;
     this.power = power;
     this.disk = new SimulatedDisk(RUN, cluster.draws(RandomStream.DISKS), health);
-    this.configuration = configuration(name, cluster.network().names().asList(), cluster.theme());
+    int size = cluster.network().names().size();
+    this.configuration =
+        configuration(
+            new NodeConfiguration.Engine(
+                NodeConfiguration.EngineType.JGROUPS,
+                size,
+                size == 2,
+                Optional.empty(),
+                machines()));
     this.watchdog =
         configuration
             .supervision()
@@ -85,11 +93,20 @@ final class SimNode implements Machine {
     disk.lie(cluster.sabotage().disksLie());
   }
 
-  private static NodeConfiguration configuration(NodeName name, List<NodeName> all, Theme theme) {
-    ImmutableList<NodeConfiguration.Member> members =
-        all.stream()
-            .map(node -> new NodeConfiguration.Member(node, all.indexOf(node) + 1, "", 0))
-            .collect(ImmutableList.toImmutableList());
+  /** The daemons find another {@code corosync.conf}. */
+  void reload(Votequorum corosync) {
+    configuration = configuration(corosync.engine(machines()));
+    daemons.values().forEach(Daemon::engineChanged);
+  }
+
+  private ImmutableList<NodeConfiguration.Member> machines() {
+    List<NodeName> all = cluster.network().names().asList();
+    return all.stream()
+        .map(node -> new NodeConfiguration.Member(node, all.indexOf(node) + 1, "", 0))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private NodeConfiguration configuration(NodeConfiguration.Engine engine) {
     return new NodeConfiguration(
         STATE.resolve("systole.xml"),
         "simulation",
@@ -99,14 +116,9 @@ final class SimNode implements Machine {
         RUN,
         Optional.empty(),
         Optional.empty(),
-        new NodeConfiguration.Engine(
-            NodeConfiguration.EngineType.JGROUPS,
-            all.size(),
-            all.size() == 2,
-            Optional.empty(),
-            members),
+        engine,
         new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-        theme == Theme.WATCHDOGS ? withWatchdog() : Supervision.DEFAULT);
+        cluster.theme() == Theme.WATCHDOGS ? withWatchdog() : Supervision.DEFAULT);
   }
 
   /** A node with a watchdog is asked as often as its configuration file would have it. */
@@ -281,6 +293,7 @@ final class SimNode implements Machine {
     daemons.clear();
     marked.clear();
     cluster.network().crash(name);
+    cluster.conditions().votes().ifPresent(votes -> votes.powerLost(name));
     boolean sabotaged = cluster.sabotage().disksLie();
     if (disk.losePower(!sabotaged) && !sabotaged) {
       cluster.promises().diskHasLied();

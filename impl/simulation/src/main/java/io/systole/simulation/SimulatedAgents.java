@@ -22,6 +22,7 @@ import io.systole.protocol.fencing.FencingAction;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -60,22 +61,29 @@ final class SimulatedAgents implements Agents {
     ResourceActions.Run run =
         cluster.script().begin(new ResourceActions(cluster, node), node.name(), call);
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    Optional<AgentWrite> write = AgentWrite.of(node, call);
+    Consumer<Boolean> finish =
+        inTime -> {
+          node.marked().remove(call.mark());
+          result.complete(
+              inTime
+                  ? run.end().get()
+                  : result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, call.limits().timeout()));
+        };
     InProcessEngine.Timer end =
         after(
             run.takes(),
-            () -> {
-              node.marked().remove(call.mark());
-              result.complete(run.end().get());
-            });
+            () -> write.ifPresentOrElse(one -> one.begin(finish), () -> finish.accept(true)));
     Runnable kill =
         () -> {
           end.cancel();
+          write.ifPresent(AgentWrite::kill);
           run.killed().run();
           node.marked().remove(call.mark());
           result.complete(result(OperationStatus.CANCELLED, OcfExitCode.ERROR, Duration.ZERO));
         };
     node.marked().put(call.mark(), new SimNode.Agent(call, kill));
-    return new AgentRun(result, () -> after(Duration.ZERO, kill));
+    return new AgentRun(result, () -> after(Duration.ZERO, kill), write.map(AgentWrite::pauses));
   }
 
   /** The switch acts at some moment while the agent runs, and its answer may be lost. */

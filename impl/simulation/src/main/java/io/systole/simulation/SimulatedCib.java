@@ -100,13 +100,7 @@ public final class SimulatedCib {
       text.append("<nvpair id='option-watchdog' name='fencing-watchdog-timeout' value='30s'/>");
     }
     text.append("</cluster_property_set></crm_config><nodes>");
-    int id = 0;
-    for (NodeName node : nodes) {
-      id++;
-      text.append("<node id=\"" + id + "\" uname=\"" + node + "\">");
-      text.append(rich ? pairs("instance", "node-" + id, "master-" + CLONE, "5") : "")
-          .append("</node>");
-    }
+    text.append(nodes(nodes, rich));
     text.append("</nodes><resources><group id=\"web\">");
     text.append(primitive("address")).append(primitive("server")).append("</group>");
     text.append(primitive("database")).append(primitive("store"));
@@ -141,23 +135,64 @@ public final class SimulatedCib {
     }
     text.append("<fencing-topology>");
     text.append(levels).append("</fencing-topology></configuration><status/></cib>");
+    return parsed(text.toString());
+  }
+
+  /**
+   * A replicated database, and a board per node.
+   *
+   * @param options names and values in turn
+   */
+  static Cib ofDatabase(List<NodeName> nodes, boolean withUnmanaged, String... options) {
+    StringBuilder text =
+        new StringBuilder(
+            "<cib validate-with='pacemaker-4.0' epoch='1'><configuration><crm_config>");
+    text.append(
+        pairs("meta", "options", options).replace("meta_attributes", "cluster_property_set"));
+    text.append("</crm_config><nodes>")
+        .append(nodes(nodes, true))
+        .append("</nodes><resources>")
+        .append(replicas());
+    nodes.forEach(node -> text.append(device(board(node), node)));
+    text.append(withUnmanaged ? primitive("store", "is-managed", "false") : "");
+    text.append("</resources><constraints/><rsc_defaults>");
+    text.append(pairs("meta", "defaults", "resource-stickiness", "5", "failure-timeout", "1min"));
+    return parsed(text + "</rsc_defaults></configuration></cib>");
+  }
+
+  private static String nodes(List<NodeName> nodes, boolean promotable) {
+    StringBuilder text = new StringBuilder();
+    for (NodeName node : nodes) {
+      int id = nodes.indexOf(node) + 1;
+      text.append("<node id='" + id + "' uname='" + node + "'>");
+      text.append(promotable ? pairs("instance", "node-" + id, "master-" + CLONE, "5") : "")
+          .append("</node>");
+    }
+    return text.toString();
+  }
+
+  private static Cib parsed(String text) {
     try {
-      Element root = Xml.parse(text.toString());
+      Element root = Xml.parse(text);
       return Cib.of(root);
     } catch (XmlException | CibException e) {
       throw new IllegalStateException("the simulated configuration is wrong", e);
     }
   }
 
-  private static String richResources(List<NodeName> nodes) {
-    String hosts = nodes.stream().map(NodeName::value).collect(Collectors.joining(" "));
+  private static String replicas() {
     return "<clone id='replicas'>"
         + pairs("meta", "replicas", "promotable", "true", "notify", "true")
         + primitive(CLONE)
             .replace(
                 "</operations>",
                 "<op id='primary' name='monitor' role='Promoted' interval='9s'/></operations>")
-        + "</clone>"
+        + "</clone>";
+  }
+
+  private static String richResources(List<NodeName> nodes) {
+    String hosts = nodes.stream().map(NodeName::value).collect(Collectors.joining(" "));
+    return replicas()
         + primitive("machine", "allow-migrate", "true")
         + primitive(NEEDS_STORAGE, "requires", "unfencing")
         + ("<primitive id='" + STORAGE_SWITCH + "' class='stonith' type='" + STORAGE_AGENT + "'>")

@@ -2,6 +2,7 @@ package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.admin.rehearse.Group;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
@@ -117,7 +118,9 @@ final class SimulatedEngine implements ClusterEngine {
     }
 
     @Override
-    public void viewChanged(View view) {
+    public void viewChanged(View formed) {
+      View view =
+          node.cluster().conditions().votes().map(votes -> votes.counted(formed)).orElse(formed);
       pass(isOfMachine(), view, () -> listener.viewChanged(view));
     }
 

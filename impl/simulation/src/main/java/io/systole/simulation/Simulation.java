@@ -78,6 +78,10 @@ public final class Simulation {
     InProcessOptions usual =
         InProcessOptions.of(options.seed(), options.quorum())
             .withLatency(Duration.ofNanos(100_000), options.faults().longestLatency());
+    if (options.theme() == Theme.SURVIVORS) {
+      // Corosync never drops a process that hangs.
+      return usual.withClientTimeout(Duration.ofDays(1));
+    }
     return options.theme() == Theme.EVIDENCE ? usual.withDetection(Duration.ofSeconds(10)) : usual;
   }
 

@@ -66,7 +66,7 @@ public record SimulationOptions(
   boolean hasLastingFault() {
     return nodes > 2
         && switch (theme) {
-          case STORM, RICH_STORM, ROUTINE, EVIDENCE -> false;
+          case STORM, RICH_STORM, ROUTINE, EVIDENCE, SURVIVORS -> false;
           case SICK_NODE -> true;
           case WATCHDOGS, REMOTE_NODES -> seed % 2 != 0;
         };

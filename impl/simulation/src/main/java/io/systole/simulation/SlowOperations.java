@@ -23,6 +23,8 @@ public final class SlowOperations {
              ci/simulate slow [FAULTS [FIRST_SEED]]
              ci/simulate play SCENARIO/STEP/MOMENT/EVENT [DETAIL...]
              ci/simulate storm SEED [DETAIL...]
+             ci/simulate survivors [SEEDS [FIRST_SEED]]
+             ci/simulate outages SEED
       DETAIL is preparation, logs, steps or cib.\
       """;
 
@@ -56,6 +58,11 @@ public final class SlowOperations {
       case "slow" -> storms(number(1, 100_000), number(2, 0));
       case "play" -> show(Play.parse(word(1, "")).run(details()));
       case "storm" -> show(new SlowStorm(number(1, 0)).run(details()));
+      case "survivors" -> {
+        runAll(index -> index < number(1, 700), index -> new Outages(number(2, 0) + index).run());
+        yield finish();
+      }
+      case "outages" -> show(new Outages(number(1, 0)).run());
       default -> throw new IllegalArgumentException("unknown mode '" + word(0, "") + "'");
     };
   }

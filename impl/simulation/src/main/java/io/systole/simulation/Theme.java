@@ -15,14 +15,19 @@ public enum Theme {
   /** A storm in which resources run on two remote nodes. With an odd seed one fault stays. */
   REMOTE_NODES,
   /** A storm with recovery on evidence and a slow engine. With an odd seed devices report "off". */
-  EVIDENCE;
+  EVIDENCE,
+  /** Long outages on Corosync, with agents that write. Only {@link Outages} plays it. */
+  SURVIVORS;
 
   boolean isRich() {
     return this == RICH_STORM || this == SICK_NODE || this == ROUTINE;
   }
 
-  /** A plain storm has no supervisor, which would end a node whose daemons keep dying. */
+  /**
+   * A plain storm has no supervisor, which would end a node whose daemons keep dying. Outages have
+   * none either, since it would kill a hanging controller.
+   */
   boolean isSupervised() {
-    return this != STORM;
+    return this != STORM && this != SURVIVORS;
   }
 }

@@ -33,6 +33,7 @@ final class World {
   private final SortedMap<String, Integer> startsByResource = new TreeMap<>();
   private int starts;
   private int fencings;
+  private int writeTimeouts;
 
   /**
    * @param runOnce the resources that must not be held by two nodes
@@ -83,6 +84,15 @@ final class World {
 
   ImmutableSortedMap<String, Integer> startsByResource() {
     return ImmutableSortedMap.copyOf(startsByResource);
+  }
+
+  void writeTimedOut(NodeName node, String operation) {
+    story.told(operation + " on " + node + " times out in a write");
+    writeTimeouts++;
+  }
+
+  int writeTimeouts() {
+    return writeTimeouts;
   }
 
   /** How many starts have begun so far. */

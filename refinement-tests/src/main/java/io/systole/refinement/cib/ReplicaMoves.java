@@ -121,7 +121,7 @@ final class ReplicaMoves {
     CibChange change = changes.apply(new Asked("conf", 0, Optional.of(never)));
     return ImmutableList.of(
         new CibMessage.SnapshotWanted(epoch, view, first, true),
-        new CibMessage.Summary(epoch, true, copy.summary()),
+        new CibMessage.Summary(epoch, true, copy.summary(), Optional.of(copy.descent())),
         new CibMessage.Snapshot(epoch, CibChanges.applied(change, copy.cib())),
         new CibMessage.Propose(epoch, 0, change),
         new CibMessage.Persisted(
@@ -289,6 +289,8 @@ final class ReplicaMoves {
     CibWorld.Faults faults = from.faults();
     for (CibEffect effect : step.effects()) {
       switch (effect) {
+        case CibEffect.SetAside _ ->
+            throw new IllegalStateException("a majority has displaced a copy");
         case CibEffect.Multicast(CibMessage message) -> bus = bus.send(self, message);
         case CibEffect.Store(StoredCib stored) -> storing = Optional.of(stored);
         case CibEffect.RetryStoring _ -> retrying = true;

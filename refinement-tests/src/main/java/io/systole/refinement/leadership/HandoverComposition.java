@@ -10,8 +10,6 @@ import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.controller.LeadershipHistory;
-import io.systole.protocol.controller.LeadershipRules;
 import io.systole.protocol.controller.VoteRules;
 import io.systole.protocol.controller.Votes;
 import io.systole.refinement.graph.Bounds;
@@ -103,13 +101,10 @@ public final class HandoverComposition implements Composition<HandoverWorld> {
 
   private Optional<Keepers> alone(HandoverWorld world, NodeName dc) {
     Controller memory = world.controller(dc);
-    boolean may =
-        LeadershipRules.mayLeadAlone(
-            LeadershipHistory.NONE.acknowledged(memory.inStep()),
-            memory.fenced(),
-            Optional.empty());
-    return Optional.of(new Keepers(ImmutableSortedSet.of(dc), 1))
-        .filter(_ -> may && rules.leadsByFencing(memory.intended(), dc));
+    ImmutableSortedSet<NodeName> alone = ImmutableSortedSet.of(dc);
+    OneOfTwo part =
+        new OneOfTwo(dc, rules.isHalf(memory.intended(), alone), memory.inStep(), memory.fenced());
+    return Optional.of(new Keepers(alone, 1)).filter(_ -> part.mayLead(/* ledAlone= */ false));
   }
 
   private void change(

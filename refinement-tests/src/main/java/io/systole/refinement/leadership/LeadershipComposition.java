@@ -10,9 +10,6 @@ import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.ViewId;
-import io.systole.protocol.controller.LeadershipHistory;
-import io.systole.protocol.controller.LeadershipRules;
 import io.systole.protocol.controller.NodeTracker;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.leadership.LeadershipWorld.Controller;
@@ -44,11 +41,9 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
     ImmutableSortedMap.Builder<NodeName, Node> nodes = ImmutableSortedMap.naturalOrder();
     for (NodeName node : NAMES.nodes()) {
       Controller inStep =
-          new Controller(
-              NodeTracker.NONE.members(1, ImmutableSortedSet.of(other(node))),
-              LeadershipHistory.NONE.acknowledged(true));
+          new Controller(NodeTracker.NONE.members(1, ImmutableSortedSet.of(other(node))), true);
       nodes.put(
-          node, new Node(Optional.of(inStep), new Copy(epoch, 1, ImmutableList.of(), 1), 1, 0));
+          node, new Node(Optional.of(inStep), new Copy(epoch, 1, ImmutableList.of(), false), 1, 0));
     }
     EngineView view = new EngineView(NAMES.all(), Optional.of(new Round(epoch, true, true, true)));
     return new LeadershipWorld(
@@ -110,7 +105,7 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
               both ? ImmutableSortedSet.of(other(node)) : ImmutableSortedSet.of();
           known =
               known.with(
-                  new Controller(memory.presence().members(number, members), memory.standing()));
+                  new Controller(memory.presence().members(number, members), memory.inStep()));
         }
         next =
             next.with(node, here.contains(node) ? known.with(known.copy().seeing(number)) : known);
@@ -140,7 +135,7 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
               leads ? epoch : best.term(),
               next.node(node).copy().seen(),
               best.holds(),
-              leads ? v : 0);
+              leads && here.size() == 1);
       next = next.with(node, next.node(node).with(copy));
     }
     moves.may("Synchronised", arguments("v", Tla.of(v)), next);
@@ -148,12 +143,9 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
 
   private static boolean mayLead(LeadershipWorld world, NodeName dc, int v) {
     Controller memory = world.node(dc).controller().orElseThrow();
-    int ledIn = world.node(dc).copy().ledIn();
-    LeadershipHistory standing =
-        ledIn == 0 ? memory.standing() : memory.standing().leadingIn(new ViewId(ledIn, dc));
     return world.view(v).nodes().size() == 2
-        || LeadershipRules.mayLeadAlone(
-            standing, memory.presence().isFenced(other(dc)), Optional.of(new ViewId(v, dc)));
+        || new OneOfTwo(dc, true, memory.inStep(), memory.presence().isFenced(other(dc)))
+            .mayLead(world.node(dc).copy().alone());
   }
 
   private void change(LeadershipWorld world, int v, Moves<LeadershipWorld> moves) {
@@ -191,15 +183,14 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
         && round.get().synchronised()
         && (round.get().both() || round.get().epoch().coordinator().equals(name))
         && round.get().epoch().number() == node.copy().seen()) {
-      Controller knowing =
-          new Controller(memory.presence(), memory.standing().acknowledged(round.get().both()));
+      Controller knowing = new Controller(memory.presence(), memory.inStep() || round.get().both());
       if (!knowing.equals(memory)) {
         moves.may("Acknowledged", named(name), world.with(name, node.with(knowing)));
       }
     }
     if (node.result() > 0) {
       Controller knowing =
-          new Controller(memory.presence().fenced(other(name), node.result()), memory.standing());
+          new Controller(memory.presence().fenced(other(name), node.result()), memory.inStep());
       moves.may("FencingTold", named(name), world.with(name, node.with(knowing).resulting(0)));
     }
   }
@@ -308,7 +299,7 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
                 "since", Tla.of(memory.presence().since()),
                 "lastMember", Tla.of(memory.presence().lastMember().getOrDefault(other(name), 0L)),
                 "fencing", Tla.of(memory.presence().fencings().getOrDefault(other(name), 0L)),
-                "inStep", Tla.of(memory.standing().inStep())))
+                "inStep", Tla.of(memory.inStep())))
         .orElse(Tla.tuple());
   }
 
@@ -317,7 +308,7 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
         "term", NAMES.epoch(copy.term()),
         "seen", Tla.of(copy.seen()),
         "holds", Tla.tuple(copy.holds().stream().map(Tla::of).toArray(Tla[]::new)),
-        "ledIn", Tla.of(copy.ledIn()));
+        "alone", Tla.of(copy.alone()));
   }
 
   private Tla round(Round round) {

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.controller.LeadershipHistory;
 import io.systole.protocol.controller.NodeTracker;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,34 +45,30 @@ record LeadershipWorld(
 
     /** Only what is on the disk is left. */
     Node gone() {
-      return new Node(Optional.empty(), copy.leadingIn(0), 0, 0);
+      return new Node(Optional.empty(), copy, 0, 0);
     }
   }
 
   /** The state of a controller. */
-  record Controller(NodeTracker presence, LeadershipHistory standing) {
+  record Controller(NodeTracker presence, boolean inStep) {
 
-    static final Controller STARTED = new Controller(NodeTracker.NONE, LeadershipHistory.NONE);
+    static final Controller STARTED = new Controller(NodeTracker.NONE, false);
   }
 
   /**
    * The state of a replica.
    *
-   * @param ledIn the number of the view in which it takes changes, or 0
+   * @param alone whether this node has begun the term alone
    */
-  record Copy(Epoch term, long seen, ImmutableList<Integer> holds, int ledIn) {
+  record Copy(Epoch term, long seen, ImmutableList<Integer> holds, boolean alone) {
 
     Copy seeing(long number) {
-      return new Copy(term, number, holds, ledIn);
-    }
-
-    Copy leadingIn(int view) {
-      return new Copy(term, seen, holds, view);
+      return new Copy(term, number, holds, alone);
     }
 
     Copy holding(int change) {
       return new Copy(
-          term, seen, ImmutableList.<Integer>builder().addAll(holds).add(change).build(), ledIn);
+          term, seen, ImmutableList.<Integer>builder().addAll(holds).add(change).build(), alone);
     }
 
     boolean isBetterThan(Copy other) {

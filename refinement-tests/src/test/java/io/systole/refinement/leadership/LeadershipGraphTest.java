@@ -1,5 +1,7 @@
 package io.systole.refinement.leadership;
 
+import io.systole.refinement.graph.Bounds;
+import io.systole.refinement.graph.Composition;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -10,11 +12,21 @@ class LeadershipGraphTest {
 
   @TestFactory
   Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs(
-        "leadership",
-        (model, bounds) ->
-            model.startsWith("MCHandover")
-                ? new HandoverComposition(bounds)
-                : new LeadershipComposition(LeadershipBounds.of(bounds)));
+    return GraphCheck.sameGraphs("leadership", LeadershipGraphTest::composition);
+  }
+
+  private static Composition<?> composition(String model, Bounds bounds) {
+    if (model.startsWith("MCHandover")) {
+      return new HandoverComposition(bounds);
+    }
+    if (model.startsWith("MCSurvivors")) {
+      return new SurvivorsComposition(bounds);
+    }
+    if (model.startsWith("MCHistories")) {
+      return new HistoriesComposition(bounds);
+    }
+    return model.equals("MCLastResort")
+        ? new LastResortComposition(bounds)
+        : new LeadershipComposition(LeadershipBounds.of(bounds));
   }
 }

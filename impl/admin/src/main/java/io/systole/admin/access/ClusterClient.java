@@ -12,6 +12,7 @@ import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.protocol.attributes.Publication;
 import io.systole.xml.Element;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,11 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** A client for the daemons of one node. It connects on demand. */
 public final class ClusterClient implements AutoCloseable {
@@ -32,28 +31,25 @@ public final class ClusterClient implements AutoCloseable {
   private static final Duration LONGEST_AGENT = Duration.ofDays(1);
 
   /** How long a change waits for the nodes to agree on one CIB. */
-  private static final Duration AGREEMENT = Duration.ofSeconds(30);
-
-  /** How long a change waits for a fencing, unless the command sets another timeout. */
-  private static final Duration FENCING = Duration.ofSeconds(45);
+  static final Duration AGREEMENT = Duration.ofSeconds(30);
 
   /** The variable that asks for compressed messages. */
   private static final String COMPRESS = "SYSTOLE_COMPRESS";
 
+  private static final int MAX_CHANGE_TRIES = 5;
   private static final String STORE = "coordination";
   private static final Duration STORE_STATUS = Duration.ofSeconds(3);
   private static final Duration CONTROLLER_STATUS = Duration.ofSeconds(1);
 
   private static final String NOT_SYNCHRONISED = "not-synchronised";
-  static final String AWAITS_FENCING = "awaits-fencing";
+
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
 
   private final Path run;
   private final String command;
   private final Optional<String> user;
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
-  private Duration hold = FENCING;
-  private Consumer<String> notices = _ -> {};
+  private ChangeWait.Settings waits = new ChangeWait.Settings(Optional.empty(), "", _ -> {});
 
   /**
    * @param run the folder in which the daemons' sockets lie
@@ -75,9 +71,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Sets how long a change waits for a fencing, and who receives the reason meanwhile. */
-  public void holdChanges(Optional<Duration> timeout, Consumer<String> receiver) {
-    hold = timeout.orElse(FENCING);
-    notices = receiver;
+  public void holdChanges(Optional<Duration> timeout, Caller caller) {
+    waits =
+        new ChangeWait.Settings(
+            timeout, caller.environment().apply("OCF_RESOURCE_INSTANCE"), caller.notices());
   }
 
   /** The CIB, or a section of it where {@code section} is not empty. */
@@ -104,96 +101,59 @@ public final class ClusterClient implements AutoCloseable {
    * come first.
    */
   public Element change(Element change) throws AdminException {
-    try {
-      return send(change, ImmutableSet.of(NOT_SYNCHRONISED));
-    } catch (IpcException e) {
-      if (!code(e).equals(UNKNOWN_OUTCOME)) {
-        throw failed("cib", e);
-      }
-      Element outcome = outcome(e);
-      return outcome.is("changed") ? outcome : change(change, ImmutableSet.of(NOT_SYNCHRONISED));
-    }
-  }
-
-  /** Whether the next term has the last change. Older versions do not know the question. */
-  private Element outcome(IpcException doubt) throws AdminException {
-    try {
-      return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
-    } catch (IpcException e) {
-      doubt.addSuppressed(e);
-      throw failed("cib", doubt);
-    }
-  }
-
-  private Element change(Element change, ImmutableSet<String> passing) throws AdminException {
-    try {
-      return send(change, passing);
+    try (ChangeWait wait = new ChangeWait(this, waits)) {
+      return change(wait, change);
     } catch (IpcException e) {
       throw failed("cib", e);
     }
   }
 
-  private static String code(IpcException e) {
+  /** Each new view can leave the outcome open. The change is repeated only if it was not made. */
+  private static Element change(ChangeWait wait, Element change)
+      throws AdminException, IpcException {
+    for (int tries = 1; ; tries++) {
+      try {
+        return wait.send(change, ImmutableSet.of(NOT_SYNCHRONISED));
+      } catch (IpcException e) {
+        if (!code(e).equals(UNKNOWN_OUTCOME) || tries == MAX_CHANGE_TRIES) {
+          throw e;
+        }
+        Element outcome = outcome(wait, e);
+        if (outcome.is("changed")) {
+          return outcome;
+        }
+      }
+    }
+  }
+
+  /** Whether the next term has the last change. Older versions do not know the question. */
+  private static Element outcome(ChangeWait wait, IpcException doubt)
+      throws AdminException, IpcException {
+    try {
+      return wait.send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
+    } catch (IpcException e) {
+      doubt.addSuppressed(e);
+      throw doubt;
+    }
+  }
+
+  static String code(IpcException e) {
     return e.kind() == IpcException.Kind.FAILED ? e.error().code() : "";
   }
 
-  /** After an error with one of the {@code passing} codes, the request is sent again. */
-  private Element send(Element request, ImmutableSet<String> passing)
-      throws AdminException, IpcException {
-    long deadline = System.nanoTime() + AGREEMENT.toNanos();
-    boolean held = false;
-    while (true) {
-      try {
-        return client("cib").request(request);
-      } catch (IpcException e) {
-        String code = code(e);
-        boolean fencing = code.equals(AWAITS_FENCING);
-        if (fencing && !held) {
-          held = true;
-          deadline = System.nanoTime() + hold.toNanos();
-          notices.accept("Waiting up to " + hold.toSeconds() + " s: " + e.error().reason() + ".");
-        }
-        if (!(fencing || passing.contains(code))
-            || deadline - System.nanoTime() < 0
-            || !await(fencing ? ClusterClient::leads : ClusterClient::isSynchronised, deadline)) {
-          throw e;
-        }
-      }
-    }
+  /** A client with the same rights, and with connections of its own. */
+  ClusterClient another() {
+    return new ClusterClient(run, command, user);
   }
 
-  /** Waits for a state of the CIB manager; false if the deadline came first. */
-  private boolean await(Predicate<Element> wanted, long deadline) throws AdminException {
-    CountDownLatch agreed = new CountDownLatch(1);
-    try (ClusterClient watching = new ClusterClient(run, command, user)) {
-      watching.subscribe(
-          "cib",
-          event -> {
-            if (wanted.test(event)) {
-              agreed.countDown();
-            }
-          },
-          agreed::countDown);
-      // It may have come to be while the subscription was made.
-      if (wanted.test(watching.request("cib", Element.of("state")))) {
-        return true;
-      }
-      return agreed.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  /** Whether the last round has begun a term. */
-  private static boolean leads(Element state) {
-    return isSynchronised(state)
-        && state.attribute("term").equals(state.attribute("seen"))
-        && state.attribute("coordinator").equals(state.attribute("seen-coordinator"));
-  }
-
-  private static boolean isSynchronised(Element state) {
-    return state.is("cib-state") && state.attribute("synchronised", "").equals("true");
+  /**
+   * Pauses the timeout of a resource's running operation until this client is closed.
+   *
+   * @param ended runs when the operation has ended
+   */
+  Element pauseTimeout(String resource, Runnable ended) throws IpcException {
+    String role = Files.exists(socket("executor")) ? "executor" : "remote";
+    return listen(role, _ -> {}, ended).request(Element.of("pause-timeout", "rsc", resource));
   }
 
   /**
@@ -201,10 +161,14 @@ public final class ClusterClient implements AutoCloseable {
    * that was done. So the fragment sets values and counts nothing up.
    */
   public Element modify(String section, Element fragment) throws AdminException {
-    return change(
+    Element change =
         Element.of("change")
-            .plus(Element.of("modify", "section", section, "create", "true").plus(fragment)),
-        ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
+            .plus(Element.of("modify", "section", section, "create", "true").plus(fragment));
+    try (ChangeWait wait = new ChangeWait(this, waits)) {
+      return wait.send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
+    } catch (IpcException e) {
+      throw failed("cib", e);
+    }
   }
 
   /** The whole CIB at each change, the present one first, until this client is closed. */
@@ -242,7 +206,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   public Element fenceKnownToAll(Element request) throws AdminException {
     BlockingQueue<String> known = new LinkedBlockingQueue<>();
-    try (ClusterClient watching = new ClusterClient(run, command, user)) {
+    try (ClusterClient watching = another()) {
       watching.subscribe("fencer", event -> known.add(event.id()), () -> known.add(""));
       Element fenced = fencer(request);
       if (fenced.attribute("status", "").equals("ok")) {
@@ -435,7 +399,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  private synchronized IpcClient client(String role) throws IpcException {
+  synchronized IpcClient client(String role) throws IpcException {
     IpcClient client = clients.get(role);
     if (client == null) {
       client = IpcClient.connect(options(role), ClientListener.NONE);
@@ -450,31 +414,36 @@ public final class ClusterClient implements AutoCloseable {
     subscribe(role, Element.of("subscribe"), watcher, closed);
   }
 
-  private void subscribe(String role, Element request, Consumer<Element> watcher, Runnable closed)
+  void subscribe(String role, Element request, Consumer<Element> watcher, Runnable closed)
       throws AdminException {
     try {
-      IpcClient client =
-          IpcClient.connect(
-              options(role),
-              new ClientListener() {
-                @Override
-                public void event(Element body) {
-                  watcher.accept(body);
-                }
-
-                @Override
-                public void closed(IpcException reason) {
-                  closed.run();
-                }
-              });
-      synchronized (this) {
-        clients.put(role + " subscription", client);
-      }
       Consumer<Element> present = first -> watcher.accept(Element.of("cib-changed").plus(first));
-      client.subscribe(request, role.equals("cib") ? present : _ -> {});
+      listen(role, watcher, closed).subscribe(request, role.equals("cib") ? present : _ -> {});
     } catch (IpcException e) {
       throw failed(role, e);
     }
+  }
+
+  private IpcClient listen(String role, Consumer<Element> watcher, Runnable closed)
+      throws IpcException {
+    IpcClient client =
+        IpcClient.connect(
+            options(role),
+            new ClientListener() {
+              @Override
+              public void event(Element body) {
+                watcher.accept(body);
+              }
+
+              @Override
+              public void closed(IpcException reason) {
+                closed.run();
+              }
+            });
+    synchronized (this) {
+      clients.put(role + " subscription", client);
+    }
+    return client;
   }
 
   private ClientOptions options(String role) {

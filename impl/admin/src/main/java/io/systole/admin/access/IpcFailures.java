@@ -36,7 +36,7 @@ final class IpcFailures {
   }
 
   private static Kind code(String error) {
-    if (error.equals("no-quorum") || error.equals(ClusterClient.AWAITS_FENCING)) {
+    if (error.equals("no-quorum") || error.equals(ChangeWait.AWAITS_FENCING)) {
       return Kind.NO_QUORUM;
     }
     return error.startsWith("no-such-") ? Kind.NO_SUCH : CibCodes.kind(error);

@@ -47,6 +47,14 @@ public final class NodeFencing {
     succeeded(spelled, session.cluster().fencer(spelled));
   }
 
+  /** Confirms that a node is off. The target must be spelled as in the cluster. */
+  public static void confirm(Session session, String target, String client) throws AdminException {
+    Element request =
+        Element.of(
+            "fence", "target", target, "action", "off", "confirmed", "true", "client", client);
+    succeeded(request, session.cluster().fenceKnownToAll(request));
+  }
+
   private static Element withKnownTarget(Session session, Element request) throws AdminException {
     String target = request.attribute("target", "");
     Element cib = session.cluster().query("");

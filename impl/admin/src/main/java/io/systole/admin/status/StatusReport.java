@@ -34,6 +34,7 @@ public record StatusReport(
     ImmutableList<ResourceGraph.Location> bans,
     ImmutableList<ClusterState.Ticket> tickets,
     Optional<Revert> pendingRevert,
+    ChangeStatus changes,
     Optional<DaemonStatus> daemons) {
 
   /**
@@ -85,13 +86,14 @@ public record StatusReport(
         cluster.knownTickets(),
         PendingRevert.of(cluster.cib())
             .map(one -> new Revert(Instant.ofEpochSecond(one.deadline()), one.services())),
+        ChangeStatus.of(cluster),
         Optional.empty());
   }
 
   /** This status with the reports of the daemons. */
   public StatusReport with(DaemonStatus reports) {
     return new StatusReport(
-        cluster, health, progress, failCounts, bans, tickets, pendingRevert, Optional.of(reports));
+        cluster, health, progress, failCounts, bans, tickets, pendingRevert, changes, Optional.of(reports));
   }
 
   private static ImmutableList<FailCount> failCounts(ClusterState cluster) {

@@ -144,6 +144,13 @@ public enum ClusterOption implements CibOption {
       time("fencing-hold-period", "10min")
           .since("Systole 1.0")
           .means("How long a fencing counts against fencing-hold-limit.")),
+  CHANGES_BEFORE_FENCING(
+      flag("changes-before-fencing", false)
+          .since("Systole 1.0")
+          .means(
+              "Whether a part that runs resources without a majority takes changes of the"
+                  + " configuration before the other nodes are fenced, as under Pacemaker. If both"
+                  + " parts take changes, those of one part are set aside.")),
   RECOVERY_ON_EVIDENCE(
       flag("recovery-on-evidence", false)
           .since("Systole 1.0")

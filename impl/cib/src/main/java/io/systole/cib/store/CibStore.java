@@ -60,6 +60,11 @@ public final class CibStore {
     }
   }
 
+  /** A store for the configurations that are set aside in this folder. */
+  public AsideStore aside() {
+    return new AsideStore(files);
+  }
+
   /** Saves {@code stored} as the newest generation. */
   public SaveResult save(StoredCib stored) {
     long next = generation + 1;

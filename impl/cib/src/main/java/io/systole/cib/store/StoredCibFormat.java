@@ -4,6 +4,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
 import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.Lineage;
+import io.systole.cib.lineage.LineageCodec;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -11,11 +13,15 @@ import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * The file format of a stored CIB: {@code <stored-cib>} around {@code <cib>}, and as the last line
  * a comment with the digest of all preceding bytes. Digest and content share one file, so they are
  * always replaced together.
+ *
+ * <p>Format 2 adds the lineage, and is written only if there is one. The lineage is an attribute,
+ * because a reader of format 1 would take a file with a second child for damaged.
  */
 final class StoredCibFormat {
 
@@ -30,6 +36,11 @@ final class StoredCibFormat {
     Element.Builder root = Element.builder(ROOT);
     EpochCodec.write(stored.term(), "term", "term-coordinator", root);
     EpochCodec.write(stored.seen(), "seen", "seen-coordinator", root);
+    stored
+        .lineage()
+        .ifPresent(lineage ->
+            root.attribute("format", "2")
+                .attribute("lineage", Xml.write(LineageCodec.write(lineage))));
     String document = Xml.writeIndented(root.child(stored.cib().root()).build());
     byte[] content = document.getBytes(StandardCharsets.UTF_8);
     byte[] trailer = trailer(content);
@@ -56,10 +67,18 @@ final class StoredCibFormat {
       return new StoredCib(
           Cib.of(root.children().getFirst()),
           EpochCodec.read(root, "term", "term-coordinator"),
-          EpochCodec.read(root, "seen", "seen-coordinator"));
+          EpochCodec.read(root, "seen", "seen-coordinator"),
+          lineage(root));
     } catch (XmlException e) {
       throw new CibException(0, "it is not well-formed: " + e.getMessage());
     }
+  }
+
+  private static Optional<Lineage> lineage(Element root) throws CibException, XmlException {
+    byte[] text = root.attribute("lineage", "").getBytes(StandardCharsets.UTF_8);
+    return text.length == 0
+        ? Optional.empty()
+        : Optional.of(LineageCodec.read(Xml.parse(text, XmlLimits.FILE)));
   }
 
   private static byte[] trailer(byte[] content) {

@@ -48,4 +48,9 @@ public record InProcessOptions(
   public InProcessOptions withLatency(Duration min, Duration max) {
     return new InProcessOptions(seed, quorum, min, max, detection, clientTimeout, lossPerMille);
   }
+
+  public InProcessOptions withClientTimeout(Duration timeout) {
+    return new InProcessOptions(
+        seed, quorum, minLatency, maxLatency, detection, timeout, lossPerMille);
+  }
 }

@@ -247,7 +247,7 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
       case CibEffect.Multicast(CibMessage message) ->
           Tla.record("type", type, "message", message(message));
       case CibEffect.Store(StoredCib stored) -> Tla.record("type", type, "stored", stored(stored));
-      case CibEffect.RetryStoring _ -> Tla.record("type", type);
+      case CibEffect.RetryStoring _, CibEffect.SetAside _ -> Tla.record("type", type);
       case CibEffect.TellChanged told ->
           Tla.record("type", type, "request", Tla.of(told.request()));
       case CibEffect.TellRefused told ->

@@ -6,8 +6,11 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +29,9 @@ final class ReplicaAgreement implements Check {
 
   /** The newest configuration that was acknowledged in each term. */
   private final NavigableMap<Epoch, Copy> acknowledged = new TreeMap<>();
+
+  /** The rounds in which a configuration was set aside, which the promise allows. */
+  private final NavigableSet<Epoch> conflicts = new TreeSet<>();
 
   private record Copy(Place place, String node, CibVersion version, String digest) {}
 
@@ -61,6 +67,11 @@ final class ReplicaAgreement implements Check {
 
   private void term(Line line, Epoch term, Copy copy) {
     agree("configuration " + copy.version() + " in term " + term, "", copy);
+    Value lineage = line.state().at("copy", "lineage");
+    if (lineage.at("survivors").isThere() && !lineage.at("survivors", "basis").is("FENCING")) {
+      return; // a branch promises no order with other terms
+    }
+    lineage.at("displaced").mapValues().forEach(round -> round.epoch().ifPresent(conflicts::add));
     oldest.merge(term, copy, (known, now) -> isOlder(now, known) ? now : known);
     // A change of the status is acknowledged at once, and promises nothing.
     if (line.args().at("message").type().equals("Persisted")) {
@@ -99,6 +110,9 @@ final class ReplicaAgreement implements Check {
     Copy kept = null;
     for (Map.Entry<Epoch, Copy> term : oldest.entrySet()) {
       Copy begun = term.getValue();
+      Set<Epoch> since = conflicts.headSet(term.getKey(), true);
+      kept = since.isEmpty() ? kept : null;
+      since.clear();
       if (kept != null && lacks(begun, kept)) {
         findings.broken(
             PROMISE,

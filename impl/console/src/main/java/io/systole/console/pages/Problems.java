@@ -100,6 +100,10 @@ final class Problems {
               "The cluster is in maintenance. It recovers no service.",
               Parts.button(Links.clusterMaintenance(false), "End maintenance")));
     }
+    List<String> changes = now.report().changes().sentences();
+    if (!changes.isEmpty()) {
+      found.add(new Problem(Tone.WARNING, "changes", String.join(" ", changes), Html.NONE));
+    }
     now.report()
         .pendingRevert()
         .ifPresent(revert ->

@@ -36,6 +36,8 @@ public final class RequestRules {
               .put("subscribe", LISTS)
               .put("history", LISTS)
               .put("state", LISTS)
+              .put("aside", UNRESTRICTED)
+              .put("dismiss-aside", UNRESTRICTED)
               .put("synchronise", DAEMONS)
               .put("permission", DAEMONS)
               .buildOrThrow(),
@@ -94,6 +96,7 @@ public final class RequestRules {
               "history",
               "subscribe",
               "executor-state",
+              "pause-timeout",
               "finish"),
           "messaging",
           daemons("join", "leave", "multicast", "alive", "messaging-state"));

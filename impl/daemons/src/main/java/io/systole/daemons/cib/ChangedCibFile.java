@@ -6,6 +6,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.Finding;
 import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.LinePosition;
+import io.systole.cib.lineage.Lineage;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
@@ -76,9 +78,14 @@ record ChangedCibFile(Checkpoints checkpoints, CibStore store, Path aside, Logge
   /** Only a newer version keeps the term, so an old file does not overrule other nodes' CIB. */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;
+    Optional<Lineage> lineage =
+        stored
+            .lineage()
+            .filter(_ -> isNewer(found, stored))
+            .map(known -> known.changed(LinePosition.of(term, found)));
     return found.equals(stored.cib())
         ? Optional.empty()
-        : Optional.of(new StoredCib(found, term, stored.seen()));
+        : Optional.of(new StoredCib(found, term, stored.seen(), lineage));
   }
 
   private static boolean isNewer(Cib found, StoredCib stored) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The CIB manager's clients that await an answer or subscribe to changes. Only its loop may use
@@ -78,7 +79,12 @@ final class CibClients {
   }
 
   void changeFailed(long number, IpcError error) {
-    Optional.ofNullable(changes.remove(number)).ifPresent(request -> request.fail(error));
+    changeFailed(number, _ -> error);
+  }
+
+  void changeFailed(long number, Function<IpcRequest, IpcError> error) {
+    Optional.ofNullable(changes.remove(number))
+        .ifPresent(request -> request.fail(error.apply(request)));
   }
 
   void roundDone(Epoch epoch, Element answer) {
@@ -181,6 +187,7 @@ final class CibClients {
             case CibEffect.TellSynchronised done -> Optional.ofNullable(rounds.get(done.epoch()));
             case CibEffect.Multicast _,
                 CibEffect.Store _,
+                CibEffect.SetAside _,
                 CibEffect.RetryStoring _,
                 CibEffect.TellRefused _,
                 CibEffect.TellUnknown _,

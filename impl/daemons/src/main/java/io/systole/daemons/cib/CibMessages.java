@@ -11,6 +11,8 @@ import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
+import io.systole.cib.lineage.Lineage;
+import io.systole.cib.lineage.LineageCodec;
 import io.systole.cib.values.Values;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
@@ -107,7 +109,8 @@ final class CibMessages {
         .attribute("digest", summary.digest().toString())
         .attribute("replicas", state.view().map(view -> view.id().toString()));
     EpochCodec.write(state.copy().seen(), "seen", "seen-coordinator", said);
-    return said.build();
+    return LineageCodec.withSurvivors(
+        said.build(), state.copy().lineage().flatMap(Lineage::survivors));
   }
 
   /** Reads {@code <synchronise>}. */

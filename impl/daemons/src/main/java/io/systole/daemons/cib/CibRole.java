@@ -62,7 +62,8 @@ public final class CibRole implements Role {
   private final FilesOpener opener;
   private final CibClients clients = new CibClients();
   private final HeldChanges held = new HeldChanges();
-  private final LastChanges lastChanges = new LastChanges(held::refusal);
+  private final LastChanges lastChanges = new LastChanges(held::refuse);
+  private final ControllerNotices notices = new ControllerNotices(clients, held);
   private final Requesters requesters = new Requesters(System.getProperty("user.name"));
   private final RestrictedQuestions questions = new RestrictedQuestions();
   private Optional<Running> running = Optional.empty();
@@ -129,13 +130,14 @@ public final class CibRole implements Role {
             new Running(
                 context,
                 replica,
-                new CibWriter(context, store, copies),
+                new CibWriter(context, store, copies, this::publishNotices),
                 new DiskWatch(context, this::diskChanged),
                 history,
                 join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
     remote = Optional.of(access);
+    publishNotices();
   }
 
   private FileLayer open(RoleContext context) throws RoleException {
@@ -177,21 +179,20 @@ public final class CibRole implements Role {
               CibEditCodec.readChange(request.body())
                   .by(Optional.of(SystemGroups.withinLists(user, cib))));
         }
-        case "change-outcome" -> lastChanges.ask(request, now.state());
+        case "change-outcome" -> {
+          lastChanges.ask(request, now.state());
+          publishNotices();
+        }
         case "subscribe" -> {
           clients.subscribe(request, user, now.state());
-          if (held.any()) {
-            clients.notifyController(held.event(), cib);
-          }
-          if (now.disk().fault().isPresent()) {
-            publishDisk(now);
-          }
+          notices.subscribed(cib, now.disk());
         }
         case "synchronise" -> synchronise(request);
         case "permission" -> CibAnswers.permission(request, cib, acl);
         case "history" ->
             CibAnswers.history(
                 request, now.history(), acl.filter(one -> !one.readsAll(cib.root())));
+        case "aside", "dismiss-aside" -> now.writer().aside().requested(request);
         case "state" -> request.reply(CibMessages.state(user, now.state()));
         default -> request.fail(IpcError.unknownRequest(NAME, request.body().name()));
       }
@@ -212,22 +213,18 @@ public final class CibRole implements Role {
     clients.closed(peer);
     lastChanges.forget(peer);
     if (held.release(peer)) {
-      running.ifPresent(this::publishHeld);
+      publishNotices();
     }
   }
 
-  private void publishHeld(Running now) {
-    Cib cib = now.state().copy().cib();
-    held.news(cib).ifPresent(event -> clients.notifyController(event, cib));
+  private void publishNotices() {
+    running.ifPresent(
+        now -> notices.update(now.state().copy().cib(), now.writer().aside().names()));
   }
 
   private void diskChanged() {
-    running.ifPresent(this::publishDisk);
+    running.ifPresent(now -> notices.diskChanged(now.state().copy().cib(), now.disk()));
     withholdPromise();
-  }
-
-  private void publishDisk(Running now) {
-    clients.notifyController(CibMessages.diskState(now.disk().fault()), now.state().copy().cib());
   }
 
   /** No round waits for a write that is overdue, also if the round has begun after that write. */
@@ -274,7 +271,7 @@ public final class CibRole implements Role {
     Iterator<MessageId> sends = result.sends().iterator();
     result.step().effects().forEach(effect -> carryOut(now, effect, sends));
     if (held.releaseIfOver(now.state())) {
-      publishHeld(now);
+      publishNotices();
     }
     lastChanges.follow(now.state());
     desk.advance();
@@ -313,6 +310,7 @@ public final class CibRole implements Role {
                   feed(result);
                 });
       }
+      case CibEffect.SetAside lost -> now.writer().aside().add(lost.cib());
       case CibEffect.RetryStoring _ ->
           now.disk().retryLater(() -> feed(new CibEvent.StoringRetried()));
       case CibEffect.TellChanged changed ->
@@ -348,12 +346,9 @@ public final class CibRole implements Role {
   }
 
   private void withoutTerm(Running now, long request) {
-    IpcError refusal = held.refusal(now.state());
-    if (refusal.code().equals(HeldChanges.AWAITS_FENCING)) {
-      desk.ifProposed(request, held::hold);
-      publishHeld(now);
-    }
-    clients.changeFailed(request, refusal);
+    desk.ifProposed(request, (client, change) -> held.keep(now.state(), client, change));
+    clients.changeFailed(request, client -> held.refuse(now.state(), client));
+    publishNotices();
   }
 
   /** A replica that leaves the group and comes back makes the coordinator open a round. */

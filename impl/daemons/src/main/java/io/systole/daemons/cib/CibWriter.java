@@ -5,6 +5,7 @@ import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
 import io.systole.protocol.cib.CibEvent;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,21 +17,29 @@ final class CibWriter implements AutoCloseable {
   private final CibStore store;
   private final Platform.Worker thread;
   private final Optional<CheckpointKeeper> copies;
+  private final AsideKeeper aside;
 
   /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
   private boolean failing;
 
-  CibWriter(RoleContext context, CibStore store, Optional<CheckpointKeeper> copies) {
+  CibWriter(
+      RoleContext context, CibStore store, Optional<CheckpointKeeper> copies, Runnable asideChanged)
+      throws RoleException {
     this.copies = copies;
     this.context = context;
     this.store = store;
     this.thread = context.platform().worker("cib-store");
+    this.aside = new AsideKeeper(context, store.aside(), thread, asideChanged);
+  }
+
+  AsideKeeper aside() {
+    return aside;
   }
 
   /** Stores the CIB, and passes the result to {@code ended} on the loop. */
   void write(StoredCib stored, Consumer<CibEvent> ended) {
     thread.execute(() -> {
-      SaveResult result = store.save(stored);
+      SaveResult result = aside.save().orElseGet(() -> store.save(stored));
       context.loop().post("end of storing", () -> ended.accept(event(stored, result)));
     });
   }

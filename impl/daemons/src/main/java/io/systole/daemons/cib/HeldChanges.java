@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.EditResult;
 import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.View;
@@ -13,6 +14,7 @@ import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,13 +27,17 @@ import java.util.Optional;
  */
 final class HeldChanges {
 
-  /** The code of a refusal that ends with a fencing. */
-  static final String AWAITS_FENCING = "awaits-fencing";
+  /** The code of a refusal after which the client waits. */
+  private static final String AWAITS_FENCING = "awaits-fencing";
 
   /** Each held change is applied and judged again when another comes or goes. */
   private static final int MAX_HELD = 32;
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
+
+  /** The operation or the command of each client that waits. */
+  private final Map<Long, String> waiters = new LinkedHashMap<>();
+
   private Optional<Round> ordered = Optional.empty();
   private Optional<Round> present = Optional.empty();
   private Optional<Cib> result = Optional.empty();
@@ -57,14 +63,26 @@ final class HeldChanges {
     return round.filter(known -> known.epoch().equals(epoch)).map(Round::obstacle);
   }
 
-  /** The answer to a change that needs a term. A DC of an older version names no obstacle. */
-  IpcError refusal(CibState state) {
+  /**
+   * The answer to a change that needs a term. Its client is noted if it will wait. A DC of an older
+   * version names no obstacle.
+   */
+  IpcError refuse(CibState state, IpcRequest request) {
     Optional<Obstacle> obstacle = of(present, state.copy().seen());
     if (obstacle.isPresent()) {
       Obstacle known = obstacle.get();
-      return known.awaitsFencing()
-          ? new IpcError(AWAITS_FENCING, known.reason(), known.remedy())
-          : CibMessages.error(CibRefusal.NO_QUORUM, known.reason(), known.remedy());
+      Optional<String> operation = request.body().attribute("operation");
+      boolean waits =
+          switch (known.awaits()) {
+            case FENCING -> true;
+            case CONSENT -> operation.isPresent();
+            case NOTHING -> false;
+          };
+      if (waits && request.peer().isOpen()) {
+        waiters.put(request.peer().number(), operation.orElse(request.peer().role()));
+        return new IpcError(AWAITS_FENCING, known.reason(), known.remedy());
+      }
+      return CibMessages.error(CibRefusal.NO_QUORUM, known.reason(), known.remedy());
     }
     return state.view().filter(View::quorate).isPresent()
         ? CibMessages.error(
@@ -75,27 +93,38 @@ final class HeldChanges {
   }
 
   /** Keeps a change that has passed all checks and waits for a fencing, in place of an earlier. */
-  void hold(Peer peer, CibChange change) {
-    if (peer.isOpen() && (byPeer.size() < MAX_HELD || byPeer.containsKey(peer.number()))) {
+  void keep(CibState state, Peer peer, CibChange change) {
+    if (awaits(state) == Obstacle.Awaits.FENCING
+        && peer.isOpen()
+        && (byPeer.size() < MAX_HELD || byPeer.containsKey(peer.number()))) {
       byPeer.put(peer.number(), change);
     }
   }
 
   /** The client has given up. Returns whether it had a change here. */
   boolean release(Peer peer) {
-    return byPeer.remove(peer.number()) != null;
+    byPeer.remove(peer.number());
+    return waiters.remove(peer.number()) != null;
   }
 
-  /** Drops all changes after a round that waits for no fencing. Returns whether there were any. */
+  /** Drops the changes for which the last round holds nobody. Returns whether there were any. */
   boolean releaseIfOver(CibState state) {
-    boolean over =
-        !byPeer.isEmpty()
-            && state.synchronised()
-            && of(present, state.copy().seen()).filter(Obstacle::awaitsFencing).isEmpty();
-    if (over) {
+    int before = byPeer.size() + waiters.size();
+    if (before > 0 && state.synchronised() && awaits(state) != Obstacle.Awaits.FENCING) {
       byPeer.clear();
+      if (awaits(state) == Obstacle.Awaits.NOTHING) {
+        waiters.clear();
+      }
     }
-    return over;
+    return byPeer.size() + waiters.size() < before;
+  }
+
+  private Obstacle.Awaits awaits(CibState state) {
+    return of(present, state.copy().seen()).map(Obstacle::awaits).orElse(Obstacle.Awaits.NOTHING);
+  }
+
+  List<String> waiters() {
+    return waiters.values().stream().distinct().toList();
   }
 
   /** The event for the controller, if the held changes make another CIB than before. */

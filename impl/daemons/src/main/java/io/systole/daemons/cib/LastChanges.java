@@ -13,7 +13,7 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Finds out what has become of a client's last change of the configuration, if a new view came
@@ -24,7 +24,7 @@ import java.util.function.Function;
  */
 final class LastChanges {
 
-  private final Function<CibState, IpcError> whyNoTerm;
+  private final BiFunction<CibState, IpcRequest, IpcError> whyNoTerm;
   private final Map<Long, Change> changes = new LinkedHashMap<>();
   private final Map<Long, IpcRequest> questions = new LinkedHashMap<>();
   private Optional<Term> term = Optional.empty();
@@ -39,7 +39,7 @@ final class LastChanges {
 
   private record Term(Epoch epoch, Configuration first) {}
 
-  LastChanges(Function<CibState, IpcError> whyNoTerm) {
+  LastChanges(BiFunction<CibState, IpcRequest, IpcError> whyNoTerm) {
     this.whyNoTerm = whyNoTerm;
   }
 
@@ -83,7 +83,7 @@ final class LastChanges {
     } else if (!state.synchronised()) {
       question.fail(CibMessages.error(CibRefusal.NOT_SYNCHRONISED));
     } else if (term.isEmpty()) {
-      question.fail(whyNoTerm.apply(state));
+      question.fail(whyNoTerm.apply(state, question));
     } else {
       outcome(change, term.get())
           .ifPresentOrElse(question::reply, () -> question.fail(CibMessages.UNKNOWN_OUTCOME));

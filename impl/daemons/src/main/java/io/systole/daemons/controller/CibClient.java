@@ -9,6 +9,7 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.EditResult;
 import io.systole.cib.EpochCodec;
 import io.systole.cib.PatchCodec;
+import io.systole.cib.lineage.LineageCodec;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
@@ -16,6 +17,7 @@ import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.Mandate;
+import io.systole.protocol.controller.ReplicaNotices;
 import io.systole.protocol.controller.Service;
 import io.systole.protocol.join.HeldCib;
 import io.systole.xml.Digest;
@@ -76,6 +78,10 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       case "cib-state" -> stateChanged(body);
       case "round-refused" -> roundRefused(body);
       case "changes-held" -> changesHeld(body);
+      case "notices" ->
+          link.report(
+              new ControllerEvent.NoticesChanged(
+                  new ReplicaNotices(body.attribute("waiting"), body.attribute("set-aside"))));
       case "disk-state" -> link.report(new ControllerEvent.DiskChanged(body.attribute("fault")));
       default -> link.log("the CIB manager sent the unknown event <" + body.name() + ">");
     }
@@ -147,7 +153,8 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
           new ControllerEvent.CibStateChanged(
               new HeldCib(summary, replicas.get()),
               EpochCodec.read(state, "seen", "seen-coordinator"),
-              state.attribute("synchronised", "").equals("true")));
+              state.attribute("synchronised", "").equals("true"),
+              LineageCodec.survivors(state)));
     } catch (CibException e) {
       link.warn("the CIB manager sent an invalid state: " + e.getMessage());
     }

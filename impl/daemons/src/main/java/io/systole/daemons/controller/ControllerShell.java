@@ -224,6 +224,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case ControllerEffect.StartTimer start -> start(start.timer(), start.after());
       case ControllerEffect.CancelTimer cancel -> timers.cancel(cancel.timer());
+      case ControllerEffect.Warn warn -> context.log().warning(warn.text());
       case ControllerEffect.StopAtOnce stop -> stopAtOnce(stop);
       case ControllerEffect.EndMisconfigured end ->
           context.fatal(RoleException.misconfigured(end.reason()));

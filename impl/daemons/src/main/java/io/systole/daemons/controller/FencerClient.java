@@ -75,6 +75,9 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               && body.attribute("client-node", "").equals(self.value())
               && asOf.map(Epoch::coordinator).orElse(self).equals(self);
       events.fenced(body);
+      if (body.attribute("confirmed", "").equals("true")) {
+        link.report(new ControllerEvent.ConfirmedOff(target));
+      }
       link.report(
           new ControllerEvent.FencingHeard(
               target, body.attribute("action", ""), succeeded(body), asOf, own));

@@ -46,6 +46,7 @@ public final class ExecutorRole implements Role {
   private final Supplier<RemoteConnection> connections;
   private final Subscribers subscribers = new Subscribers();
 
+  private final TimeoutPauses pauses = new TimeoutPauses();
   private final List<IpcRequest> finishing = new ArrayList<>();
 
   /** Requests for the history that wait for the reprobes, so that the DC sees nothing outdated. */
@@ -101,7 +102,9 @@ public final class ExecutorRole implements Role {
     Operations.Site site =
         new Operations.Site(
             (order, call) ->
-                call.agent().isConnection() ? remote.perform(order) : agents.start(call),
+                call.agent().isConnection()
+                    ? remote.perform(order)
+                    : pauses.watch(call, agents.start(call), () -> {}),
             descriptions,
             Optional.of(open));
     var runner =
@@ -144,6 +147,7 @@ public final class ExecutorRole implements Role {
             request.reply(
                 ExecutorMessages.state(
                     parts().local().state(), parts().local().store().hasForgotten()));
+        case TimeoutPauses.REQUEST -> pauses.requested(request);
         case "finish" -> {
           finishing.add(request);
           answerFinishing();
@@ -158,6 +162,7 @@ public final class ExecutorRole implements Role {
   @Override
   public void closed(Peer peer) {
     subscribers.remove(peer);
+    pauses.closed(peer);
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Answers the requests of a cluster node on a remote node. For the event loop alone. */
 final class RemoteExecutor {
@@ -34,6 +35,7 @@ final class RemoteExecutor {
   private final Runnable ended;
   private final NodeAgents.ResourceAgents agents;
   private final ToolSockets tools;
+  private final TimeoutPauses pauses;
   private final Map<String, AgentName> registered = new HashMap<>();
 
   /** Per resource. A new connection's operation waits for that of the connection before. */
@@ -42,7 +44,8 @@ final class RemoteExecutor {
   private Optional<MessageChannel> holder = Optional.empty();
   private Optional<EventLoop.Timer> leaving = Optional.empty();
 
-  RemoteExecutor(RoleContext context, Runnable ended) throws IpcException {
+  RemoteExecutor(RoleContext context, Runnable ended, TimeoutPauses pauses) throws IpcException {
+    this.pauses = pauses;
     this.context = context;
     this.ended = ended;
     this.agents = NodeAgents.resources(context, new CommandRunner(new ProcessGroups()));
@@ -145,11 +148,15 @@ final class RemoteExecutor {
             data.attribute("lrmd_rsc_action", ""),
             data.child("attributes").map(AgentParameters::read).orElse(ImmutableSortedMap.of()),
             Duration.ofMillis(timeout));
+    Element paused = Element.of("lrmd_notify", Lrmd.PAUSED, data.attribute(Lrmd.TOKEN, ""));
+    Supplier<CompletableFuture<AgentResult>> run =
+        () ->
+            pauses
+                .watch(call, agents.start(call), () -> channel.send("notify", "0", paused))
+                .result();
     CompletableFuture<AgentResult> before = last.get(resource);
     CompletableFuture<AgentResult> result =
-        before == null
-            ? agents.start(call).result()
-            : before.thenCompose(_ -> agents.start(call).result());
+        before == null ? run.get() : before.thenCompose(_ -> run.get());
     last.put(resource, result);
     var _ =
         result.thenAccept(done ->

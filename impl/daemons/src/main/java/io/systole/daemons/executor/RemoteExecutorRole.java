@@ -10,6 +10,7 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
@@ -33,6 +34,7 @@ public final class RemoteExecutorRole implements Role {
 
   private final Runnable ended;
   private final PendingHandshakes<Socket> handshakes = new PendingHandshakes<>();
+  private final TimeoutPauses pauses = new TimeoutPauses();
   private volatile Optional<Parts> parts = Optional.empty();
 
   private record Parts(RoleContext context, ServerSocket server, RemoteExecutor executor) {}
@@ -56,7 +58,7 @@ public final class RemoteExecutorRole implements Role {
       ServerSocket server =
           new ServerSocket(
               self.port(), PendingHandshakes.MAX_TOTAL, InetAddress.getByName(self.address()));
-      Parts begun = new Parts(context, server, new RemoteExecutor(context, ended));
+      Parts begun = new Parts(context, server, new RemoteExecutor(context, ended, pauses));
       parts = Optional.of(begun);
       LogRotation.begin(context);
       Thread.ofVirtual().name("remote-listener").start(() -> listen(begun));
@@ -75,7 +77,16 @@ public final class RemoteExecutorRole implements Role {
 
   @Override
   public void requested(IpcRequest request) {
-    request.fail(IpcError.unknownRequest(NAME, request.body().name()));
+    if (request.body().is(TimeoutPauses.REQUEST)) {
+      pauses.requested(request);
+    } else {
+      request.fail(IpcError.unknownRequest(NAME, request.body().name()));
+    }
+  }
+
+  @Override
+  public void closed(Peer peer) {
+    pauses.closed(peer);
   }
 
   @Override

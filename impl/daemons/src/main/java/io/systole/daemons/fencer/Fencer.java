@@ -37,6 +37,7 @@ import io.systole.protocol.fencing.FencingRecords;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
 import io.systole.protocol.fencing.MissedFencing;
+import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.fencing.SelfFencing;
 import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
@@ -68,6 +69,10 @@ final class Fencer {
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
   private MissedFencing missed = MissedFencing.NONE;
+
+  /** The last operation that an administrator has confirmed by hand. */
+  private Optional<OperationId> confirmed = Optional.empty();
+
   private long handles;
 
   Fencer(RoleContext context) throws RoleException {
@@ -315,7 +320,8 @@ final class Fencer {
   private void publish(FencingRecord record) {
     Element told = FencingRecords.told(record);
     log("ended: " + told);
-    subscribers.publish(told);
+    subscribers.publish(
+        confirmed.equals(Optional.of(record.id())) ? told.with("confirmed", "true") : told);
   }
 
   private void startTimer(FencingTimer timer, Duration after) {
@@ -376,6 +382,9 @@ final class Fencer {
       reportTime();
       FencingState before = state();
       missed = missed.in(before);
+      if (decoded instanceof FencingMessage.Result result && result.byHand()) {
+        confirmed = Optional.of(result.record().id());
+      }
       machine.step(
           new FencingEvent.MessageDelivered(sender, decoded), MessageLabels.cause(sender, message));
       if (decoded instanceof FencingMessage.History) {

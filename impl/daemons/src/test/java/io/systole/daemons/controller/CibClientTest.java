@@ -64,7 +64,7 @@ class CibClientTest extends DaemonClientTests {
     CibSummary summary = new CibSummary(EPOCH, new CibVersion(1, 2, 3), live, FIRST.digest());
     assertEquals(
         new ControllerEvent.CibStateChanged(
-            new HeldCib(summary, REPLICAS), new Epoch(8, OTHER), synchronised),
+            new HeldCib(summary, REPLICAS), new Epoch(8, OTHER), synchronised, Optional.empty()),
         heard.next());
   }
 
@@ -121,7 +121,7 @@ class CibClientTest extends DaemonClientTests {
             REPLICAS,
             quorate.equals("true")
                 ? Mandate.OF_QUORUM
-                : Mandate.none(new Obstacle("why", "how", true)));
+                : Mandate.none(new Obstacle("why", "how", Obstacle.Awaits.FENCING)));
     onLoop(() -> clients.cib().synchronise(order));
     Element asked =
         underEpoch("synchronise", "source", "n2", "replicas", "3@n2", "quorate", quorate);

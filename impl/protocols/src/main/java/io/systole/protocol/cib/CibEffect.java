@@ -1,5 +1,6 @@
 package io.systole.protocol.cib;
 
+import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.EditFault;
 import io.systole.cib.EditResult;
@@ -22,6 +23,9 @@ public sealed interface CibEffect {
    * on the write, until the answer arrives. So many changes can share one write.
    */
   record Store(StoredCib stored) implements CibEffect {}
+
+  /** This configuration has lost a round. No later {@link Store} may succeed before it is kept. */
+  record SetAside(Cib cib) implements CibEffect {}
 
   /** Storing failed; report {@link CibEvent.StoringRetried} after a while. */
   record RetryStoring() implements CibEffect {}

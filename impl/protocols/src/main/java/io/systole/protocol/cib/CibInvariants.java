@@ -47,7 +47,9 @@ public final class CibInvariants {
   private static boolean storedNotAhead(CibState state) {
     CibState.Mark kept = state.storage().kept();
     CibState.Mark wanted = state.copy().mark();
-    return wanted.position().covers(kept.position()) && wanted.seen().compareTo(kept.seen()) >= 0;
+    // A history with a lower version can win against a branch.
+    boolean ordered = wanted.lineage().isPresent() || wanted.position().covers(kept.position());
+    return ordered && wanted.seen().compareTo(kept.seen()) >= 0;
   }
 
   private static boolean promiseIsStored(CibState state) {

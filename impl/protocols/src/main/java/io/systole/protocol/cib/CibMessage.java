@@ -3,6 +3,7 @@ package io.systole.protocol.cib;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
+import io.systole.cib.lineage.Lineage;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OmittedIfEmpty;
@@ -43,8 +44,11 @@ public sealed interface CibMessage {
    *
    * @param promised whether the epoch is on its stable storage, so that it will take part in no
    *     older one whatever happens; only who has promised counts for the quorum
+   * @param lineage an older version sends none
    */
-  record Summary(Epoch epoch, boolean promised, CibSummary summary) implements CibMessage {}
+  record Summary(
+      Epoch epoch, boolean promised, CibSummary summary, @OmittedIfEmpty Optional<Lineage> lineage)
+      implements CibMessage {}
 
   /** The CIB for everybody, from who has the best. Ends the round. */
   record Snapshot(Epoch epoch, Cib cib) implements CibMessage {}

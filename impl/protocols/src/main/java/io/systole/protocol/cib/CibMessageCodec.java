@@ -7,10 +7,13 @@ import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.lineage.Lineage;
+import io.systole.cib.lineage.LineageCodec;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Epoch;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
+import java.util.Optional;
 
 /** Converts the messages between replicas to and from XML. */
 public final class CibMessageCodec {
@@ -49,10 +52,12 @@ public final class CibMessageCodec {
               epoch,
               EpochCodec.readView(message, "view", "view-creator"),
               EpochCodec.node(message, "source"),
-              flag(message, "quorate"),
+              flag(message, "quorate")
+                  || MandateCodec.keepers(message).flatMap(Keepers::basis).isPresent(),
               MandateCodec.keepers(message));
       case "summary" ->
-          new CibMessage.Summary(epoch, flag(message, "promised"), readSummary(message));
+          new CibMessage.Summary(
+              epoch, flag(message, "promised"), readSummary(message), lineage(message));
       case "snapshot" -> new CibMessage.Snapshot(epoch, Cib.of(only(message)));
       case "propose" ->
           new CibMessage.Propose(
@@ -68,9 +73,11 @@ public final class CibMessageCodec {
   private static Element write(CibMessage.SnapshotWanted wanted) {
     Element.Builder written = begin("snapshot-wanted", wanted);
     EpochCodec.write(wanted.view(), "view", "view-creator", written);
+    // An older replica must not take a term of survivors for that of a majority.
+    boolean ofSurvivors = wanted.keepers().flatMap(Keepers::basis).isPresent();
     written
         .attribute("source", wanted.source().value())
-        .attribute("quorate", Boolean.toString(wanted.quorate()));
+        .attribute("quorate", Boolean.toString(wanted.quorate() && !ofSurvivors));
     return MandateCodec.withKeepers(written.build(), wanted.keepers());
   }
 
@@ -78,6 +85,7 @@ public final class CibMessageCodec {
     CibSummary summary = message.summary();
     Element.Builder written = begin("summary", message);
     EpochCodec.write(summary.term(), "term", "term-coordinator", written);
+    message.lineage().map(LineageCodec::write).ifPresent(written::child);
     return written
         .attribute("promised", Boolean.toString(message.promised()))
         .attribute("version", summary.version().toString())
@@ -92,6 +100,11 @@ public final class CibMessageCodec {
         version(message),
         flag(message, "live"),
         digest(message));
+  }
+
+  private static Optional<Lineage> lineage(Element message) throws CibException {
+    Optional<Element> lineage = message.child("lineage");
+    return lineage.isPresent() ? Optional.of(LineageCodec.read(lineage.get())) : Optional.empty();
   }
 
   private static Element.Builder begin(String name, CibMessage message) {

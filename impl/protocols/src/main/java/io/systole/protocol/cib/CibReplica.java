@@ -147,7 +147,10 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
 
   private static Step<CibState, CibEffect> stored(CibState state, StoredCib stored) {
     Mark mark =
-        new Mark(new ConfigurationVersion(stored.term(), stored.cib().version()), stored.seen());
+        new Mark(
+            new ConfigurationVersion(stored.term(), stored.cib().version()),
+            stored.seen(),
+            stored.lineage());
     CibState kept = state.withStorage(new Storage(mark, Optional.empty(), false));
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     CibState said = kept;

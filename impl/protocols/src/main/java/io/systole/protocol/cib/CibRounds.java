@@ -32,10 +32,10 @@ final class CibRounds {
       effects.add(new CibEffect.TellNotSynchronised(order.get(), CibRefusal.STALE_EPOCH));
       order = Optional.empty();
     }
-    Copy copy = state.copy();
+
     CibState collecting =
         state
-            .withCopy(new Copy(copy.cib(), copy.live(), copy.term(), wanted.epoch()))
+            .withCopy(state.copy().promising(wanted.epoch()))
             .withOrder(order)
             .withKeepers(wanted.keepers())
             .withMode(
@@ -59,7 +59,11 @@ final class CibRounds {
     }
     effects.add(
         new CibEffect.Multicast(
-            new CibMessage.Summary(collecting.epoch(), promised, state.copy().summary())));
+            new CibMessage.Summary(
+                collecting.epoch(),
+                promised,
+                state.copy().summary(),
+                Optional.of(state.copy().descent()))));
     return state.withMode(
         new Mode.Collecting(
             collecting.epoch(),
@@ -94,11 +98,12 @@ final class CibRounds {
   /** Returns the node whose CIB all adopt, once all members have sent their summaries. */
   private static Optional<NodeName> source(View view, Mode.Collecting collecting) {
     return collecting.summaries().keySet().containsAll(view.members())
-        ? BestCib.choose(
-            ImmutableSortedMap.copyOfSorted(
-                Maps.transformValues(collecting.summaries(), CibMessage.Summary::summary)),
-            collecting.source())
+        ? Optional.of(histories(collecting).source())
         : Optional.empty();
+  }
+
+  private static Histories histories(Mode.Collecting collecting) {
+    return new Histories(collecting.summaries(), collecting.source());
   }
 
   static Step<CibState, CibEffect> installed(
@@ -115,22 +120,33 @@ final class CibRounds {
       return Step.refuse(state, CibRefusal.DAMAGED_SNAPSHOT);
     }
     boolean leads = leads(state, view, collecting);
-    Epoch term = leads ? collecting.epoch() : announced.summary().term();
+    Copy joined = histories(collecting).joined(snapshot.cib(), collecting.epoch());
+    ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
+    if (state.copy().isDisplacedBy(joined, state.self())) {
+      effects.add(new CibEffect.SetAside(state.copy().cib().withoutStatus()));
+    }
     CibState installed =
         state
-            .withCopy(new Copy(snapshot.cib(), true, term, collecting.epoch()))
+            .withCopy(leads ? joined.begun(state.keepers().flatMap(Keepers::survivors)) : joined)
             .withMode(new Mode.Synchronised(collecting.epoch(), leads))
             .withReports(ImmutableSortedMap.of());
     return leads
-        ? CibReplica.store(installed, ImmutableList.builder())
-        : withoutQuorum(installed, collecting.epoch(), collecting.quorate() && view.quorate());
+        ? CibReplica.store(installed, effects)
+        : withoutQuorum(installed, collecting.epoch(), wantsTerm(state, view, collecting), effects);
   }
 
   /** Whether the round may begin a term: a quorum will never take part in an older one. */
   private static boolean leads(CibState state, View view, Mode.Collecting collecting) {
     Set<NodeName> promised =
         Maps.filterValues(collecting.summaries(), CibMessage.Summary::promised).keySet();
-    return collecting.quorate() && view.quorate() && WriteQuorum.isReached(state, promised);
+    return wantsTerm(state, view, collecting) && WriteQuorum.isReached(state, promised);
+  }
+
+  /** Survivors need no quorum of the engine. A replica of an older version ignores their term. */
+  private static boolean wantsTerm(CibState state, View view, Mode.Collecting collecting) {
+    return state.keepers().flatMap(Keepers::basis).isPresent()
+        ? histories(collecting).areComparable()
+        : collecting.quorate() && view.quorate();
   }
 
   /**
@@ -140,8 +156,7 @@ final class CibRounds {
    *     controller has to begin another round, for nothing else would ever begin a term
    */
   private static Step<CibState, CibEffect> withoutQuorum(
-      CibState state, Epoch epoch, boolean missed) {
-    ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
+      CibState state, Epoch epoch, boolean missed, ImmutableList.Builder<CibEffect> effects) {
     CibState told = CibProposals.giveUpApplied(state, effects);
     if (state.order().equals(Optional.of(epoch))) {
       effects.add(

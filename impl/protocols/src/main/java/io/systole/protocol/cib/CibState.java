@@ -4,6 +4,9 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.LinePosition;
+import io.systole.cib.lineage.Lineage;
+import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OmittedIfEmpty;
@@ -38,7 +41,7 @@ public record CibState(
 
   /** A replica that was just started, with what is on its stable storage. */
   public static CibState initial(NodeName self, StoredCib stored) {
-    Copy copy = new Copy(stored.cib(), false, stored.term(), stored.seen());
+    Copy copy = new Copy(stored.cib(), false, stored.term(), stored.seen(), stored.lineage());
     return new CibState(
         self,
         copy,
@@ -57,24 +60,54 @@ public record CibState(
    * @param live whether the status is in it
    * @param term the epoch in which the configuration was last changed or made everybody's
    * @param seen the greatest epoch that the replica has seen
+   * @param lineage empty while the term and the CIB imply it
    */
-  public record Copy(Cib cib, boolean live, Epoch term, Epoch seen) {
+  public record Copy(
+      Cib cib, boolean live, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
 
     /** Returns the mark that stable storage must reach for this copy to survive a crash. */
     public Mark mark() {
-      return new Mark(new ConfigurationVersion(term, cib.version()), seen);
+      return new Mark(new ConfigurationVersion(term, cib.version()), seen, lineage);
     }
 
     public CibSummary summary() {
       return new CibSummary(term, cib.version(), live, cib.digest());
     }
 
-    StoredCib stored() {
-      return new StoredCib(cib, term, seen);
+    /** The lineage, also if it is implied. */
+    public Lineage descent() {
+      return lineage.orElseGet(() -> Lineage.plain(LinePosition.of(term, cib)));
     }
 
-    Copy with(Cib newCib) {
-      return new Copy(newCib, live, term, seen);
+    StoredCib stored() {
+      return new StoredCib(cib, term, seen, lineage);
+    }
+
+    Copy promising(Epoch round) {
+      return new Copy(cib, live, term, round, lineage);
+    }
+
+    /** This copy in a term of the epoch that it has seen. Spec: {@code HistoriesNode!Begun}. */
+    public Copy begun(Optional<Survivors> survivors) {
+      Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
+      return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));
+    }
+
+    /** This copy after a change. Spec: {@code HistoriesNode!Changed}. */
+    public Copy with(Cib after) {
+      boolean same = after.version().ofConfiguration().equals(cib.version().ofConfiguration());
+      return new Copy(
+          after,
+          live,
+          term,
+          seen,
+          same ? lineage : lineage.map(known -> known.changed(LinePosition.of(term, after))));
+    }
+
+    /** Whether a node sets this copy aside for another. Spec: {@code HistoriesNode!SetsAside}. */
+    public boolean isDisplacedBy(Copy joined, NodeName node) {
+      return joined.descent().displaces(node, descent())
+          && !joined.cib.configurationDigest().equals(cib.configurationDigest());
     }
   }
 
@@ -114,7 +147,8 @@ public record CibState(
    *
    * @param seen the greatest epoch that the replica has promised to
    */
-  public record Mark(ConfigurationVersion position, Epoch seen) {}
+  public record Mark(
+      ConfigurationVersion position, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {}
 
   /**
    * Stable storage.

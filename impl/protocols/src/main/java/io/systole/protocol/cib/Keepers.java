@@ -4,7 +4,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
+import io.systole.cib.lineage.Basis;
+import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,11 +16,22 @@ import java.util.Set;
  * alone does not show which nodes have handed their votes over.
  *
  * @param needed how many of {@code nodes} have to promise the term and to store each change
+ * @param basis present if they hold no majority of the votes
  */
-public record Keepers(ImmutableSortedSet<NodeName> nodes, int needed) {
+public record Keepers(
+    ImmutableSortedSet<NodeName> nodes, int needed, @OmittedIfEmpty Optional<Basis> basis) {
 
   public Keepers {
     checkArgument(needed >= 1 && needed <= nodes.size(), "%s of %s are needed", needed, nodes);
+  }
+
+  /** Keepers that hold a majority of the votes. */
+  public Keepers(ImmutableSortedSet<NodeName> nodes, int needed) {
+    this(nodes, needed, Optional.empty());
+  }
+
+  public Optional<Survivors> survivors() {
+    return basis.map(known -> new Survivors(nodes, known));
   }
 
   /** Whether enough keepers are among {@code replicas}. */

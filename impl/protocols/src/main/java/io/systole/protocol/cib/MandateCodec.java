@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.lineage.Basis;
+import io.systole.cib.lineage.LineageCodec;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -18,7 +20,9 @@ public final class MandateCodec {
       return message;
     }
     Element.Builder written =
-        Element.builder("keepers").attribute("needed", keepers.get().needed());
+        Element.builder("keepers")
+            .attribute("needed", keepers.get().needed())
+            .attribute("basis", keepers.get().basis().map(LineageCodec::word));
     keepers
         .get()
         .nodes()
@@ -46,7 +50,11 @@ public final class MandateCodec {
       throw new CibException(
           message.line(), "needed of <keepers> is a number from 1 to the number of keepers");
     }
-    return Optional.of(new Keepers(nodes, needed));
+    Optional<Basis> basis =
+        keepers.get().has("basis")
+            ? Optional.of(LineageCodec.basis(keepers.get()))
+            : Optional.empty();
+    return Optional.of(new Keepers(nodes, needed, basis));
   }
 
   public static Element withObstacle(Element message, Optional<Obstacle> obstacle) {
@@ -56,7 +64,12 @@ public final class MandateCodec {
                 Element.builder("obstacle")
                     .attribute("reason", known.reason())
                     .attribute("remedy", known.remedy())
-                    .attribute("awaits-fencing", Boolean.toString(known.awaitsFencing()))
+                    .attribute(
+                        "awaits-fencing",
+                        Boolean.toString(known.awaits() == Obstacle.Awaits.FENCING))
+                    .attribute(
+                        "awaits-consent",
+                        Boolean.toString(known.awaits() == Obstacle.Awaits.CONSENT))
                     .build()))
         .orElse(message);
   }
@@ -68,6 +81,15 @@ public final class MandateCodec {
             new Obstacle(
                 obstacle.attribute("reason", ""),
                 obstacle.attribute("remedy", ""),
-                obstacle.attribute("awaits-fencing", "").equals("true")));
+                awaits(obstacle)));
+  }
+
+  private static Obstacle.Awaits awaits(Element obstacle) {
+    if (obstacle.attribute("awaits-fencing", "").equals("true")) {
+      return Obstacle.Awaits.FENCING;
+    }
+    return obstacle.attribute("awaits-consent", "").equals("true")
+        ? Obstacle.Awaits.CONSENT
+        : Obstacle.Awaits.NOTHING;
   }
 }

@@ -80,8 +80,7 @@ final class CertainFencing {
       LocalDaemons daemons, NodeName node, Epoch round) {
     OptionValues options = daemons.options();
     Element configuration = daemons.cib().configuration();
-    String action =
-        options.choice(ClusterOption.FENCING_ACTION).equals("reboot") ? "reboot" : "off";
+
     boolean certain =
         options.flag(ClusterOption.FENCING_ENABLED)
             && options.duration(ClusterOption.PRIORITY_FENCING_DELAY).isZero()
@@ -89,9 +88,7 @@ final class CertainFencing {
             && !FenceDevices.all(daemons.cib().root()).isEmpty()
             && configuration.descendants().noneMatch(CertainFencing::suspendsManagement);
     return certain
-        ? Optional.of(
-            new ControllerEffect.Fence(
-                round, node, action, options.duration(ClusterOption.FENCING_TIMEOUT)))
+        ? Optional.of(FencingEffectHandler.unplanned(options, node, round))
         : Optional.empty();
   }
 

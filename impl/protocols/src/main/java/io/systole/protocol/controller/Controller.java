@@ -97,6 +97,8 @@ public final class Controller
         step.stepJoin(new JoinEvent.SynchroniseFailed(failed.epoch()));
       }
       case ControllerEvent.DiskChanged changed -> SickNodes.diskChanged(step, changed.fault());
+      case ControllerEvent.NoticesChanged changed ->
+          SickNodes.noticesChanged(step, changed.notices());
       case ControllerEvent.CibRoundRefused refused ->
           step.stepJoin(new JoinEvent.RoundRefused(refused.epoch()));
       case ControllerEvent.NodesListed listed -> NodeList.read(step, listed.list());
@@ -117,6 +119,7 @@ public final class Controller
       case ControllerEvent.FenceEnded ended -> EarlyFencing.ended(step, ended);
       case ControllerEvent.EarlyFencingDeclined declined -> EarlyFencing.declined(step, declined);
       case ControllerEvent.FencingHeard heard -> fencingHeard(step, heard);
+      case ControllerEvent.ConfirmedOff(NodeName node) -> LeadershipRules.confirmedOff(step, node);
       case ControllerEvent.FencingsRemembered past -> RestlessNodes.remember(step, past);
       case ControllerEvent.AttributeChanged changed -> attributeChanged(step, changed);
       case ControllerEvent.AttributesTold told -> attributesTold(step, told);
@@ -128,7 +131,7 @@ public final class Controller
   private static void viewChanged(StepContext step, View view) {
     DcLifecycle.stop(step);
     step.set(step.state().withHealth(step.state().health().withGroups(true)));
-    step.set(step.state().withLeadership(step.state().leadership().seeing(view.quorate())));
+    LeadershipRules.viewChanged(step, view);
     if (step.state().join().view().filter(old -> old.quorate() != view.quorate()).isPresent()) {
       step.set(step.state().withDaemons(step.state().daemons().pushingAnew()));
     }
@@ -241,6 +244,7 @@ public final class Controller
       case CIB -> {
         CibProposer.lost(step);
         SickNodes.diskChanged(step, Optional.empty());
+        SickNodes.noticesChanged(step, ReplicaNotices.NONE);
         step.stepJoin(new JoinEvent.CibLost());
         // Only the request under way can fail; at any other point of the round this is refused.
         Optional<Epoch> round = step.state().join().round().map(JoinRound::epoch);
@@ -289,7 +293,7 @@ public final class Controller
 
   private static void cibStateChanged(StepContext step, ControllerEvent.CibStateChanged changed) {
     step.set(step.state().withDaemons(step.state().daemons().inStep(changed.synchronised())));
-    LeadershipRules.told(step, changed);
+    LeadershipRules.replicaChanged(step, changed.survivors());
     if (changed.synchronised()) {
       CibProposer.rested(step);
     }

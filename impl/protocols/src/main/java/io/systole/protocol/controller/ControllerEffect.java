@@ -152,4 +152,7 @@ public sealed interface ControllerEffect {
    * epoch before. The answer is {@link ControllerEvent.EarlyFencingDeclined} then.
    */
   record FenceEarly(Fence fence) implements ControllerEffect {}
+
+  /** Log a condition that only an administrator can end. */
+  record Warn(String text) implements ControllerEffect {}
 }

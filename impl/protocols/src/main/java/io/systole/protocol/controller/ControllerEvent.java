@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -53,7 +54,8 @@ public sealed interface ControllerEvent {
    * @param seen the greatest epoch that it has seen, in this run or an earlier one
    * @param synchronised whether it accepts changes; false after each change of the replicas' view
    */
-  record CibStateChanged(HeldCib held, Epoch seen, boolean synchronised)
+  record CibStateChanged(
+      HeldCib held, Epoch seen, boolean synchronised, Optional<Survivors> survivors)
       implements ControllerEvent {}
 
   /** All replicas now have the CIB that was chosen under {@code epoch}. */
@@ -199,4 +201,10 @@ public sealed interface ControllerEvent {
 
   /** The fencer has not begun a {@link ControllerEffect.FenceEarly}. */
   record EarlyFencingDeclined(Epoch epoch, NodeName target) implements ControllerEvent {}
+
+  /** An administrator has confirmed that the node is off. Its {@link FencingHeard} follows. */
+  record ConfirmedOff(NodeName node) implements ControllerEvent {}
+
+  /** This node's replica has other notices for the status. */
+  record NoticesChanged(ReplicaNotices notices) implements ControllerEvent {}
 }

@@ -2,6 +2,7 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibSection;
@@ -82,6 +83,11 @@ final class DcLifecycle {
   /** All members have confirmed the join. Records that in the CIB, and then asks the scheduler. */
   static void begin(StepContext step, JoinEffect.CompleteJoin complete) {
     View view = step.state().join().view().orElseThrow();
+    // A confirmation may have come while there was no DC.
+    for (NodeName off :
+        Sets.difference(step.state().leadership().part().confirmedOff(), view.nodes())) {
+      step.set(step.state().withNodes(step.state().nodes().fenced(off, complete.epoch().number())));
+    }
     MissingControllers.roundCompleted(step, view);
     ImmutableSortedSet<NodeName> returning = step.state().nodes().awaited();
     boolean held = !returning.isEmpty() && !anyToFence(step, view);
@@ -162,6 +168,9 @@ final class DcLifecycle {
           .filter(node -> !view.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> gone(step, view, state, node, edits));
     }
+    NodeStates.obstacle(
+            cib, NodeIds.of(step, step.self()), step.self(), step.state().leadership().obstacle())
+        .ifPresent(edits::add);
     // A node that was never seen has no state. Without one it would be fenced again.
     NodeTracker presence = step.state().nodes();
     for (NodeName node : presence.fencings().keySet()) {

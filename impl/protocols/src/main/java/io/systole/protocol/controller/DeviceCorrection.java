@@ -2,7 +2,6 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
-import io.systole.cib.options.ClusterOption;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -32,8 +31,11 @@ final class DeviceCorrection {
     }
     FenceDeviceConfig.push(step);
     View view = step.state().join().view().orElseThrow();
+    boolean mayFence = view.quorate() || step.state().daemons().ignoresQuorum();
     for (NodeName node : Sets.difference(step.constants().nodes().keySet(), view.nodes())) {
-      if (view.quorate() && !step.state().nodes().isFenced(node)) {
+      if (mayFence
+          && !step.state().nodes().isFenced(node)
+          && !NodeStates.isExpectedDown(step.state().daemons().cib(), node)) {
         fenceAgain(step, node);
       }
     }
@@ -48,12 +50,7 @@ final class DeviceCorrection {
           step, "a change of the fence devices waits for the fencing of " + node);
       return;
     }
-    step.emit(
-        new ControllerEffect.Fence(
-            step.state().seen(),
-            node,
-            daemons.options().choice(ClusterOption.FENCING_ACTION),
-            daemons.options().duration(ClusterOption.FENCING_TIMEOUT)));
+    step.emit(FencingEffectHandler.unplanned(daemons.options(), node, step.state().seen()));
   }
 
   private static Element devices(StepContext step) {

@@ -6,6 +6,7 @@ import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.OptionValues;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.DcState.PlannedFencing;
@@ -65,6 +66,14 @@ final class FencingEffectHandler {
     if (!EarlyFencing.isRequested(step, target)) {
       ask(step, target, fencing);
     }
+  }
+
+  /** The request for a fencing that no plan contains. */
+  static ControllerEffect.Fence unplanned(OptionValues options, NodeName target, Epoch epoch) {
+    String action =
+        options.choice(ClusterOption.FENCING_ACTION).equals("reboot") ? "reboot" : "off";
+    return new ControllerEffect.Fence(
+        epoch, target, action, options.duration(ClusterOption.FENCING_TIMEOUT));
   }
 
   static boolean isBeingFenced(DcState dc, NodeName node) {

@@ -40,7 +40,7 @@ final class JoinEffectHandler {
     step.startTimer(Timer.Kind.SYNCHRONISATION);
     Mandate mandate = LeadershipRules.mandate(step);
     step.set(
-        step.state().withLeadership(step.state().leadership().ordered(wanted.epoch(), mandate)));
+        step.state().withLeadership(step.state().leadership().ordering(wanted.epoch(), mandate)));
     step.emit(
         new ControllerEffect.SynchroniseCib(
             wanted.epoch(), wanted.source(), wanted.replicas(), mandate));

@@ -1,7 +1,8 @@
 package io.systole.protocol.controller;
 
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
+import io.systole.cib.lineage.Basis;
+import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -18,25 +19,21 @@ import io.systole.protocol.join.JoinState;
 import io.systole.protocol.join.MemberPhase;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Whether this DC's rounds may begin a term of the CIB, so that changes of the configuration are
  * acknowledged.
  *
  * <p>A majority of the cluster's nodes may: any two have a node in common, which has what was
- * acknowledged. Of two nodes one may, too, but only when it stands in for the majority: it has had
- * the other fenced, and it had been in step with it before. The engine alone calls either half of
- * two nodes quorate; were that enough, both halves of a partition would begin terms, and the term
- * of the one that is about to be fenced may be the greater one. That a node was in step means that
- * it is not the loser of the time before, which came back, met the winner, and lost it again before
- * it learned what the winner had done.
+ * acknowledged. Fewer nodes need another basis ({@link Part}).
  *
  * <p>Where the engine may call a minority quorate, the DC counts votes instead of nodes. A node
  * that leaves in order hands its vote to the rest ({@link VoteHandover}).
  *
  * <p>Being quorate is enough for all else, above all for fencing, which is what decides.
  *
- * <p>Spec: {@code LeadershipNode!MayLead}, {@code HandoverNode!Keepers}.
+ * <p>Spec: {@code Survivors!Basis}, {@code HandoverNode!Keepers}.
  */
 public final class LeadershipRules {
 
@@ -55,9 +52,11 @@ public final class LeadershipRules {
         Sets.filter(
             round.phases().keySet(),
             node -> round.phase(node) != JoinPhase.NONE && round.phase(node) != JoinPhase.WELCOMED);
-    Optional<Mandate> mandate = view.quorate() ? ofQuorate(step, view, present) : Optional.empty();
+    PartFacts facts = new PartFacts(step.state(), step.constants(), present);
+    Optional<Mandate> mandate =
+        byVotes(step, view, present).or(() -> byNodes(step, view, present, facts));
     if (mandate.isEmpty()) {
-      return Mandate.none(Obstacles.of(step, view, present));
+      return Mandate.none(Obstacles.of(step, view, facts));
     }
     Set<NodeName> withoutDisk = SickNodes.withoutDisk(step, view);
     Set<NodeName> storing = Sets.difference(withReplica(view, step.state()), withoutDisk);
@@ -72,57 +71,47 @@ public final class LeadershipRules {
         : Mandate.none(Obstacles.ofDisks(withoutDisk));
   }
 
-  private static Optional<Mandate> ofQuorate(StepContext step, View view, Set<NodeName> present) {
-    ControllerState state = step.state();
-    VoteRules rules = VoteHandover.rules(step);
-    VoteLedger ledger = state.leadership().ledger();
-    boolean two = rules.all().size() == 2;
-    if (VoteHandover.counts(step, present)) {
-      Optional<Keepers> keepers =
-          rules.keepers(ledger.known(), present, ledger.reporting(VoteReport::withheld));
-      if (keepers.isPresent() || !two) {
-        return keepers.map(Mandate::of);
-      }
+  private static Optional<Mandate> byVotes(StepContext step, View view, Set<NodeName> present) {
+    VoteLedger ledger = step.state().leadership().ledger();
+    if (!view.quorate() || !VoteHandover.counts(step, present)) {
+      return Optional.empty();
     }
-    if (isMajority(rules.all(), view)) {
-      return isSurvivor(step, view)
-          ? Optional.of(Mandate.of(new Keepers(ImmutableSortedSet.of(step.self()), 1)))
-          : Optional.of(Mandate.OF_QUORUM).filter(_ -> !isDeserted(view, state));
-    }
-    boolean alone =
-        rules.leadsByFencing(ledger.intended(), step.self())
-            && mayLeadAlone(
-                state.leadership(),
-                Sets.difference(rules.all(), view.nodes()).stream()
-                    .allMatch(state.nodes()::isFenced),
-                state.join().held().map(HeldCib::replicas));
-    return Optional.of(Mandate.OF_QUORUM).filter(_ -> alone);
+    return VoteHandover.rules(step)
+        .keepers(ledger.known(), present, ledger.reporting(VoteReport::withheld))
+        .map(Mandate::of);
   }
 
-  /**
-   * Whether the other of two nodes was fenced, and only its engine is back.
-   *
-   * <p>Spec: {@code Handover!Mandate}.
-   */
-  private static boolean isSurvivor(StepContext step, View view) {
-    LeadershipHistory standing = step.state().leadership();
-    VoteRules rules = VoteHandover.rules(step);
-    Set<NodeName> absent = Sets.difference(rules.all(), view.members());
-    return rules.leadsByFencing(standing.ledger().intended(), step.self())
-        && mayLeadAlone(
-            standing, absent.stream().anyMatch(step.state().nodes()::isFenced), Optional.empty());
+  /** The replica of a node without a controller still counts, unless that node is down. */
+  private static Optional<Mandate> byNodes(
+      StepContext step, View view, Set<NodeName> present, PartFacts facts) {
+    Optional<Mandate> majority = byReplicas(step, view, present);
+    if (present.isEmpty()
+        || (majority.isPresent() && VoteHandover.rules(step).isMajority(present))) {
+      return majority;
+    }
+    Part part = facts.part();
+    return part.basis()
+        .filter(basis -> basis != Basis.UNFENCED || majority.isEmpty())
+        .map(
+            basis -> Mandate.of(new Keepers(part.nodes(), part.nodes().size(), Optional.of(basis))))
+        .or(() -> majority);
   }
 
-  /**
-   * Whether one node of two may begin a term.
-   *
-   * @param fenced whether the other was fenced since it was last a member
-   * @param replicas the present view of the replicas
-   */
-  public static boolean mayLeadAlone(
-      LeadershipHistory standing, boolean fenced, Optional<ViewId> replicas) {
-    boolean ledHere = replicas.isPresent() && standing.ledIn().equals(replicas);
-    return (standing.inStep() && fenced) || ledHere;
+  private static Optional<Mandate> byReplicas(StepContext step, View view, Set<NodeName> present) {
+    VoteRules rules = VoteHandover.rules(step);
+    boolean votesDecide = VoteHandover.counts(step, present) && rules.all().size() != 2;
+    if (votesDecide
+        || !rules.isMajority(view.nodes())
+        || isDeserted(view, step.state())
+        || !view.quorate()) {
+      return Optional.empty();
+    }
+    if (WriteQuorum.needed(view) >= rules.majority()) {
+      return Optional.of(Mandate.OF_QUORUM);
+    }
+    // Lowered expected votes must not lower the number of copies.
+    return Optional.of(Mandate.of(new Keepers(view.nodes(), rules.majority())))
+        .filter(_ -> rules.isMajority(withReplica(view, step.state())));
   }
 
   /**
@@ -162,10 +151,6 @@ public final class LeadershipRules {
     step.set(step.state().withLeadership(step.state().leadership().failingIn(replicas)));
   }
 
-  private static boolean isMajority(ImmutableSortedSet<NodeName> all, View view) {
-    return 2 * Sets.intersection(all, view.nodes()).size() > all.size();
-  }
-
   /** All that the acknowledgement names have the CIB of this round. */
   static void acknowledged(StepContext step, JoinMessage.JoinAck ack, Optional<Keepers> keepers) {
     JoinState join = step.state().join();
@@ -174,38 +159,72 @@ public final class LeadershipRules {
             && join.offer().equals(Optional.of(ack.epoch()))
             && join.view().filter(View::quorate).isPresent();
     if (taken) {
-      boolean all =
-          ack.to().containsAll(step.constants().nodes().keySet())
-              && !VoteHandover.beganNoTerm(step, ack, keepers);
-      step.set(step.state().withLeadership(step.state().leadership().acknowledged(all)));
+      boolean term = !VoteHandover.beganNoTerm(step, ack, keepers);
+      if (keepers.isPresent() || (term && VoteHandover.rules(step).isMajority(ack.to()))) {
+        remember(step, memory -> memory.inStepWith(ack.to()));
+      }
+      boolean all = term && ack.to().containsAll(step.constants().nodes().keySet());
       VoteHandover.acknowledged(step, ack, keepers, all);
     }
   }
 
-  /**
-   * Handles a state report of this node's CIB manager. The manager accepts configuration changes if
-   * its CIB's term is the round in which it was last synchronised, which is the greatest epoch that
-   * it has seen.
-   */
-  static void told(StepContext step, ControllerEvent.CibStateChanged told) {
-    if (told.synchronised() && told.held().summary().term().equals(told.seen())) {
-      step.set(
-          step.state().withLeadership(step.state().leadership().leadingIn(told.held().replicas())));
+  /** To be called before the join receives the view. */
+  static void viewChanged(StepContext step, View view) {
+    boolean arrival =
+        step.state()
+            .join()
+            .view()
+            .filter(old ->
+                !old.nodes().containsAll(view.nodes())
+                    || !old.members().containsAll(view.members()))
+            .isPresent();
+    step.set(step.state().withLeadership(step.state().leadership().seeing(view.quorate())));
+    remember(step, memory -> memory.seeing(view.nodes(), arrival));
+  }
+
+  /** An administrator has confirmed that a node is off. */
+  static void confirmedOff(StepContext step, NodeName node) {
+    if (step.constants().nodes().containsKey(node)
+        && step.state().join().view().filter(view -> !view.members().contains(node)).isPresent()) {
+      remember(step, memory -> memory.confirming(node));
     }
   }
 
+  static void replicaChanged(StepContext step, Optional<Survivors> survivors) {
+    remember(step, memory -> memory.holding(survivors));
+  }
+
+  private static void remember(StepContext step, UnaryOperator<PartMemory> change) {
+    LeadershipHistory history = step.state().leadership();
+    step.set(step.state().withLeadership(history.with(change.apply(history.part()))));
+  }
+
   /**
-   * Begins a round for the whole cluster if the last was for a part of it, and that has changed.
+   * Begins another round if the last has no term, or one before a fencing, and that has changed.
    */
   static void beginAnew(StepContext step) {
-    Optional<Epoch> round =
-        step.state()
-            .dc()
-            .map(DcState::epoch)
-            .filter(epoch -> step.state().leadership().forPart().equals(Optional.of(epoch)));
-    if (round.isPresent() && mayLead(step)) {
-      step.stepJoin(new JoinEvent.RoundWanted(round.get()));
+    Optional<Epoch> round = step.state().dc().map(DcState::epoch);
+    step.state()
+        .leadership()
+        .ordered()
+        .filter(order ->
+            round.equals(Optional.of(order.round())) && step.state().join().round().isPresent())
+        .filter(order -> order.mandate().isProvisional() && isOutdated(step, order.mandate()))
+        .ifPresent(order -> step.stepJoin(new JoinEvent.RoundWanted(order.round())));
+  }
+
+  private static boolean isOutdated(StepContext step, Mandate ordered) {
+    Mandate now = mandate(step);
+    if (now.leads()) {
+      return !ordered.leads() || !now.basis().equals(ordered.basis());
     }
+    // A member that drops out of each round would cause rounds without end.
+    return now.holdsOtherChangesThan(ordered)
+        && step.state()
+            .dc()
+            .orElseThrow()
+            .members()
+            .equals(step.state().join().view().orElseThrow().members());
   }
 
   /** A disk may fail after its promise. The round would then wait for its copy for ever. */
@@ -224,7 +243,7 @@ public final class LeadershipRules {
   private static Optional<Epoch> lackingDisks(StepContext step, JoinStage stage) {
     JoinState join = step.state().join();
     return join.round()
-        .filter(round -> round.stage() == stage && step.state().leadership().forPart().isEmpty())
+        .filter(round -> round.stage() == stage && step.state().leadership().obstacle().isEmpty())
         .filter(_ ->
             !SickNodes.withoutDisk(step, join.view().orElseThrow()).isEmpty() && !mayLead(step))
         .map(JoinRound::epoch);

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
+import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -144,5 +145,9 @@ public record LocalDaemons(
     return attributes
         .map(all -> all.getOrDefault(node, ImmutableSortedMap.of()))
         .orElse(ImmutableSortedMap.of());
+  }
+
+  boolean ignoresQuorum() {
+    return options().choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore");
   }
 }

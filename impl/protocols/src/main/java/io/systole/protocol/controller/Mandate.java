@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.lineage.Basis;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.cib.Obstacle;
 import java.util.Optional;
@@ -26,5 +27,23 @@ public record Mandate(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
 
   public boolean leads() {
     return obstacle.isEmpty();
+  }
+
+  /** Present for a term without a majority. */
+  public Optional<Basis> basis() {
+    return keepers.flatMap(Keepers::basis);
+  }
+
+  /** Whether neither mandate has a term, and other changes wait under each. */
+  boolean holdsOtherChangesThan(Mandate other) {
+    return obstacle.isPresent()
+        && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();
+  }
+
+  /**
+   * Whether a fencing, a confirmation or an option can lead to another mandate in the same view.
+   */
+  boolean isProvisional() {
+    return !leads() || basis().equals(Optional.of(Basis.UNFENCED));
   }
 }

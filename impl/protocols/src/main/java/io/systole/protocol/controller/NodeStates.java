@@ -5,10 +5,12 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.cib.Obstacle;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes {@code <node_state>}, with Pacemaker's values. A node that was expected to be a
@@ -88,6 +90,24 @@ final class NodeStates {
   /** Why a node takes no orders; empty if nothing is wrong. */
   static CibEdit fault(String id, String reason) {
     return modify(Element.of("node_state", "id", id, NodeState.FAULT, reason));
+  }
+
+  /** Records in the DC's state why its round has begun no term, unless the CIB has that. */
+  static Optional<CibEdit> obstacle(Cib cib, String id, NodeName dc, Optional<Obstacle> obstacle) {
+    Element wanted =
+        Element.of(
+            "node_state",
+            "id",
+            id,
+            NodeState.OBSTACLE,
+            obstacle.map(Obstacle::reason).orElse(""),
+            NodeState.REMEDY,
+            obstacle.map(Obstacle::remedy).orElse(""));
+    Element state = cib.nodeState(dc).orElse(Element.of("node_state"));
+    boolean known =
+        Stream.of(NodeState.OBSTACLE, NodeState.REMEDY)
+            .allMatch(name -> state.attribute(name, "").equals(wanted.attribute(name, "")));
+    return known ? Optional.empty() : Optional.of(modify(wanted));
   }
 
   /** Whether the CIB still has the node as a part of the cluster. */

@@ -11,34 +11,45 @@ import java.util.Optional;
  * @param awaited daemons that are away or owe an answer, while their time runs
  * @param overdue daemons whose time is over
  * @param disk why the replica can't store the CIB
+ * @param notices of the replica
  */
 public record OwnHealth(
     boolean inGroups,
     ImmutableSortedSet<Service> awaited,
     ImmutableSortedSet<Service> overdue,
-    Optional<String> disk) {
+    Optional<String> disk,
+    ReplicaNotices notices) {
 
   static final OwnHealth NONE =
-      new OwnHealth(false, ImmutableSortedSet.of(), ImmutableSortedSet.of(), Optional.empty());
+      new OwnHealth(
+          false,
+          ImmutableSortedSet.of(),
+          ImmutableSortedSet.of(),
+          Optional.empty(),
+          ReplicaNotices.NONE);
 
   OwnHealth withGroups(boolean member) {
-    return new OwnHealth(member, awaited, overdue, disk);
+    return new OwnHealth(member, awaited, overdue, disk, notices);
   }
 
   OwnHealth withDisk(Optional<String> fault) {
-    return new OwnHealth(inGroups, awaited, overdue, fault);
+    return new OwnHealth(inGroups, awaited, overdue, fault, notices);
+  }
+
+  OwnHealth with(ReplicaNotices next) {
+    return new OwnHealth(inGroups, awaited, overdue, disk, next);
   }
 
   OwnHealth awaiting(Service daemon) {
-    return new OwnHealth(inGroups, plus(awaited, daemon), overdue, disk);
+    return new OwnHealth(inGroups, plus(awaited, daemon), overdue, disk, notices);
   }
 
   OwnHealth givingUp(Service daemon) {
-    return new OwnHealth(inGroups, minus(awaited, daemon), plus(overdue, daemon), disk);
+    return new OwnHealth(inGroups, minus(awaited, daemon), plus(overdue, daemon), disk, notices);
   }
 
   OwnHealth answered(Service daemon) {
-    return new OwnHealth(inGroups, minus(awaited, daemon), minus(overdue, daemon), disk);
+    return new OwnHealth(inGroups, minus(awaited, daemon), minus(overdue, daemon), disk, notices);
   }
 
   /** Why this controller stands aside. */

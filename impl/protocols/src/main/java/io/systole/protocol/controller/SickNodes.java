@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
@@ -18,6 +19,10 @@ final class SickNodes {
   /** Why a controller stands aside. */
   private static final String DAEMON_FAULT = "#sick-daemon";
 
+  private static final ImmutableSet<String> REPORTED =
+      ImmutableSet.of(
+          NodeState.DISK_FAULT, DAEMON_FAULT, NodeState.WAITING_CHANGES, NodeState.SET_ASIDE);
+
   private SickNodes() {}
 
   static void diskChanged(StepContext step, Optional<String> fault) {
@@ -27,11 +32,20 @@ final class SickNodes {
     }
   }
 
+  static void noticesChanged(StepContext step, ReplicaNotices notices) {
+    if (!notices.equals(step.state().health().notices())) {
+      step.set(step.state().withHealth(step.state().health().with(notices)));
+      report(step);
+    }
+  }
+
   /** Makes this node's attributes agree with its faults. */
   static void report(StepContext step) {
     if (step.state().daemons().attributes().isPresent()) {
       report(step, NodeState.DISK_FAULT, step.state().health().disk());
       report(step, DAEMON_FAULT, step.state().health().daemonFault());
+      report(step, NodeState.WAITING_CHANGES, step.state().health().notices().waiting());
+      report(step, NodeState.SET_ASIDE, step.state().health().notices().setAside());
     }
   }
 
@@ -44,7 +58,7 @@ final class SickNodes {
   /** The DC purges the attributes of a node that it takes for down, so a node repeats its own. */
   static void attributeChanged(StepContext step, ControllerEvent.AttributeChanged changed) {
     boolean ofDisk = changed.name().equals(NodeState.DISK_FAULT);
-    if (changed.node().equals(step.self()) && (ofDisk || changed.name().equals(DAEMON_FAULT))) {
+    if (changed.node().equals(step.self()) && REPORTED.contains(changed.name())) {
       report(step);
     }
     if (ofDisk && changed.value().isPresent() && step.state().join().round().isPresent()) {

@@ -1,13 +1,13 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.election.ElectionPhase;
 import io.systole.protocol.election.ElectionState;
 import io.systole.protocol.join.JoinStage;
+import java.util.Optional;
 
 /**
  * Fences a member that does not vote. Corosync keeps a process in its groups for as long as it
@@ -40,20 +40,40 @@ final class SilentMembers {
     step.startTimer(Timer.Kind.SILENCE);
     ControllerState state = step.state();
     ImmutableSortedSet<NodeName> voters = state.election().votes().keySet();
-    ImmutableSortedSet<NodeName> members = state.election().members();
-    if (state.join().view().filter(View::quorate).isEmpty()
-        || !state.daemons().has(Service.FENCER)
-        || state.seen().number() == 0
-        || 2 * voters.size() < members.size()
-        || !voters.contains(step.self())) {
+    LocalDaemons daemons = state.daemons();
+    boolean mayFence =
+        state.join().view().filter(View::quorate).isPresent() || daemons.ignoresQuorum();
+    LastResort rule =
+        new LastResort(state.election().members(), voters, mayFence, daemons.options());
+    if (!voters.contains(step.self())
+        || !step.self().equals(rule.requester(state.seen().coordinator()))) {
       return;
     }
-    NodeName last = state.seen().coordinator();
-    if (step.self().equals(voters.contains(last) ? last : voters.first())) {
-      for (NodeName silent : Sets.difference(members, voters)) {
-        CertainFencing.request(state.daemons(), silent, state.seen()).ifPresent(step::emit);
-      }
+    Optional<String> objection = rule.objection().or(() -> inability(state));
+    for (NodeName silent : rule.silent()) {
+      step.emit(
+          objection.isPresent()
+              ? declined(silent, objection.get())
+              : FencingEffectHandler.unplanned(daemons.options(), silent, state.seen()));
     }
+  }
+
+  private static Optional<String> inability(ControllerState state) {
+    if (!state.daemons().has(Service.FENCER)) {
+      return Optional.of("this node's fencer does not answer");
+    }
+    return state.seen().number() == 0
+        ? Optional.of("the cluster has never had a DC")
+        : Optional.empty();
+  }
+
+  private static ControllerEffect declined(NodeName silent, String objection) {
+    return new ControllerEffect.Warn(
+        "no DC can be elected, because "
+            + silent
+            + " does not vote. It is not fenced: "
+            + objection
+            + ". Switch it off, or stop its engine");
   }
 
   /** The replicas do not answer. An election shows who is silent, and leads to a new round. */

@@ -66,14 +66,23 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether a fencing of the other node lets {@code self} begin a term. It needs its own vote: with
-   * both votes the other node may have taken changes alone.
+   * Whether a fencing can decide between {@code nodes} and the others. Each needs its own vote:
+   * with it the others may have taken changes alone.
    */
-  public boolean leadsByFencing(Votes votes, NodeName self) {
-    return all.size() == 2 && votes.holder(self, all).equals(self);
+  public boolean isHalf(Votes votes, Set<NodeName> nodes) {
+    return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();
   }
 
-  private int majority() {
+  boolean holdTheirOwn(Votes votes, Set<NodeName> nodes) {
+    return nodes.stream().allMatch(node -> nodes.contains(votes.holder(node, all)));
+  }
+
+  /** Counts nodes, wherever their votes are. */
+  boolean isMajority(Set<NodeName> nodes) {
+    return Sets.intersection(all, nodes).size() >= majority();
+  }
+
+  int majority() {
     return all.size() / 2 + 1;
   }
 }

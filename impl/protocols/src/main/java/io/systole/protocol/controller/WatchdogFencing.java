@@ -123,7 +123,7 @@ final class WatchdogFencing {
     if (!option(daemons).isSet()) {
       return WatchdogTargets.NONE;
     }
-    boolean ignored = daemons.options().choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore");
+    boolean ignored = daemons.ignoresQuorum();
     ImmutableSortedMap<NodeName, String> resetTimes = recorded(daemons, RESET_TIME);
     TreeMap<NodeName, Duration> waits = new TreeMap<>();
     TreeMap<NodeName, WatchdogRefusal> refusals = new TreeMap<>();

@@ -40,7 +40,7 @@ class CibMessageCodecTest {
                 N1,
                 true,
                 Optional.of(new Keepers(ImmutableSortedSet.of(N1), 1))),
-            new CibMessage.Summary(FIVE, false, summary),
+            new CibMessage.Summary(FIVE, false, summary, Optional.empty()),
             new CibMessage.Snapshot(FIVE, Cib.empty()),
             new CibMessage.Propose(FIVE, 3, CibChange.of(new CibEdit.Bump())),
             new CibMessage.Persisted(FIVE, VERSION, DIGEST))) {
@@ -61,7 +61,8 @@ class CibMessageCodecTest {
   void whatIsNoValueIsNamed(String attribute, String value, String reason) {
     CibSummary summary = new CibSummary(FIVE, VERSION, true, DIGEST);
     Element wrong =
-        CibMessageCodec.write(new CibMessage.Summary(FIVE, true, summary)).with(attribute, value);
+        CibMessageCodec.write(new CibMessage.Summary(FIVE, true, summary, Optional.empty()))
+            .with(attribute, value);
     CibException refused = assertThrows(CibException.class, () -> CibMessageCodec.read(wrong));
     assertTrue(String.valueOf(refused.getMessage()).endsWith(reason), refused::toString);
   }

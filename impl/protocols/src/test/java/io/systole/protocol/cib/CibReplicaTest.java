@@ -151,7 +151,8 @@ final class CibReplicaTest {
     CibEffect.Store store = only(CibEffect.Store.class, step);
     assertEquals(epoch(3), store.stored().seen());
     assertEquals(
-        new CibMessage.Summary(epoch(3), true, state().copy().summary()),
+        new CibMessage.Summary(
+            epoch(3), true, state().copy().summary(), Optional.of(state().copy().descent())),
         sent(step(new CibEvent.Stored(store.stored()))));
   }
 
@@ -176,7 +177,7 @@ final class CibReplicaTest {
     Cib better = Cib.empty().withVersion(new CibVersion(0, 2, 0));
     CibSummary has = new CibSummary(epoch(2), better.version(), false, better.digest());
     assertTrue(step(delivered(SELF, own(3, true))).effects().isEmpty());
-    step(delivered(OTHER, new CibMessage.Summary(epoch(3), true, has)));
+    step(delivered(OTHER, new CibMessage.Summary(epoch(3), true, has, Optional.empty())));
     assertTrue(step(delivered(THIRD, own(3, true))).effects().isEmpty());
     CibMessage.Snapshot snapshot = new CibMessage.Snapshot(epoch(3), better);
     refused(CibRefusal.NOT_THE_SOURCE, delivered(THIRD, snapshot));
@@ -372,7 +373,8 @@ final class CibReplicaTest {
   }
 
   private CibMessage.Summary own(int epoch, boolean promised) {
-    return new CibMessage.Summary(epoch(epoch), promised, state().copy().summary());
+    return new CibMessage.Summary(
+        epoch(epoch), promised, state().copy().summary(), Optional.empty());
   }
 
   private Step<CibState, CibEffect> endStore(Step<CibState, CibEffect> step) {

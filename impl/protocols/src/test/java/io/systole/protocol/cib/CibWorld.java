@@ -244,6 +244,7 @@ final class CibWorld {
 
   private void act(CibNode node, CibEffect effect) {
     switch (effect) {
+      case CibEffect.SetAside _ -> throw new AssertionError("a majority has displaced a copy");
       case CibEffect.Multicast multicast -> send(node, multicast.message());
       case CibEffect.Store store -> {
         assertTrue(node.storing.isEmpty(), "one store at a time");

@@ -331,11 +331,11 @@ class ControllerTest {
     cluster.desynchronise();
     HeldCib held = cluster.at(3).state().join().held().orElseThrow();
     Epoch round = cluster.at(3).state().seen();
-    cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, false));
+    cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, false, Optional.empty()));
     cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
     cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
     cluster.story.clear();
-    cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, true));
+    cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, true, Optional.empty()));
     assertTrue(cluster.story.contains("n3 says confirm 2@n1"), cluster.story::toString);
   }
 
@@ -406,13 +406,13 @@ class ControllerTest {
   void theLastNodeAsksForNoTermWhileOnlyTheEnginesOfTheOthersRun() {
     TestCluster cluster = running();
     for (int node = 3; node > 1; node--) {
-      assertEquals(Optional.empty(), cluster.at(1).state().leadership().forPart());
+      assertEquals(Optional.empty(), cluster.at(1).state().leadership().obstacle());
       change(
           cluster,
           "status",
           Element.of("node_state", "id", Integer.toString(node), "expected", "down"));
       cluster.killController(node);
     }
-    assertTrue(cluster.at(1).state().leadership().forPart().isPresent());
+    assertTrue(cluster.at(1).state().leadership().obstacle().isPresent());
   }
 }

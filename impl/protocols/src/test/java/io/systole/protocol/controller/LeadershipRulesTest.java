@@ -145,7 +145,7 @@ class LeadershipRulesTest {
   }
 
   @Test
-  void ofFourNodesTwoNeverLead() {
+  void ofFourNodesTwoDoNotLeadBeforeTheOthersAreFenced() {
     TestCluster cluster = new TestCluster(4);
     cluster.arbiter = true;
     cluster.start(1, 2, 3, 4);

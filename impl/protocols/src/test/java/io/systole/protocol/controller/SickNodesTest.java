@@ -132,7 +132,8 @@ class SickNodesTest {
     cluster.formView();
     cluster.fire(1, Timer.of(Timer.Kind.SILENCE));
     cluster.fire(1, Timer.of(Timer.Kind.LAST_CALL));
-    assertFalse(cluster.story.toString().contains("fenced"));
+    assertFalse(cluster.story.toString().contains("n1 has n"));
+    assertTrue(cluster.story.getLast().contains("most members are silent"));
   }
 
   @Test
@@ -167,7 +168,7 @@ class SickNodesTest {
     cluster.replicasAnswer = true;
     cluster.formView();
     assertFalse(cluster.mandate.leads());
-    assertFalse(cluster.at(2).state().leadership().inStep());
+    assertTrue(cluster.at(2).state().leadership().part().companions().isEmpty());
   }
 
   @Test

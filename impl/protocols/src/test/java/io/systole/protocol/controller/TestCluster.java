@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
+import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -16,6 +17,7 @@ import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.operations.ActionLimits;
 import io.systole.xml.Element;
@@ -51,6 +53,7 @@ final class TestCluster {
   private final int expected;
   private Epoch term = new Epoch(0, node(1));
   private Epoch seen = term;
+  private Optional<Survivors> survivors = Optional.empty();
   private long views;
   private long replicas;
   private boolean synchronised;
@@ -112,7 +115,7 @@ final class TestCluster {
               Duration.ZERO,
               Duration.ZERO,
               ImmutableSortedMap.of(),
-              lastManStanding,
+              lastManStanding || arbiter,
               places);
       this.runner =
           new Runner<>(
@@ -251,7 +254,8 @@ final class TestCluster {
         new HeldCib(
             new CibSummary(term, cib.version(), true, cib.digest()), new ViewId(replicas, node(1))),
         seen,
-        synchronised);
+        synchronised,
+        survivors);
   }
 
   /** Lets happen what is under way, until nothing is. */
@@ -324,6 +328,7 @@ final class TestCluster {
         queue.add(() -> {
           seen = synchronise.epoch();
           term = synchronise.quorate() ? seen : term;
+          survivors = mandate.leads() ? mandate.keepers().flatMap(Keepers::survivors) : survivors;
           synchronised = true;
           nodes.values().forEach(each -> each.happen(cibState()));
           tell(node, new ControllerEvent.CibSynchronised(synchronise.epoch()));
@@ -345,6 +350,7 @@ final class TestCluster {
           queue.add(() -> tell(node, new ControllerEvent.HistoryTold(history(node))));
         }
       }
+      case ControllerEffect.Warn warn -> note(node.name + " warns: " + warn.text());
       case ControllerEffect.PushDevices push -> node.devices = push.devices();
       case ControllerEffect.Fence fence -> fence(node, fence);
       case ControllerEffect.FenceEarly early -> fenceEarly(node, early.fence());

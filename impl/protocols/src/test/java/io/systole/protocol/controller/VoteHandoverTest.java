@@ -135,7 +135,7 @@ class VoteHandoverTest {
     stop(2);
     start(2);
     cluster.crash(2);
-    assertTrue(obstacle().awaitsFencing());
+    assertEquals(Obstacle.Awaits.FENCING, obstacle().awaits());
     assertFalse(obstacle().reason().contains("quorum"));
   }
 

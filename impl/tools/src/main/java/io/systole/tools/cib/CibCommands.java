@@ -46,7 +46,10 @@ public final class CibCommands {
   private CibCommands() {}
 
   public static ImmutableList<Command> all() {
-    return ImmutableList.<Command>builder().addAll(edits()).add(new CibRevertCommand()).build();
+    return ImmutableList.<Command>builder()
+        .addAll(edits())
+        .add(new CibRevertCommand(), new CibAsideCommand(), new CibDismissCommand())
+        .build();
   }
 
   private static ImmutableList<Command> edits() {

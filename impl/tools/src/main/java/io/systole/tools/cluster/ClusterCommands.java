@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -29,6 +30,7 @@ public final class ClusterCommands {
         new RestoreCommand(),
         new CheckCommand(),
         new UpdateCommand(),
+        new UnblockCommand(),
         new Units(
             "start", "Start Corosync and Systole, now and at each boot", "corosync", "systole"),
         new Units("stop", "Stop Systole and Corosync on this node", "systole", "corosync"));

@@ -58,6 +58,7 @@ final class ReportText {
             .filter(ban -> ban.constraint().startsWith("cli-ban-"))
             .map(ReportText::ban));
     text.section("Tickets", report.tickets().stream().map(ReportText::ticket));
+    text.section("Quorum and changes", report.changes().sentences().stream());
     report.pendingRevert().ifPresent(text::revert);
     report.daemons().ifPresent(text::daemons);
     return text.lines;

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker.fencing;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.agents.FenceDevice;
 import io.systole.kernel.NodeName;
@@ -183,11 +184,9 @@ public final class FencingTool implements PacemakerCommand {
   }
 
   private void confirm(Context context, CommandLine line) throws AdminException {
-    NodeFencing.fence(
-        context,
-        Element.of("fence", "target", line.getOptionValue("confirm"), "action", "off")
-            .with("confirmed", "true")
-            .with("client", client(line)));
+    String target =
+        CibFragments.knownNode(context.cluster().query(""), line.getOptionValue("confirm"));
+    NodeFencing.confirm(context, target, client(line));
   }
 
   private String client(CommandLine line) {

@@ -1,0 +1,183 @@
+package io.systole.admin.access;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.agents.Pauses;
+import io.systole.ipc.IpcException;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * The waits of one change: for the nodes to agree on one CIB, and for a term. An agent's change
+ * waits for as long as its operation runs, and pauses that operation's timeout. Any other waits for
+ * the fencing that is under way. See docs/adr/0040.
+ */
+final class ChangeWait implements AutoCloseable {
+
+  static final String AWAITS_FENCING = "awaits-fencing";
+
+  /** How long a change waits for a fencing to begin, or for a further attempt. */
+  private static final Duration FENCING = Duration.ofSeconds(45);
+
+  /**
+   * After that, how often it checks that the attempt still runs. A term follows within this time.
+   */
+  private static final Duration FURTHER = Duration.ofSeconds(5);
+
+  private final ClusterClient client;
+  private final ClusterClient aside;
+  private final Settings settings;
+  private final Semaphore news = new Semaphore(0);
+  private final AtomicReference<Element> round = new AtomicReference<>(Element.of("round"));
+
+  /** Such as "monitor of db", if an agent makes the change. */
+  private final Optional<String> operation;
+
+  private volatile boolean operationEnded;
+  private boolean subscribed;
+  private boolean held;
+  private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
+
+  /** The fencings that ran when {@link #FENCING} was over, and at each check since. */
+  private Optional<Set<String>> fencings = Optional.empty();
+
+  /**
+   * The caller's part.
+   *
+   * @param timeout replaces all other limits of the wait for a term
+   * @param resource whose agent has called the command; empty if none has
+   * @param notices receives the reason of a wait for a term
+   */
+  record Settings(Optional<Duration> timeout, String resource, Consumer<String> notices) {}
+
+  ChangeWait(ClusterClient client, Settings settings) {
+    this.client = client;
+    this.aside = client.another();
+    this.settings = settings;
+    this.operation = settings.resource().isEmpty() ? Optional.empty() : pauseTimeout();
+  }
+
+  /** After an error with one of the {@code passing} codes, the request is sent again. */
+  Element send(Element request, ImmutableSet<String> passing) throws AdminException, IpcException {
+    Element named = operation.map(name -> request.with("operation", name)).orElse(request);
+    while (true) {
+      try {
+        return client.client("cib").request(named);
+      } catch (IpcException e) {
+        String code = ClusterClient.code(e);
+        if (code.equals(AWAITS_FENCING)) {
+          hold(e.error().reason());
+        } else if (!passing.contains(code)) {
+          throw e;
+        }
+        if (!awaitRound()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    aside.close();
+  }
+
+  private Optional<String> pauseTimeout() {
+    try {
+      Element paused =
+          aside.pauseTimeout(
+              settings.resource(),
+              () -> {
+                operationEnded = true;
+                news.release();
+              });
+      return Optional.of(paused.attribute("operation", "") + " of " + settings.resource());
+    } catch (IpcException e) {
+      // The caller is a service that has inherited its agent's variables, or an agent run by hand.
+      return Optional.empty();
+    }
+  }
+
+  private void hold(String reason) {
+    if (held) {
+      return;
+    }
+    held = true;
+    Duration limit = settings.timeout().orElse(operation.isPresent() ? Pauses.LONGEST : FENCING);
+    deadline = System.nanoTime() + limit.toNanos();
+    settings.notices().accept("Waiting up to " + limit.toSeconds() + " s: " + reason + ".");
+  }
+
+  /** Waits until another round has ended, which may answer differently; false if it gives up. */
+  private boolean awaitRound() throws AdminException {
+    if (!subscribed) {
+      // The subscription begins with the present state, which may be that of a later round.
+      subscribed = true;
+      aside.subscribe(
+          "cib", Element.of("subscribe", "patches", "true"), this::received, news::release);
+    }
+    try {
+      do {
+        long left = deadline - System.nanoTime();
+        if (left > 0 && news.tryAcquire(left, TimeUnit.NANOSECONDS)) {
+          return !operationEnded;
+        }
+      } while (extend());
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private void received(Element event) {
+    if (event.is("cib-state") && event.attribute("synchronised", "").equals("true")) {
+      Element ended =
+          Element.builder("round")
+              .attribute("epoch", event.attribute("seen"))
+              .attribute("replicas", event.attribute("replicas", ""))
+              .build();
+      if (!round.getAndSet(ended).equals(ended)) {
+        news.release();
+      }
+    }
+  }
+
+  /** Moves the deadline while a fencing runs, and once more after its end. */
+  private boolean extend() {
+    if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {
+      return false;
+    }
+    Set<String> pending = pendingFencings();
+    if (fencings.isEmpty()) {
+      if (pending.isEmpty()) {
+        return false;
+      }
+      settings.notices().accept("The fencing still runs. Waiting for its end.");
+    }
+    fencings = Optional.of(Sets.intersection(fencings.orElse(pending), pending).immutableCopy());
+    deadline = System.nanoTime() + FURTHER.toNanos();
+    return true;
+  }
+
+  private Set<String> pendingFencings() {
+    try {
+      return aside.fenceHistory().children("fenced").stream()
+          .filter(fencing -> fencing.attribute("status", "").equals("pending"))
+          .map(Element::id)
+          .collect(toImmutableSet());
+    } catch (AdminException e) {
+      settings.notices().accept("The fencer can't be asked: " + e.getMessage());
+      return Set.of();
+    }
+  }
+}

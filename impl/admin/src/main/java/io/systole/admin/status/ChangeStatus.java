@@ -1,0 +1,88 @@
+package io.systole.admin.status;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.NodeState;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Values;
+import io.systole.kernel.PlainText;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Whether the cluster takes changes of the configuration, and the changes that need a person.
+ *
+ * @param obstacle why it takes none
+ * @param startsResources whether it has quorum, or ignores its loss
+ * @param waiting by node, the operations and commands whose changes wait for the obstacle to end
+ * @param setAside by node, the files of configurations that have lost against another part's
+ */
+public record ChangeStatus(
+    Optional<Obstacle> obstacle,
+    boolean startsResources,
+    ImmutableSortedMap<String, String> waiting,
+    ImmutableSortedMap<String, String> setAside) {
+
+  /** The words of the DC. */
+  public record Obstacle(String reason, String remedy) {}
+
+  public static ChangeStatus of(ClusterState cluster) {
+    boolean starts =
+        Values.isTrue(cluster.cib().attribute("have-quorum", ""))
+            || cluster.options().values().choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore");
+    return new ChangeStatus(
+        obstacle(cluster.cib()),
+        starts,
+        byNode(cluster, NodeState.WAITING_CHANGES),
+        byNode(cluster, NodeState.SET_ASIDE));
+  }
+
+  /** The obstacle that the DC has recorded in a CIB. */
+  public static Optional<Obstacle> obstacle(Element cib) {
+    return cib.child("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .filter(state -> state.id().equals(cib.attribute("dc-uuid", "")))
+        .map(dc ->
+            new Obstacle(dc.attribute(NodeState.OBSTACLE, ""), dc.attribute(NodeState.REMEDY, "")))
+        .filter(found -> !found.reason().isEmpty())
+        .findFirst();
+  }
+
+  /** One sentence per line; none if changes are taken and nothing is set aside. */
+  public List<String> sentences() {
+    List<String> lines = new ArrayList<>();
+    obstacle.ifPresent(known -> {
+      if (!startsResources) {
+        lines.add("No resource is started, because the running nodes have no quorum.");
+      }
+      lines.add(sentence(known.reason()));
+      waiting.forEach((node, who) -> lines.add("Waiting for that on " + node + ": " + who + "."));
+      lines.add(sentence(known.remedy()));
+    });
+    setAside.forEach((node, files) ->
+        lines.add(
+            "Two parts of the cluster have changed the configuration. The changes of "
+                + node
+                + " are set aside as "
+                + files
+                + ". Run there: systole cib aside"));
+    return lines.stream().map(PlainText::line).toList();
+  }
+
+  private static ImmutableSortedMap<String, String> byNode(ClusterState cluster, String attribute) {
+    TreeMap<String, String> values = new TreeMap<>();
+    cluster
+        .nodes()
+        .forEach(
+            node -> node.attribute(attribute).ifPresent(value -> values.put(node.name(), value)));
+    return ImmutableSortedMap.copyOfSorted(values);
+  }
+
+  private static String sentence(String text) {
+    return text.isEmpty() ? text : Ascii.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
+  }
+}

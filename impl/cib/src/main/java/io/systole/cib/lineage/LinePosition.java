@@ -1,0 +1,35 @@
+package io.systole.cib.lineage;
+
+import io.systole.cib.Cib;
+import io.systole.cib.CibVersion;
+import io.systole.kernel.Epoch;
+import io.systole.xml.Digest;
+import java.util.Comparator;
+
+/**
+ * A configuration on the trunk or on a branch. A later position on the same line has all
+ * acknowledged changes of an earlier one.
+ */
+public record LinePosition(Epoch term, CibVersion version, Digest digest) {
+
+  private static final Comparator<LinePosition> ORDER =
+      Comparator.comparing(LinePosition::term).thenComparing(LinePosition::version);
+
+  public LinePosition {
+    version = version.ofConfiguration();
+  }
+
+  public static LinePosition of(Epoch term, Cib cib) {
+    return new LinePosition(term, cib.version(), cib.configurationDigest());
+  }
+
+  /** A term without changes adds nothing. Spec: {@code HistoriesNode!Includes}. */
+  boolean includes(LinePosition other) {
+    return ORDER.compare(this, other) >= 0
+        || (version.equals(other.version) && digest.equals(other.digest));
+  }
+
+  LinePosition orLater(LinePosition other) {
+    return ORDER.compare(this, other) >= 0 ? this : other;
+  }
+}

@@ -1,0 +1,126 @@
+package io.systole.cib.lineage;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.cib.Cib;
+import io.systole.cib.StoredCib;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The changes that a configuration contains or has overruled: a version vector. The terms of
+ * majorities and of fencing halves follow each other on the trunk. All other terms are on the
+ * branch of their DC.
+ *
+ * <p>Spec: {@code HistoriesNode}.
+ *
+ * @param branches the last change on each branch
+ * @param takeovers how many sets of survivors have begun a term by {@link Basis#TAKEOVER}
+ * @param survivors of the last term, unless a majority has begun it
+ * @param displaced the last round in which each node's configuration has lost
+ */
+public record Lineage(
+    LinePosition trunk,
+    ImmutableSortedMap<NodeName, LinePosition> branches,
+    long takeovers,
+    Optional<Survivors> survivors,
+    ImmutableSortedMap<NodeName, Epoch> displaced) {
+
+  /** The lineage of a configuration that only majorities have changed. */
+  public static Lineage plain(LinePosition trunk) {
+    return new Lineage(
+        trunk, ImmutableSortedMap.of(), 0, Optional.empty(), ImmutableSortedMap.of());
+  }
+
+  /** Empty if the term and the CIB imply this lineage, so that it needs no storage. */
+  public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
+    return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
+  }
+
+  /** Whether the configuration descends from a term of the trunk. An emptied node's does not. */
+  public boolean isRooted() {
+    return !trunk.term().equals(StoredCib.BEFORE_ALL);
+  }
+
+  /** Whether a term beside the trunk has left a trace. */
+  public boolean hasBranched() {
+    return !branches.isEmpty() || takeovers > 0 || isBranch(survivors);
+  }
+
+  /** Whether {@code other} has no change that is new here. Spec: {@code HistoriesNode!Covers}. */
+  public boolean covers(Lineage other) {
+    // An emptied node counts its epochs from 1 again, so its positions only look old.
+    boolean comparable = other.isRooted() || !isRooted();
+    return trunk.includes(other.trunk)
+        && other.branches.entrySet().stream()
+            .allMatch(branch -> {
+              LinePosition known = branches.get(branch.getKey());
+              return known != null
+                  && (comparable
+                      ? known.includes(branch.getValue())
+                      : known.equals(branch.getValue()));
+            });
+  }
+
+  /**
+   * This lineage after its configuration has won a round. Spec: {@code HistoriesNode!Joined}.
+   *
+   * @param members the lineage of each member of the round
+   */
+  public Lineage joined(Map<NodeName, Lineage> members, Epoch round) {
+    LinePosition latest = trunk;
+    long most = takeovers;
+    TreeMap<NodeName, LinePosition> lines = new TreeMap<>(branches);
+    TreeMap<NodeName, Epoch> losers = new TreeMap<>(displaced);
+    for (Lineage other : members.values()) {
+      latest = latest.orLater(other.trunk);
+      most = Math.max(most, other.takeovers);
+      other.branches.forEach((dc, position) -> lines.merge(dc, position, LinePosition::orLater));
+      other.displaced.forEach((node, epoch) -> losers.merge(node, epoch, Comparators::max));
+    }
+    Maps.filterValues(members, other -> !covers(other))
+        .forEach((node, _) -> losers.put(node, round));
+    return new Lineage(
+        latest,
+        ImmutableSortedMap.copyOfSorted(lines),
+        most,
+        latest.equals(trunk) ? survivors : Optional.empty(),
+        ImmutableSortedMap.copyOfSorted(losers));
+  }
+
+  /** This lineage at the start of a term. Spec: {@code HistoriesNode!Begun}. */
+  public Lineage begun(LinePosition start, Optional<Survivors> by) {
+    boolean takesOver =
+        by.filter(part -> part.basis() == Basis.TAKEOVER).isPresent() && !by.equals(survivors);
+    return new Lineage(
+        isBranch(by) ? trunk : start, branches, takeovers + (takesOver ? 1 : 0), by, displaced);
+  }
+
+  /** This lineage after a change in its last term. Spec: {@code HistoriesNode!Changed}. */
+  public Lineage changed(LinePosition after) {
+    if (!isBranch(survivors)) {
+      return new Lineage(after, branches, takeovers, survivors, displaced);
+    }
+    return new Lineage(
+        trunk,
+        SortedCollections.with(branches, after.term().coordinator(), after),
+        takeovers,
+        survivors,
+        displaced);
+  }
+
+  /** Whether the node has lost a round since it had {@code own}, also one whose end it missed. */
+  public boolean displaces(NodeName node, Lineage own) {
+    return !Objects.equals(displaced.get(node), own.displaced.get(node));
+  }
+
+  private static boolean isBranch(Optional<Survivors> term) {
+    return term.filter(part -> part.basis().isBranch()).isPresent();
+  }
+}

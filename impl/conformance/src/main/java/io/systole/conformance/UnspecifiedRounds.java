@@ -1,0 +1,36 @@
+package io.systole.conformance;
+
+import io.systole.cib.lineage.Lineage;
+import io.systole.kernel.Trace;
+import io.systole.kernel.View;
+import io.systole.protocol.cib.CibState;
+import io.systole.protocol.cib.Keepers;
+import java.util.stream.Stream;
+
+/**
+ * The steps of a replica that {@code spec/cib} leaves to {@code spec/leadership}: the choice among
+ * histories that have branched, and a term of survivors without quorum.
+ */
+final class UnspecifiedRounds {
+
+  private UnspecifiedRounds() {}
+
+  static boolean has(Trace.TracedStep step) {
+    return Stream.of(step.pre(), step.post())
+        .map(CibState.class::cast)
+        .anyMatch(UnspecifiedRounds::isInSuchARound);
+  }
+
+  private static boolean isInSuchARound(CibState state) {
+    if (!(state.mode() instanceof CibState.Mode.Collecting round)) {
+      return false;
+    }
+    boolean withoutQuorum =
+        state.keepers().flatMap(Keepers::basis).isPresent()
+            && state.view().filter(View::quorate).isEmpty();
+    return withoutQuorum
+        || round.summaries().values().stream()
+            .flatMap(summary -> summary.lineage().stream())
+            .anyMatch(Lineage::hasBranched);
+  }
+}

@@ -1,0 +1,64 @@
+package io.systole.daemons.cib;
+
+import com.google.common.base.Ascii;
+import io.systole.cib.Cib;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sends the controller the facts of the replica that are not in the CIB: held changes, the disk's
+ * fault, and configurations that are set aside. For the loop of the CIB manager alone.
+ */
+final class ControllerNotices {
+
+  /** A node attribute carries each list, and its length is limited. */
+  private static final int MAX_LIST_CHARACTERS = 1000;
+
+  private static final Element NONE = Element.of("notices");
+
+  private final CibClients clients;
+  private final HeldChanges held;
+  private Element last = NONE;
+
+  ControllerNotices(CibClients clients, HeldChanges held) {
+    this.clients = clients;
+    this.held = held;
+  }
+
+  /** Sends all that is not as on a healthy replica. */
+  void subscribed(Cib cib, DiskWatch disk) {
+    if (held.any()) {
+      clients.notifyController(held.event(), cib);
+    }
+    if (disk.fault().isPresent()) {
+      diskChanged(cib, disk);
+    }
+    if (!last.equals(NONE)) {
+      clients.notifyController(last, cib);
+    }
+  }
+
+  void diskChanged(Cib cib, DiskWatch disk) {
+    clients.notifyController(CibMessages.diskState(disk.fault()), cib);
+  }
+
+  /** Sends the news about held changes and about the configurations that are set aside. */
+  void update(Cib cib, List<String> aside) {
+    held.news(cib).ifPresent(event -> clients.notifyController(event, cib));
+    Element notices =
+        NONE.toBuilder()
+            .attribute("waiting", list(held.waiters()))
+            .attribute("set-aside", list(aside))
+            .build();
+    if (!notices.equals(last)) {
+      last = notices;
+      clients.notifyController(notices, cib);
+    }
+  }
+
+  private static Optional<String> list(List<String> items) {
+    return Optional.of(Ascii.truncate(String.join(", ", items), MAX_LIST_CHARACTERS, "..."))
+        .filter(text -> !text.isEmpty());
+  }
+}

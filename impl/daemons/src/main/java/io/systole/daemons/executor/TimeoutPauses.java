@@ -1,0 +1,76 @@
+package io.systole.daemons.executor;
+
+import com.google.common.collect.Maps;
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentRun;
+import io.systole.agents.Pauses;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
+import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Answers {@code <pause-timeout>}: an agent's command waits for the cluster, until its connection
+ * ends. The connection is cut when the operation ends, so that the command does not write later.
+ *
+ * <p>Safe to use from any thread.
+ */
+final class TimeoutPauses {
+
+  static final String REQUEST = "pause-timeout";
+
+  private static final IpcError NOT_RUNNING =
+      new IpcError("no-such-operation", "no operation of this resource runs", "none is needed");
+
+  /** By resource, since each has one operation at a time. */
+  private final Map<String, Operation> running = new HashMap<>();
+
+  private final Map<Peer, Operation> paused = new LinkedHashMap<>();
+
+  private record Operation(AgentCall call, Pauses pauses, Runnable pausing) {}
+
+  /**
+   * Lets the commands of a run pause its timeout, and returns the run.
+   *
+   * @param pausing runs at the start of each pause
+   */
+  synchronized AgentRun watch(AgentCall call, AgentRun run, Runnable pausing) {
+    run.pauses()
+        .map(pauses -> new Operation(call, pauses, pausing))
+        .ifPresent(operation -> {
+          running.put(call.resource(), operation);
+          var _ =
+              run.result()
+                  .thenRun(() -> ended(operation).forEach(peer -> peer.cutOff(NOT_RUNNING)));
+        });
+    return run;
+  }
+
+  synchronized void requested(IpcRequest request) {
+    Operation operation = running.get(request.body().attribute("rsc", ""));
+    if (operation == null || !request.peer().isOpen()) {
+      request.fail(NOT_RUNNING);
+      return;
+    }
+    if (paused.putIfAbsent(request.peer(), operation) == null) {
+      operation.pauses().begin();
+      operation.pausing().run();
+    }
+    request.reply(Element.of("timeout-paused", "operation", operation.call().action()));
+  }
+
+  synchronized void closed(Peer peer) {
+    Optional.ofNullable(paused.remove(peer)).ifPresent(operation -> operation.pauses().end());
+  }
+
+  /** Returns the commands that still wait. */
+  private synchronized List<Peer> ended(Operation operation) {
+    running.remove(operation.call().resource(), operation);
+    return List.copyOf(Maps.filterValues(paused, operation::equals).keySet());
+  }
+}

@@ -1,0 +1,27 @@
+package io.systole.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A sample of {@code ci/simulate survivors}, with each kind of quorum. */
+class OutagesTest {
+
+  static LongStream seeds() {
+    return LongStream.range(
+        0, Site.Quorum.values().length * (Boolean.getBoolean("systole.all") ? 20L : 1L));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void survivorsCarryOnAndNothingIsLost(long seed) {
+    Verdict verdict = new Outages(seed).run();
+
+    assertEquals(List.of(), verdict.findings(), verdict::command);
+    assertTrue(verdict.faults() > 0, verdict::command);
+  }
+}

@@ -1,0 +1,60 @@
+package io.systole.tools.cib;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.status.SetAside;
+import io.systole.tools.Context;
+import io.systole.tools.ReadingCommand;
+import io.systole.tools.Terminal;
+import io.systole.tools.UsageBuilder;
+import org.apache.commons.cli.CommandLine;
+
+/** {@code systole cib aside}: a configuration that has lost against another part's. */
+final class CibAsideCommand implements ReadingCommand<SetAside> {
+
+  @Override
+  public Usage usage() {
+    return new UsageBuilder("cib aside", "", "Show a configuration that this node has set aside")
+        .description(
+            "If two parts of the cluster have both taken changes, one configuration wins when they"
+                + " meet. The nodes of the other part keep theirs in a file. Lines with + are only"
+                + " in that file, and lines with - only in the cluster.")
+        .example("", "prints the difference")
+        .build();
+  }
+
+  @Override
+  public Class<SetAside> result() {
+    return SetAside.class;
+  }
+
+  @Override
+  public SetAside ask(Context context, CommandLine line) throws AdminException {
+    context.noArguments(line);
+    return SetAside.of(context);
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, SetAside aside) {
+    printDifference(context.terminal(), aside);
+    aside
+        .file()
+        .ifPresent(_ ->
+            context
+                .terminal()
+                .line("Repeat the changes that you need. Then run: systole cib dismiss"));
+  }
+
+  static void printDifference(Terminal terminal, SetAside aside) {
+    if (aside.file().isEmpty()) {
+      terminal.line("This node has no configuration set aside.");
+      return;
+    }
+    terminal.line(
+        aside.file().get()
+            + (aside.count() > 1 ? " (1 of " + aside.count() + ")" : "")
+            + (aside.difference().isEmpty()
+                ? " equals the cluster's configuration."
+                : " differs from the cluster's configuration:"));
+    aside.difference().lines().forEach(terminal::line);
+  }
+}

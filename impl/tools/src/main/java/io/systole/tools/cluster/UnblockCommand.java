@@ -1,0 +1,67 @@
+package io.systole.tools.cluster;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.Procedure;
+import io.systole.admin.nodes.Unblocking;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.Command;
+import io.systole.tools.Confirmation;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import net.jqwik.api.Example;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** {@code systole cluster unblock}. */
+final class UnblockCommand implements Command {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "cluster unblock",
+        "",
+        "Go on without the nodes that are off",
+        "For the survivors of a power cut or of a lost site. It asks whether all absent nodes are"
+            + " really off, and confirms that to the cluster. Then it gives the running nodes quorum,"
+            + " so that they run resources and take changes, and lets the store go on. If an absent"
+            + " node still runs, services run twice. Changes that only the absent nodes have can be"
+            + " set aside when they return.",
+        ImmutableList.of(
+            new Example(
+                "systole cluster unblock --dry-run", "prints the absent nodes and the steps"),
+            new Example("systole cluster unblock", "asks, and goes on without them")),
+        new Options()
+            .addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get())
+            .addOption(Procedures.dryRun())
+            .addOption(Procedures.timeout()));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    context.noArguments(line);
+    context.requireOwnCluster();
+    String self = context.configuration().node().value();
+    Unblocking unblocking =
+        new Unblocking(context, Machine.from(self).of(self), ChangeOutput.limit(context, line));
+    ImmutableList<String> absent = unblocking.absent();
+    if (absent.isEmpty()) {
+      context.terminal().line("All nodes run. Nothing was changed.");
+      return ExitCode.OK;
+    }
+    String names = String.join(", ", absent);
+    Procedure procedure = unblocking.plan(absent);
+    if (!Procedures.isDryRun(line)) {
+      Confirmation.require(
+          line,
+          "go on without " + names,
+          "If a node still runs, data can be destroyed. Are these really off: " + names + "?",
+          "nothing was changed");
+    }
+    Procedures.follow(procedure, context.terminal(), line);
+    Procedures.conclude(context.terminal(), line, "The cluster goes on without " + names + ".");
+    return ExitCode.OK;
+  }
+}
