@@ -78,7 +78,11 @@ corosync_conf() {
     printf '  %s\n' 'interface {' '  linknumber: 0' "  bindnetaddr: $net.0.0" '  mcastaddr: 239.255.77.1' '  mcastport: 5405' '}'
   fi
   printf '}\nquorum {\n  provider: corosync_votequorum\n'
-  [ "$LAB_N" != 2 ] || printf '  two_node: 1\n'
+  if [ -n "${LAB_QUORUM:-}" ]; then
+    printf '  %s\n' "$LAB_QUORUM"
+  elif [ "$LAB_N" = 2 ]; then
+    printf '  two_node: 1\n'
+  fi
   printf '}\nlogging {\n'
   printf '  %s\n' 'to_stderr: no' 'to_syslog: no' 'to_logfile: yes' 'logfile: /var/log/corosync/corosync.log' \
     'timestamp: hires' 'debug: off'

@@ -134,6 +134,7 @@ class Catalogue:
                          "lab/trials/coordination 2 paused-peer hung-disk replaced-node cold-start",
                          150, LAB),
                 on_image("slow-upgrade", "lab/trials/slow-upgrade", 240, LAB),
+                on_image("lost-nodes", "lab/trials/lost-nodes", 900, LAB),
                 on_image("evidence", "lab/trials/evidence", 200, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
 
