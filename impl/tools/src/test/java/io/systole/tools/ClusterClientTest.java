@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.Caller;
 import io.systole.admin.access.ClusterClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A CIB manager's socket, at which the first change has an unknown outcome. */
 final class ClusterClientTest {
   private final AtomicInteger changes = new AtomicInteger();
+  @TempDir Path run;
   private IpcServer server;
   private ClusterClient client;
 
@@ -37,7 +40,7 @@ final class ClusterClientTest {
   private volatile Element state = Element.of("cib-state", "synchronised", "true");
 
   @BeforeEach
-  void open(@TempDir Path run) throws Exception {
+  void open() throws Exception {
     server = IpcServer.open(ServerOptions.of(run.resolve("cib.sock"), "cib", "test"), this::answer);
     client = new ClusterClient(run);
   }
@@ -72,7 +75,7 @@ final class ClusterClientTest {
   void aChangeWaitsForTheFencingAndIsSentAgain() throws Exception {
     List<String> notices = new ArrayList<>();
     refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
-    client.holdChanges(Optional.empty(), notices::add);
+    client.holdChanges(Optional.empty(), new Caller("test", _ -> "", false, notices::add));
     assertEquals("changed", client.change(Element.of("change")).name());
     assertEquals(List.of("Waiting up to 45 s: n2 is not fenced."), notices);
   }
@@ -80,11 +83,44 @@ final class ClusterClientTest {
   @Test
   void aChangeWhoseFencingDoesNotComeEndsWithTheCause() {
     refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
-    state = state.with("term", "1").with("seen", "2");
-    client.holdChanges(Optional.of(Duration.ofMillis(50)), _ -> {});
+    state = state.with("synchronised", "false");
+    client.holdChanges(
+        Optional.of(Duration.ofMillis(50)), new Caller("test", _ -> "", false, _ -> {}));
     AdminException failure =
         assertThrows(AdminException.class, () -> client.change(Element.of("change")));
     assertEquals(ExitCode.NO_QUORUM, ExitCode.of(failure));
+    assertEquals(1, changes.get());
+  }
+
+  @Test
+  @Timeout(30)
+  void anAgentsChangeWaitsUntilItsOperationEnds() throws Exception {
+    refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
+    state = state.with("synchronised", "false");
+    BlockingQueue<IpcRequest> pauses = new LinkedBlockingQueue<>();
+    List<String> notices = new ArrayList<>();
+    client.holdChanges(
+        Optional.empty(),
+        new Caller(
+            "test",
+            _ -> "db",
+            false,
+            notice -> {
+              notices.add(notice);
+              pauses.element().peer().cutOff(refusal);
+            }));
+    try (IpcServer _ =
+        IpcServer.open(
+            ServerOptions.of(run.resolve("executor.sock"), "executor", "test"),
+            request -> {
+              pauses.add(request);
+              request.reply(Element.of("timeout-paused", "operation", "monitor"));
+            })) {
+      assertThrows(AdminException.class, () -> client.change(Element.of("change")));
+    }
+
+    assertEquals(Element.of("pause-timeout", "rsc", "db"), pauses.element().body());
+    assertEquals(List.of("Waiting up to 86400 s: n2 is not fenced."), notices);
     assertEquals(1, changes.get());
   }
 
@@ -106,7 +142,8 @@ final class ClusterClientTest {
     } else if (request.body().is("change-outcome")) {
       outcome.ifPresentOrElse(request::reply, () -> request.fail(refusal));
     } else if (!request.body().is("change")) {
-      request.reply(state);
+      request.reply(Element.of("cib"));
+      request.peer().event(state);
     } else if (changes.incrementAndGet() == 1) {
       request.fail(refusal);
     } else {

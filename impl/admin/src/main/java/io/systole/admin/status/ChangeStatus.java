@@ -52,6 +52,10 @@ public record ChangeStatus(
         .findFirst();
   }
 
+  public ChangeStatus withoutWaiting() {
+    return new ChangeStatus(obstacle, startsResources, ImmutableSortedMap.of(), setAside);
+  }
+
   /** One sentence per line; none if changes are taken and nothing is set aside. */
   public List<String> sentences() {
     List<String> lines = new ArrayList<>();

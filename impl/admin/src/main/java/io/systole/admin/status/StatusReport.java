@@ -93,7 +93,15 @@ public record StatusReport(
   /** This status with the reports of the daemons. */
   public StatusReport with(DaemonStatus reports) {
     return new StatusReport(
-        cluster, health, progress, failCounts, bans, tickets, pendingRevert, changes, Optional.of(reports));
+        cluster,
+        health,
+        progress,
+        failCounts,
+        bans,
+        tickets,
+        pendingRevert,
+        changes,
+        Optional.of(reports));
   }
 
   private static ImmutableList<FailCount> failCounts(ClusterState cluster) {

@@ -72,6 +72,18 @@ public final class TakeoverChecks {
     return found;
   }
 
+  /** Pacemaker never holds a change. Empty if Systole would not either. */
+  public static Optional<String> noteOnChanges(Element cib) {
+    var options = Services.present(cib).options();
+    return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)
+        ? Optional.of(
+            "when half of the nodes or more are lost, changes of the configuration and the writes of"
+                + " agents wait for the fencing; with "
+                + ClusterOption.CHANGES_BEFORE_FENCING.word()
+                + "=true they are taken at once, as under Pacemaker")
+        : Optional.empty();
+  }
+
   /** Returns the changes that the scheduler would make without maintenance. */
   public static List<String> plan(Element cib) {
     return changes(thawed(cib));

@@ -40,6 +40,8 @@ public record StatusFilter(Visibility visibility) {
         keep(own.bans(), whole.bans()::contains),
         keep(own.tickets(), whole.tickets()::contains),
         own.pendingRevert(),
+        // The waiting operations may be those of hidden resources.
+        own.changes().withoutWaiting(),
         whole.daemons());
   }
 

@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.shell.NodeShell;
+import io.systole.cib.Cib;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.testing.SampleCluster;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,5 +97,23 @@ final class TakeoverTest {
       throws Exception {
     Element cib = TakeoverChecks.withTimeZone(SampleCluster.cib(changes), machine);
     assertEquals(zone, ClusterOptions.withoutRules(cib).text(ClusterOption.TIME_ZONE));
+  }
+
+  @Test
+  void theCheckNamesTheOptionWhereChangesWouldWait() throws Exception {
+    String cib =
+        "<cib><configuration><crm_config><cluster_property_set id='s'><nvpair id='p' PAIR/></cluster_property_set></crm_config></configuration></cib>";
+    List<Boolean> named = new ArrayList<>();
+    for (String pair :
+        List.of(
+            "name='stonith-enabled' value='true'",
+            "name='stonith-enabled' value='false'",
+            "name='changes-before-fencing' value='true'")) {
+      named.add(
+          TakeoverChecks.noteOnChanges(Cib.of(Xml.parse(cib.replace("PAIR", pair))).root())
+              .orElse("")
+              .contains("changes-before-fencing=true"));
+    }
+    assertEquals(List.of(true, false, false), named);
   }
 }

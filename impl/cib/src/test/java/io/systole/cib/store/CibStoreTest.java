@@ -1,17 +1,24 @@
 package io.systole.cib.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
 import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.Basis;
+import io.systole.cib.lineage.LinePosition;
+import io.systole.cib.lineage.Lineage;
+import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.io.IOException;
@@ -38,6 +45,24 @@ final class CibStoreTest {
     save(opened(), stored(1));
     save(opened(), stored(2));
     assertEquals(Optional.of(stored(2)), loaded(diskStore()).stored());
+  }
+
+  @Test
+  void aLineageMakesFormatTwoWhichStillHasOneChild() throws Exception {
+    StoredCib plain = stored(1);
+    LinePosition start = LinePosition.of(plain.term(), plain.cib());
+    Survivors alone = new Survivors(ImmutableSortedSet.of(new NodeName("n1")), Basis.TAKEOVER);
+    Lineage lineage = Lineage.plain(start).begun(start, Optional.of(alone)).changed(start);
+    StoredCib branched =
+        new StoredCib(plain.cib(), plain.term(), plain.seen(), Optional.of(lineage));
+    save(opened(), plain);
+    save(opened(), branched);
+
+    assertEquals(Optional.of(branched), loaded(diskStore()).stored());
+    assertFalse(Xml.parse(Files.readString(folder.resolve("cib-1.xml"))).has("format"));
+    Element second = Xml.parse(Files.readString(folder.resolve("cib-2.xml")));
+    assertEquals("2", second.attribute("format", ""));
+    assertEquals(1, second.children().size());
   }
 
   @Test

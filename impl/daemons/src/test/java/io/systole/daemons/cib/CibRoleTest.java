@@ -79,7 +79,7 @@ final class CibRoleTest {
       controller.request(
           MandateCodec.withObstacle(
               node.order(1, node.name).with("quorate", "false"),
-              Optional.of(new Obstacle("n2 is not fenced", "fence it", true))));
+              Optional.of(new Obstacle("n2 is not fenced", "fence it", Obstacle.Awaits.FENCING))));
       try (IpcClient tool = node.connect(ClientListener.NONE)) {
         IpcException refused =
             assertThrows(IpcException.class, () -> tool.request(CibNode.xml(ADD_NODE)));
@@ -371,14 +371,14 @@ final class CibRoleTest {
   }
 
   /** Asks for what is refused at once in any case, until the reason is {@code code}. */
-  private static void awaitFailure(CibNode node, String code) {
+  static void awaitFailure(CibNode node, String code) {
     String failure = "";
     while (!failure.equals(code)) {
       failure = node.failure("<change><create section='none'><x/></create></change>");
     }
   }
 
-  private static void awaitView(CibNode node, int number) throws IpcException {
+  static void awaitView(CibNode node, int number) throws IpcException {
     String wanted = Integer.toString(number);
     while (!node.ask("<state/>").attribute("replicas", "").startsWith(wanted)) {
       Thread.onSpinWait();

@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -151,11 +153,7 @@ final class TestCluster {
   }
 
   Node at(int number) {
-    Node node = nodes.get(node(number));
-    if (node == null) {
-      throw new IllegalArgumentException("no node " + number);
-    }
-    return node;
+    return requireNonNull(nodes.get(node(number)), "no node " + number);
   }
 
   /** Starts the controllers of these nodes, which then see each other in one view. */
@@ -231,9 +229,7 @@ final class TestCluster {
     run();
   }
 
-  /**
-   * The controller alone is restarted, and nobody else is in its view; the replicas' view stays.
-   */
+  /** The controller of a lone node is restarted; the replicas' view stays. */
   void restartInPlace(int number, long incarnation) {
     note("n" + number + "'s controller is restarted");
     boot(number, incarnation);

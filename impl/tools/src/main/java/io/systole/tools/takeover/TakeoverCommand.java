@@ -89,6 +89,8 @@ public final class TakeoverCommand implements Command {
           new Takeover(context.terminal()::line, here, nodes(here, cib), line.hasOption("force"));
       Journal journal = begun.isPresent() ? begun.get() : checked(takeover, cib, to);
       if (line.hasOption("check")) {
+        TakeoverChecks.noteOnChanges(cib)
+            .ifPresent(note -> context.terminal().line("note: " + note));
         context.terminal().line("Systole can take this cluster over: systole takeover --go");
         return ExitCode.OK;
       }
