@@ -32,4 +32,9 @@
   <reply id="30" status="ok"><filtered-answer><part text="PART"/></filtered-answer></reply>
   <request id="15"><change-outcome/></request>
   <reply id="15" status="ok"><not-changed/></reply>
+  <request id="16"><aside/></request>
+  <reply id="16" status="ok"><set-aside count="0"/></reply>
+  <request id="17"><dismiss-aside name="aside-0.14.0-b3950470.xml"/></request>
+  <reply id="17" status="ok"><dismissed file="/var/lib/systole/cib/dismissed-0.14.0-b3950470.xml"/></reply>
+  <event><notices waiting="monitor of db"/></event>
 </examples>

@@ -15,4 +15,6 @@
   <reply id="8" status="ok"><failure-forgotten/></reply>
   <event><executed rsc="ip" operation="start" interval="0" transition-key="7:2:0:3b5d5c3712955042212316173ccf37be" call-id="12" exec-time="61" queue-time="0" last-rc-change="1767225600" rc-code="0" op-status="0" exit-reason=""><lrm_resource id="ip" class="ocf" provider="heartbeat" type="IPaddr2"><lrm_rsc_op id="ip_last_0" operation="start" operation_key="ip_start_0" rc-code="0"/></lrm_resource><errors dropped="0">Adding address 192.0.2.10</errors></executed></event>
   <event><executed rsc="ip" operation="delete" interval="0" transition-key="9:3:0:3b5d5c3712955042212316173ccf37be" rc-code="0" op-status="0" exit-reason=""/></event>
+  <request id="9"><pause-timeout rsc="db"/></request>
+  <reply id="9" status="ok"><timeout-paused operation="monitor"/></reply>
 </examples>

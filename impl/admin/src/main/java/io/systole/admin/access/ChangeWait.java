@@ -74,6 +74,11 @@ final class ChangeWait implements AutoCloseable {
         return client.client("cib").request(named);
       } catch (IpcException e) {
         String code = ClusterClient.code(e);
+        if (code.equals("bad-request") && !named.equals(request)) {
+          // The host of a remote node may run an older version, which refuses the attribute.
+          named = request;
+          continue;
+        }
         if (code.equals(AWAITS_FENCING)) {
           hold(e.error().reason());
         } else if (!passing.contains(code)) {
