@@ -2,6 +2,7 @@
 from survivors.site import DEVICE, TIMEOUT_SECONDS, Site
 
 SLOW = TIMEOUT_SECONDS + 15
+STORE_SERVES = "Store: serves"
 HAS_DC = "cibadmin -Q | grep 'join=\"member\"'"
 
 
@@ -12,10 +13,11 @@ def lose(site: Site, *nodes: str) -> str:
     return site.change(site.up()[0])
 
 
-def reboot(site: Site) -> str:
+def reboot(site: Site, quorum: str = "true") -> str:
     survivors = site.up()
     site.switch("off", *survivors)
     site.boot(*survivors)
+    site.until(survivors[0], quorum)
     site.serves(survivors[-1])
     return site.change(survivors[0])
 
@@ -69,10 +71,13 @@ def split_without_fencing(site: Site) -> None:
 
 
 def power_cut(site: Site) -> None:
+    site.add_store()
     site.start(2)
+    site.shows("node1", STORE_SERVES)
     site.switch("off", *site.names)
     site.boot("node1")
     unblock(site, "node1", "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
+    site.shows("node1", STORE_SERVES)
     site.reunite([site.change("node1")])
 
 
@@ -94,7 +99,9 @@ def fenced_half_returns(site: Site) -> None:
 
 def tie_breaker(site: Site) -> None:
     site.start(4, "auto_tie_breaker: 1")
-    site.reunite([lose(site, "node3", "node4"), reboot(site)])
+    # Corosync breaks a tie only for nodes that had quorum before it.
+    quorum = "corosync-quorumtool | grep 'Nodes: *2' && corosync-quorumtool -e 2"
+    site.reunite([lose(site, "node3", "node4"), reboot(site, quorum)])
 
 
 def last_man_standing(site: Site) -> None:
@@ -118,9 +125,12 @@ def lowered_votes(site: Site) -> None:
 
 
 def lost_site(site: Site) -> None:
+    site.add_store()
     lose_majority(site)
     unblock(site, "node1", "corosync-quorumtool -e 1")
+    site.shows("node1", STORE_SERVES)
     site.reunite([site.change("node1")])
+    site.shows("node3", STORE_SERVES)
 
 
 def quorum_ignored(site: Site) -> None:

@@ -10,6 +10,8 @@ from services.configuration import pairs
 
 ARBITER = "10.77.0.254"
 DEVICE = f"device {{\nmodel: net\nvotes: 1\nnet {{\nhost: {ARBITER}\ntls: off\n}}\n}}"
+SETTINGS = Path(LAB, "stack/stack.env")
+STORE = "SYSTOLE_ELEMENTS='<coordination/>'\n"
 TIMEOUT_SECONDS = 20
 DATABASE = f"""<clone id='dbs'>
 {pairs('meta_attributes', 'dbs', {'promotable': 'true', 'notify': 'true'})}
@@ -56,6 +58,11 @@ class Site(Cluster):
             "</configuration>")
         self.serves(self.names[-1])
 
+    def add_store(self) -> None:
+        """Gives Systole's nodes the store for applications. Has to be called before `start`."""
+        if self.is_systole:
+            SETTINGS.write_text(SETTINGS.read_text() + STORE)
+
     def start_arbiter(self) -> None:
         must("ip", "-n", "lab-sw", "addr", "add", f"{ARBITER}/24", "dev", "br0")
         self.arbiter = subprocess.Popen(
@@ -69,6 +76,7 @@ class Site(Cluster):
                 self.switch("on", node)
             self.must(node, stack, "boot")
             if self.arbiter:
+                self.until(node, "corosync-cmapctl -g totem.version")
                 self.script(node, "mkdir -p /run/corosync-qdevice; corosync-qdevice")
 
     def switch(self, verb: str, *nodes: str) -> None:
@@ -129,3 +137,5 @@ class Site(Cluster):
             self.arbiter.terminate()
             self.arbiter.wait(LIMIT)
         lab("down")
+        if self.is_systole:
+            SETTINGS.write_text(SETTINGS.read_text().replace(STORE, ""))
