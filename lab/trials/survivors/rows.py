@@ -2,6 +2,7 @@
 from survivors.site import DEVICE, TIMEOUT_SECONDS, Site
 
 SLOW = TIMEOUT_SECONDS + 15
+CANCEL_WAIT = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
 STORE_SERVES = "Store: serves"
 HAS_DC = "cibadmin -Q | grep 'join=\"member\"'"
 
@@ -76,7 +77,7 @@ def power_cut(site: Site) -> None:
     site.shows("node1", STORE_SERVES)
     site.switch("off", *site.names)
     site.boot("node1")
-    unblock(site, "node1", "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
+    unblock(site, "node1", CANCEL_WAIT)
     site.shows("node1", STORE_SERVES)
     site.reunite([site.change("node1")])
 
@@ -112,7 +113,7 @@ def last_man_standing(site: Site) -> None:
 
 
 def lose_majority(site: Site) -> None:
-    site.start(3)
+    site.start(3, "wait_for_all: 1")
     site.switch("off", "node2", "node3")
     site.until("node1", "[ ! -e /run/writer-db ]")
 
@@ -129,7 +130,11 @@ def lost_site(site: Site) -> None:
     lose_majority(site)
     unblock(site, "node1", "corosync-quorumtool -e 1")
     site.shows("node1", STORE_SERVES)
-    site.reunite([site.change("node1")])
+    first = site.change("node1")
+    site.switch("off", "node1")
+    site.boot("node1")
+    unblock(site, "node1", f"{CANCEL_WAIT}; corosync-quorumtool -e 1")
+    site.reunite([first, site.change("node1")])
     site.shows("node3", STORE_SERVES)
 
 

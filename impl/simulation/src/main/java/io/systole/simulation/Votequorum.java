@@ -125,7 +125,8 @@ final class Votequorum {
 
   private boolean winsTie(Set<NodeName> nodes) {
     return switch (kind) {
-      case TIE_BREAKER -> nodes.contains(listed.first()) && nodes.stream().anyMatch(this::isQuorate);
+      case TIE_BREAKER ->
+          nodes.contains(listed.first()) && nodes.stream().anyMatch(this::isQuorate);
       case DEVICE -> favoured.isEmpty() || !Collections.disjoint(favoured, nodes);
       case PLAIN, TWO_NODE, LAST_MAN_STANDING, LOWERED, IGNORED -> false;
     };

@@ -91,11 +91,14 @@ public record Unblocking(Session session, Machine local, Duration limit) {
           "On the running nodes, set expected-votes in systole.xml to their number and two-node to"
               + " false, and restart Systole.");
     }
+    // This comes first, since Corosync then takes the expected votes from its configuration again.
+    if (local.holds("corosync-cmapctl -g runtime.votequorum.wait_for_all_status | grep '= 1$'")) {
+      String _ = local.must("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
+    }
     RunningCorosync.Votes votes = RunningCorosync.votes(local);
     if (votes.present() < votes.quorum()) {
       String _ = local.must("corosync-quorumtool -e " + votes.present());
     }
-    String _ = local.must("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
   }
 
   private void awaitChanges() throws AdminException {

@@ -77,8 +77,8 @@ public final class TakeoverChecks {
     var options = Services.present(cib).options();
     return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)
         ? Optional.of(
-            "when half of the nodes or more are lost, changes of the configuration and the writes of"
-                + " agents wait for the fencing; with "
+            "when half of the nodes or more are lost, changes of the configuration and the"
+                + " writes of agents wait for the fencing; with "
                 + ClusterOption.CHANGES_BEFORE_FENCING.word()
                 + "=true they are taken at once, as under Pacemaker")
         : Optional.empty();

@@ -50,7 +50,8 @@ final class AsideKeeper {
     context
         .log()
         .severe(
-            "two parts of the cluster have changed the configuration, and this node's has lost. It is kept as "
+            "two parts of the cluster have changed the configuration, and this node's has lost."
+                + " It is kept as "
                 + path(AsideStore.name(cib))
                 + "; 'systole cib aside' shows the difference");
     thread.execute(() -> store.add(cib));

@@ -213,10 +213,9 @@ final class TestCluster {
     views++;
     int quorum = arbiter || expected == 2 ? expected / 2 : expected / 2 + 1;
     quorum = lastManStanding ? 1 : quorum;
-    ViewId id = new ViewId(views, reachable.first());
     View view =
         new View(
-            id,
+            new ViewId(views, reachable.first()),
             ImmutableSortedSet.copyOf(reachable),
             ImmutableSortedSet.copyOf(members),
             quorum,

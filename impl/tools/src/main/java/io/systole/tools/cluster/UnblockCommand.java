@@ -25,10 +25,10 @@ final class UnblockCommand implements Command {
         "",
         "Go on without the nodes that are off",
         "For the survivors of a power cut or of a lost site. It asks whether all absent nodes are"
-            + " really off, and confirms that to the cluster. Then it gives the running nodes quorum,"
-            + " so that they run resources and take changes, and lets the store go on. If an absent"
-            + " node still runs, services run twice. Changes that only the absent nodes have can be"
-            + " set aside when they return.",
+            + " really off, and confirms that to the cluster. Then it gives the running"
+            + " nodes quorum, so that they run resources and take changes, and lets the store go"
+            + " on. If an absent node still runs, services run twice. Changes that only the absent"
+            + " nodes have can be set aside when they return.",
         ImmutableList.of(
             new Example(
                 "systole cluster unblock --dry-run", "prints the absent nodes and the steps"),
