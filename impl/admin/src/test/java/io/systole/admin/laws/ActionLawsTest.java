@@ -1,0 +1,53 @@
+package io.systole.admin.laws;
+
+import com.google.common.collect.Multiset;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import com.google.common.collect.TreeMultiset;
+/**
+ * A command changes what it names and nothing else, and the cluster does what its preview showed. {@code -Dsystole.all=true} takes all CIBs of the suite, and more drawn ones.
+ */
+final class ActionLawsTest {
+
+  private static final boolean ALL = Boolean.getBoolean("systole.all");
+
+  /** A larger CIB gets a share of the actions. */
+  private static final int SMALL = 500;
+
+  private final Multiset<String> counts = TreeMultiset.create();
+
+  @Test
+  void onDrawnCibs() throws Exception {
+    check(Subject.drawn(ALL ? 150 : 6));
+    assertTrue(counts.containsAll(List.of("stop", "delete", "rename", "stop restricted")), counts::toString);
+  }
+
+  @Test
+  void onTheRegressionSuite() throws Exception { check(Subject.ofSuite(ALL ? 1 : 150)); }
+
+  private void check(Stream<Subject> subjects) throws Exception {
+    List<String> faults = new ArrayList<>();
+    for (Iterator<Subject> all = subjects.iterator(); all.hasNext(); ) {
+      Subject subject = all.next();
+      Laws laws = new Laws(subject.cib(), counts);
+      counts.add("CIBs");
+      laws.checkReader(subject.deeds().id());
+      for (Deed deed : subject.deeds().all()) {
+        boolean restricted = subject.random().nextInt(3) == 0;
+        try {
+          if (subject.random().nextInt(subject.cib().size()) < SMALL) { laws.check(deed, restricted); }
+        } catch (AssertionError | RuntimeException e) {
+          faults.add(deed.text() + (restricted ? " as alice: " : ": ") + e + " " + subject.again());
+        }
+      }
+    }
+    System.out.println(counts);
+    faults.forEach(System.out::println);
+    assertEquals(List.of(), faults.stream().limit(3).toList());
+  }
+}
