@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -182,6 +183,18 @@ public class Session implements AutoCloseable {
     return user()
         .filter(name -> !Access.ownerAndRoot().allows(new Credentials(name, "")))
         .isPresent();
+  }
+
+  /** The CIB of this node's running cluster. */
+  public Element clusterCib() throws AdminException {
+    return cluster().query("");
+  }
+
+  /** Waits until the cluster is idle and a condition holds, and returns the CIB. */
+  public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
+    try (ClusterClient client = cluster()) {
+      return WaitForIdle.until(client, limit, condition);
+    }
   }
 
   /** Waits until nothing is left to do for some primitives, and returns the CIB. */

@@ -8,6 +8,7 @@ import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.StopFirst;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.change.Action;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.CreateResource;
@@ -26,66 +27,96 @@ import io.systole.admin.file.WantedConfiguration;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Optional;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
 
 /** Short ways to write actions. Pairs are {@code NAME=VALUE}, with spaces between them. */
 public final class Requests {
 
   private Requests() {}
 
-  public static ImmutableList<String> words(String text) { return ImmutableList.copyOf(Splitter.on(' ').omitEmptyStrings().split(text)); }
+  public static ImmutableList<String> words(String text) {
+    return ImmutableList.copyOf(Splitter.on(' ').omitEmptyStrings().split(text));
+  }
 
-  public static ImmutableMap<String, String> pairs(String text) throws AdminException { return Pairs.parse(words(text)); }
+  public static ImmutableMap<String, String> pairs(String text) throws AdminException {
+    return Pairs.parse(words(text));
+  }
 
   /** Operations have semicolons between them. */
   public static ImmutableList<OperationSettings> operations(String text) throws AdminException {
     ImmutableList.Builder<OperationSettings> all = ImmutableList.builder();
-    for (String one : Splitter.on(';').omitEmptyStrings().split(text)) { all.add(OperationSettings.parse(one)); }
+    for (String one : Splitter.on(';').omitEmptyStrings().split(text)) {
+      all.add(OperationSettings.parse(one));
+    }
     return all.build();
   }
 
-  public static ResourceSettings settings(String parameters, String meta, String use, String operations) throws AdminException {
+  public static ResourceSettings settings(
+      String parameters, String meta, String use, String operations) throws AdminException {
     return new ResourceSettings(pairs(parameters), pairs(meta), pairs(use), operations(operations));
   }
 
-  public static UpdateResource parameters(String id, String pairs) throws AdminException { return new UpdateResource(id, settings(pairs, "", "", ""), false); }
-
-  public static UpdateResource meta(String id, String pairs) throws AdminException { return new UpdateResource(id, ResourceSettings.ofMeta(pairs(pairs)), false); }
-
-  public static CreateResource create(String id, String agent, ResourceSettings settings, CreateResource.Flag... flags) throws AdminException {
-    return new CreateResource(id, AgentCatalog.parse(agent.contains(":") ? agent : "ocf:test:" + agent), settings, Optional.empty(), ImmutableSet.copyOf(flags));
+  public static UpdateResource parameters(String id, String pairs) throws AdminException {
+    return new UpdateResource(id, settings(pairs, "", "", ""), false);
   }
 
-  public static Action<String> role(String id, String role) { return ResourceControl.setMeta(id, "target-role", role); }
-
-  public static Action<ResourceControl.Placed> place(boolean ban, String id, String node) { return ResourceControl.place(ban, id, node, Instant.now()); }
-
-  public static Restart restart(String id) { return new Restart(id, Optional.empty(), SimulatedCluster.LIMIT, _ -> {}); }
-
-  public static StopFirst delete(String ids) { return new StopFirst(new DeleteResources(words(ids)), false, SimulatedCluster.LIMIT); }
-
-  public static StopFirst rename(String from, String to) { return new StopFirst(new RenameResource(from, to), false, SimulatedCluster.LIMIT); }
-
-  public static GroupResources group(String group, String ids) { return new GroupResources(GroupPosition.end(group), words(ids)); }
-
-  public static CloneResource cloning(String id, boolean promotable) { return new CloneResource(id, Optional.empty(), promotable, ImmutableMap.of()); }
-
-  public static AddConstraint constraint(String kind, String subjects, String settings) throws AdminException {
-    return new AddConstraint(AddConstraint.Type.named(kind), words(subjects), Optional.empty(), pairs(settings));
+  public static UpdateResource meta(String id, String pairs) throws AdminException {
+    return new UpdateResource(id, ResourceSettings.ofMeta(pairs(pairs)), false);
   }
 
-  public static SetOptions options(String pairs) throws AdminException { return new SetOptions(SetOptions.Scope.CLUSTER, pairs(pairs), false); }
+  public static CreateResource create(
+      String id, String agent, ResourceSettings settings, CreateResource.Flag... flags)
+      throws AdminException {
+    return new CreateResource(
+        id,
+        AgentCatalog.parse(agent.contains(":") ? agent : "ocf:test:" + agent),
+        settings,
+        Optional.empty(),
+        ImmutableSet.copyOf(flags));
+  }
 
-  public static SetNodeAttributes attributes(String node, String pairs) throws AdminException { return new SetNodeAttributes(node, pairs(pairs), ImmutableMap.of()); }
+  public static Action<String> role(String id, String role) {
+    return ResourceControl.setMeta(id, "target-role", role);
+  }
 
-  public static Apply file(Element cib) throws AdminException { return new Apply(WantedConfiguration.ofXml(cib), Optional.empty()); }
+  public static Action<ResourceControl.Placed> place(boolean ban, String id, String node) {
+    return ResourceControl.place(ban, id, node, Instant.now());
+  }
+
+  public static Restart restart(String id) {
+    return new Restart(id, Optional.empty(), SimulatedCluster.LIMIT, _ -> {});
+  }
+
+  public static StopFirst delete(String ids) {
+    return new StopFirst(new DeleteResources(words(ids)), false, SimulatedCluster.LIMIT);
+  }
+
+  public static StopFirst rename(String from, String to) {
+    return new StopFirst(new RenameResource(from, to), false, SimulatedCluster.LIMIT);
+  }
+
+  public static GroupResources group(String group, String ids) {
+    return new GroupResources(GroupPosition.end(group), words(ids));
+  }
+
+  public static CloneResource cloning(String id, boolean promotable) {
+    return new CloneResource(id, Optional.empty(), promotable, ImmutableMap.of());
+  }
+
+  public static AddConstraint constraint(String kind, String subjects, String settings)
+      throws AdminException {
+    return new AddConstraint(
+        AddConstraint.Type.named(kind), words(subjects), Optional.empty(), pairs(settings));
+  }
+
+  public static SetOptions options(String pairs) throws AdminException {
+    return new SetOptions(SetOptions.Scope.CLUSTER, pairs(pairs), false);
+  }
+
+  public static SetNodeAttributes attributes(String node, String pairs) throws AdminException {
+    return new SetNodeAttributes(node, pairs(pairs), ImmutableMap.of());
+  }
+
+  public static Apply file(Element cib) throws AdminException {
+    return new Apply(WantedConfiguration.ofXml(cib), Optional.empty());
+  }
 }

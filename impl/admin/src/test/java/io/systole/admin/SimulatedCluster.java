@@ -1,10 +1,19 @@
 package io.systole.admin;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibCodes;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
+import io.systole.admin.file.CommandExport;
+import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.QuestionCodec;
 import io.systole.cib.Cib;
@@ -17,6 +26,7 @@ import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -27,23 +37,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
+import java.util.stream.Collectors;
 
-/** A session with a cluster in memory. After each change it executes its graphs until it is at rest. */
+/**
+ * A session with a cluster in memory. After each change it executes its graphs until it is at rest.
+ */
 public class SimulatedCluster extends Session {
 
   public static final Duration LIMIT = Duration.ofMinutes(10);
@@ -54,16 +54,20 @@ public class SimulatedCluster extends Session {
   private Optional<CibUser> user = Optional.empty();
   private boolean live = true;
 
-  public SimulatedCluster(Element cib) { this(cib, Path.of("no-node"), new ArrayList<>()); }
+  public SimulatedCluster(Element cib) {
+    this(cib, new ArrayList<>());
+  }
 
-  protected SimulatedCluster(Element cib, Path configuration, List<String> notices) {
-    super(configuration, new Caller("test", _ -> "", false, notices::add));
+  private SimulatedCluster(Element cib, List<String> notices) {
+    super(Path.of("no-node"), new Caller("test", _ -> "", false, notices::add));
     this.notices = notices;
     this.cib = read(cib);
   }
 
   /** A cluster at rest; see {@link Cibs#of}. */
-  public static SimulatedCluster running(String resources, String... sections) { return new SimulatedCluster(Cibs.of(resources, sections)).atRest(); }
+  public static SimulatedCluster running(String resources, String... sections) {
+    return new SimulatedCluster(Cibs.of(resources, sections)).atRest();
+  }
 
   /** A CIB on which no cluster acts. */
   public static SimulatedCluster saved(String resources, String... sections) {
@@ -72,13 +76,24 @@ public class SimulatedCluster extends Session {
     return cluster;
   }
 
-  public SimulatedCluster atRest() { settle(); operations.clear(); return this; }
+  public SimulatedCluster atRest() {
+    settle();
+    operations.clear();
+    return this;
+  }
 
-  public SimulatedCluster asAlice() { user = Optional.of(CibUser.of("alice", List.of())); return this; }
+  public SimulatedCluster asAlice() {
+    user = Optional.of(CibUser.of("alice", List.of()));
+    return this;
+  }
 
-  public <R> Changes.Done<R> apply(Action<R> action) throws AdminException { return Changes.apply(this, action, Instant.now(), _ -> {}); }
+  public <R> Changes.Done<R> apply(Action<R> action) throws AdminException {
+    return Changes.apply(this, action, Instant.now(), _ -> {});
+  }
 
-  public Preview preview(Action<?> action) throws AdminException { return Changes.preview(this, action, Instant.now()).preview().orElseThrow(); }
+  public Preview preview(Action<?> action) throws AdminException {
+    return Changes.preview(this, action, Instant.now()).preview().orElseThrow();
+  }
 
   /** Asserts that an action is refused with these words, and leaves no trace. */
   public void refuses(Action<?> action, String words) {
@@ -89,29 +104,75 @@ public class SimulatedCluster extends Session {
     assertEquals(before, root());
   }
 
-  public Element root() { return cib.root(); }
+  public Element root() {
+    return cib.root();
+  }
 
-  public Element configured() { return cib.configuration(); }
+  public Element configured() {
+    return cib.configuration();
+  }
 
   /** The element of the configuration that has an id. */
-  public Optional<Element> find(String id) { return configured().descendants().filter(one -> one.id().equals(id)).findFirst(); }
+  public Optional<Element> find(String id) {
+    return configured().descendants().filter(one -> one.id().equals(id)).findFirst();
+  }
 
-  public ClusterState state() { return ClusterState.read(EffectiveCib.of(root()), Instant.now().getEpochSecond(), Origin.LIVE); }
+  public ClusterState state() {
+    return ClusterState.read(EffectiveCib.of(root()), Instant.now().getEpochSecond(), Origin.LIVE);
+  }
+
+  /** The settings of a resource that are in effect, sorted, as in "a=1 b=2". */
+  public String values(String id) {
+    return new EffectiveSettings(root(), Instant.now().getEpochSecond())
+        .ofResource(id).stream()
+            .map(one -> one.name() + "=" + one.value())
+            .sorted()
+            .collect(Collectors.joining(" "));
+  }
+
+  /** The commands that build the configuration, with a slash after each. */
+  public String commands() throws AdminException {
+    return CommandExport.of(root()).stream()
+        .map(words -> String.join(" ", words) + "/")
+        .collect(Collectors.joining());
+  }
+
+  /** Asserts that the commands have each part with a + and none with a -. */
+  public void exports(String... parts) throws AdminException {
+    String commands = commands();
+    for (String part : parts) {
+      assertEquals(
+          part.startsWith("+"), commands.contains(part.substring(1)), part + " in " + commands);
+    }
+  }
+
+  public void noted(String words) {
+    assertTrue(notices().contains(words), notices());
+  }
 
   /** The starts, stops, promotions and demotions so far, as in "stop web n1". */
-  public List<String> operations() { return List.copyOf(operations); }
+  public List<String> operations() {
+    return List.copyOf(operations);
+  }
 
-  public String notices() { return String.join("\n", notices); }
+  public String notices() {
+    return String.join("\n", notices);
+  }
 
   /** Makes a change as somebody else. */
   public void interfere(CibEdit... edits) {
-    cib = assertInstanceOf(EditResult.Applied.class, CibEdits.apply(cib, ImmutableList.copyOf(edits))).cib();
+    cib =
+        assertInstanceOf(EditResult.Applied.class, CibEdits.apply(cib, ImmutableList.copyOf(edits)))
+            .cib();
   }
 
   public void settle() {
     Playthrough played = Playthrough.from(state(), new Playthrough.Faultless());
-    played.steps().stream().filter(step -> step.task().matches("start|stop|promote|demote"))
-        .forEach(step -> operations.add(step.task() + " " + Running.configuredId(step.resource()) + " " + step.node()));
+    played.steps().stream()
+        .filter(step -> step.task().matches("start|stop|promote|demote"))
+        .forEach(step ->
+            operations.add(
+                step.task() + " " + Running.configuredId(step.resource()) + " " + step.node()));
     interfere(new CibEdit.Replace("status", played.cluster().cib().child("status").orElseThrow()));
   }
 
@@ -119,43 +180,82 @@ public class SimulatedCluster extends Session {
   protected void changing() throws AdminException {}
 
   @Override
-  public AgentCatalog agentCatalog() { return TestAgents.CATALOG; }
+  public AgentCatalog agentCatalog() {
+    return TestAgents.CATALOG;
+  }
 
   @Override
-  public Element settled(Set<String> primitives, Duration limit) throws AdminException { return cib().query(""); }
+  public Element settled(Set<String> primitives, Duration limit) throws AdminException {
+    return cib().query("");
+  }
 
   @Override
-  public CibAccess cib() { return new Manager(); }
+  public Element clusterCib() {
+    return root();
+  }
+
+  @Override
+  public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
+    assertTrue(condition.test(root()), "the wait would not end");
+    return root();
+  }
+
+  @Override
+  public CibAccess cib() {
+    return new Manager();
+  }
 
   private static Cib read(Element root) {
-    try { return Cib.of(root); } catch (CibException e) { throw new AssertionError(e); }
+    try {
+      return Cib.of(root);
+    } catch (CibException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private final class Manager implements CibAccess {
     @Override
     public Element query(Element query) {
-      return user.flatMap(one -> Acl.of(cib, one)).map(acl -> acl.seen(cib).orElseThrow()).orElse(cib).root();
+      return user.flatMap(one -> Acl.of(cib, one))
+          .map(acl -> acl.seen(cib).orElseThrow())
+          .orElse(cib)
+          .root();
     }
 
     @Override
     public Element change(Element change) throws AdminException {
       boolean real = !change.has("dry-run");
-      if (real) { changing(); }
+      if (real) {
+        changing();
+      }
       try {
-        Cib after = switch (SchemaGuard.judged(cib, CibEditCodec.readChange(change).by(user).applyTo(cib))) {
-          case EditResult.Refused refused -> throw new AdminException(CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
-          case EditResult.Applied applied -> applied.cib();
-        };
+        Cib after =
+            switch (SchemaGuard.judged(
+                cib, CibEditCodec.readChange(change).by(user).applyTo(cib))) {
+              case EditResult.Refused refused ->
+                  throw new AdminException(
+                      CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+              case EditResult.Applied applied -> applied.cib();
+            };
         boolean configures = !after.configuration().equals(cib.configuration());
         cib = real ? after : cib;
-        if (real && live && configures) { settle(); }
+        if (real && live && configures) {
+          settle();
+        }
         return Element.of("changed", "version", after.version().toString());
-      } catch (CibException e) { throw new AssertionError(e); }
+      } catch (CibException e) {
+        throw new AssertionError(e);
+      }
     }
 
     @Override
-public Optional<Element> filteredAnswer(Supplier<Element> question) { return user.map(one -> new QuestionCodec().answer(question.get(), cib, one)); }
+    public Optional<Element> filteredAnswer(Supplier<Element> question) {
+      return user.map(one -> new QuestionCodec().answer(question.get(), cib, one));
+    }
 
-@Override public boolean isLive() { return live; }
+    @Override
+    public boolean isLive() {
+      return live;
+    }
   }
 }

@@ -5,8 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
-import io.systole.admin.access.ClusterClient;
-import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.plan.Forecast;
@@ -42,7 +40,7 @@ public record Drain(Session session, String node, Duration limit) {
   public record Outlook(List<String> moves, List<String> obstacles) {}
 
   public Outlook outlook() throws AdminException {
-    Element cib = session.cluster().query("");
+    Element cib = session.clusterCib();
     NodeConfiguration self = session.configuration();
     String own = self.node().value();
     return outlook(
@@ -142,16 +140,10 @@ public record Drain(Session session, String node, Duration limit) {
 
   /** Waits until the cluster is idle and the node is as wanted. */
   public ClusterState await(Predicate<Node> wanted) throws AdminException {
-    try (ClusterClient cluster = session.cluster()) {
-      return Services.present(
-          WaitForIdle.until(
-              cluster,
-              limit,
-              cib ->
-                  Optional.ofNullable(Services.present(cib).node(node))
-                      .filter(wanted)
-                      .isPresent()));
-    }
+    return Services.present(
+        session.idle(
+            cib -> Optional.ofNullable(Services.present(cib).node(node)).filter(wanted).isPresent(),
+            limit));
   }
 
   private static List<String> held(ClusterState cluster, String node) {

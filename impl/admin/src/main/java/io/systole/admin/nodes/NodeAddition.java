@@ -67,7 +67,7 @@ public final class NodeAddition {
   /** Checks the cluster and the machine, and changes nothing. No steps: the node is a member. */
   public Procedure plan() throws AdminException {
     RunningCorosync corosync = RunningCorosync.of(session, machines, EMBEDDED_STEPS);
-    Element cib = session.cluster().query("");
+    Element cib = session.clusterCib();
     ClusterState cluster = Services.present(cib);
     int highestId = highestOtherId(cib, name);
     RunningCorosync.Edit edit = before -> before.with(request.place(), highestId);
@@ -250,7 +250,7 @@ public final class NodeAddition {
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());
-    Element cib = session.cluster().query("");
+    Element cib = session.clusterCib();
     Element free =
         CibFragments.merged(
             cib, "constraints", bareBan().toBuilder().attribute("score", "0").build());

@@ -100,7 +100,7 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
     for (String unit : units) {
       need("systemctl cat " + unit, "the unit " + unit, "Install its package there.");
     }
-    if (machine.holds("grep -qx pacemakerd /proc/[0-9]*/comm")) {
+    if (machine.holds("grep -qx pacemakerd " + machine.word(Path.of("/proc")) + "/[0-9]*/comm")) {
       throw new AdminException(Kind.UNSAFE, "Pacemaker runs on " + machine, "Stop it there.");
     }
     for (Path file : settings.ownFiles()) {

@@ -49,7 +49,7 @@ public final class NodeRemoval {
   /** Checks the cluster, and changes nothing. */
   public Procedure plan() throws AdminException {
     RunningCorosync corosync = RunningCorosync.of(session, machines, EMBEDDED_STEPS);
-    Element cib = session.cluster().query("");
+    Element cib = session.clusterCib();
     ClusterState cluster = Services.present(cib);
     String name = knownName(cib, corosync.membership());
     if (name.equals(corosync.local().name())) {
@@ -221,8 +221,7 @@ public final class NodeRemoval {
   }
 
   private void forget(String name) throws AdminException {
-    List<NodeReferences.Entry> entries =
-        NodeReferences.of(session.cluster().query(""), name).deleted();
+    List<NodeReferences.Entry> entries = NodeReferences.of(session.clusterCib(), name).deleted();
     checkDown(entries.stream().map(NodeReferences.Entry::element).toList(), name);
     if (!entries.isEmpty()) {
       session

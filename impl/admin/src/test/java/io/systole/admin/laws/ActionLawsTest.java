@@ -1,16 +1,19 @@
 package io.systole.admin.laws;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import com.google.common.collect.TreeMultiset;
+
 /**
- * A command changes what it names and nothing else, and the cluster does what its preview showed. {@code -Dsystole.all=true} takes all CIBs of the suite, and more drawn ones.
+ * A command changes what it names and nothing else, and the cluster does what its preview showed.
+ * {@code -Dsystole.all=true} takes all CIBs of the suite, and more drawn ones.
  */
 final class ActionLawsTest {
 
@@ -24,11 +27,15 @@ final class ActionLawsTest {
   @Test
   void onDrawnCibs() throws Exception {
     check(Subject.drawn(ALL ? 150 : 6));
-    assertTrue(counts.containsAll(List.of("stop", "delete", "rename", "stop restricted")), counts::toString);
+    assertTrue(
+        counts.containsAll(List.of("stop", "delete", "rename", "stop restricted")),
+        counts::toString);
   }
 
   @Test
-  void onTheRegressionSuite() throws Exception { check(Subject.ofSuite(ALL ? 1 : 150)); }
+  void onTheRegressionSuite() throws Exception {
+    check(Subject.ofSuite(ALL ? 1 : 150));
+  }
 
   private void check(Stream<Subject> subjects) throws Exception {
     List<String> faults = new ArrayList<>();
@@ -40,7 +47,9 @@ final class ActionLawsTest {
       for (Deed deed : subject.deeds().all()) {
         boolean restricted = subject.random().nextInt(3) == 0;
         try {
-          if (subject.random().nextInt(subject.cib().size()) < SMALL) { laws.check(deed, restricted); }
+          if (subject.random().nextInt(subject.cib().size()) < SMALL) {
+            laws.check(deed, restricted);
+          }
         } catch (AssertionError | RuntimeException e) {
           faults.add(deed.text() + (restricted ? " as alice: " : ": ") + e + " " + subject.again());
         }

@@ -1,22 +1,15 @@
 package io.systole.admin.laws;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
+import io.systole.admin.SimulatedCluster;
+import io.systole.admin.change.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
 
 /**
  * An action with its promise.
@@ -26,10 +19,18 @@ import io.systole.admin.Cibs;
  * @param renamed the new ids by the old ones
  * @param peer the same action as a command of Pacemaker or pcs; empty if there is none
  */
-record Deed(String text, Action<?> action, Predicate<Facts.Key> names, Effect effect, Map<String, String> renamed, String peer) {
+record Deed(
+    String text,
+    Action<?> action,
+    Predicate<Facts.Key> names,
+    Effect effect,
+    Map<String, String> renamed,
+    String peer) {
 
   /** Judges the result. */
-  interface Effect { boolean holds(SimulatedCluster cluster, Map<Facts.Key, String> facts); }
+  interface Effect {
+    boolean holds(SimulatedCluster cluster, Map<Facts.Key, String> facts);
+  }
 
   /** An action that changes no setting. */
   static Deed of(String text, Action<?> action, Predicate<SimulatedCluster> effect) {
@@ -39,16 +40,36 @@ record Deed(String text, Action<?> action, Predicate<Facts.Key> names, Effect ef
   /** An action that gives each owner a setting, written as {@code KIND:NAME=VALUE}. */
   static Deed setting(String text, Action<?> action, Set<String> owners, String setting) {
     List<String> parts = Splitter.onPattern("[:=]").splitToList(setting);
-    Predicate<Facts.Key> names = key -> owners.contains(key.owner()) && key.kind().equals(parts.getFirst()) && key.name().equals(parts.get(1));
-    return new Deed(text, action, names, (_, facts) -> {
-      Map<Facts.Key, String> named = Maps.filterKeys(facts, names::test);
-      return named.values().stream().allMatch(parts.getLast()::equals) && named.keySet().stream().map(Facts.Key::owner).collect(toImmutableSet()).equals(owners);
-    }, Map.of(), "");
+    Predicate<Facts.Key> names =
+        key ->
+            owners.contains(key.owner())
+                && key.kind().equals(parts.getFirst())
+                && key.name().equals(parts.get(1));
+    return new Deed(
+        text,
+        action,
+        names,
+        (_, facts) -> {
+          Map<Facts.Key, String> named = Maps.filterKeys(facts, names::test);
+          return named.values().stream().allMatch(parts.getLast()::equals)
+              && named.keySet().stream()
+                  .map(Facts.Key::owner)
+                  .collect(toImmutableSet())
+                  .equals(owners);
+        },
+        Map.of(),
+        "");
   }
 
-  Deed changing(Predicate<Facts.Key> more) { return new Deed(text, action, names.or(more), effect, renamed, peer); }
+  Deed changing(Predicate<Facts.Key> more) {
+    return new Deed(text, action, names.or(more), effect, renamed, peer);
+  }
 
-  Deed renaming(String from, String to) { return new Deed(text, action, names, effect, Map.of(from, to), peer); }
+  Deed renaming(String from, String to) {
+    return new Deed(text, action, names, effect, Map.of(from, to), peer);
+  }
 
-  Deed like(String command) { return new Deed(text, action, names, effect, renamed, command); }
+  Deed like(String command) {
+    return new Deed(text, action, names, effect, renamed, command);
+  }
 }

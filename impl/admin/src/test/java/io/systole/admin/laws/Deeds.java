@@ -1,8 +1,26 @@
 package io.systole.admin.laws;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static io.systole.admin.Requests.attributes;
+import static io.systole.admin.Requests.cloning;
+import static io.systole.admin.Requests.constraint;
+import static io.systole.admin.Requests.create;
+import static io.systole.admin.Requests.delete;
+import static io.systole.admin.Requests.group;
+import static io.systole.admin.Requests.meta;
+import static io.systole.admin.Requests.options;
+import static io.systole.admin.Requests.pairs;
+import static io.systole.admin.Requests.place;
+import static io.systole.admin.Requests.rename;
+import static io.systole.admin.Requests.restart;
+import static io.systole.admin.Requests.settings;
+import static io.systole.admin.Requests.words;
+
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.CreateAlert;
@@ -13,9 +31,12 @@ import io.systole.admin.edits.SetOptions;
 import io.systole.admin.edits.Unclone;
 import io.systole.admin.edits.Ungroup;
 import io.systole.admin.edits.UpdateResource;
+import io.systole.admin.file.Apply;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.status.Running;
 import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.resources.FenceDevices;
+import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import java.util.List;
@@ -23,119 +44,202 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import io.systole.admin.actions.Cleanup;
-import io.systole.cib.resources.FenceDevices;
-import io.systole.cib.resources.References;
-import static io.systole.admin.Requests.words;
-import static io.systole.admin.Requests.pairs;
-import static io.systole.admin.Requests.operations;
-import static io.systole.admin.Requests.settings;
-import static io.systole.admin.Requests.parameters;
-import static io.systole.admin.Requests.meta;
-import static io.systole.admin.Requests.create;
-import static io.systole.admin.Requests.role;
-import static io.systole.admin.Requests.place;
-import static io.systole.admin.Requests.restart;
-import static io.systole.admin.Requests.delete;
-import static io.systole.admin.Requests.rename;
-import static io.systole.admin.Requests.group;
-import static io.systole.admin.Requests.cloning;
-import static io.systole.admin.Requests.constraint;
-import static io.systole.admin.Requests.options;
-import static io.systole.admin.Requests.attributes;
-import static io.systole.admin.Requests.file;
-import static io.systole.admin.SimulatedCluster.running;
-import static io.systole.admin.SimulatedCluster.saved;
-import static io.systole.admin.SimulatedCluster.LIMIT;
-import static io.systole.admin.Cibs.constraints;
-import static io.systole.admin.Cibs.acls;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
 
 /** Each action, for one resource and one node of a CIB. */
 record Deeds(Element cib, String id, String node, String other) {
 
-  private static final String OF_CLONES = "clone.*|promot.*|master.*|globally-unique|notify|ordered|collocated|interleave";
+  private static final String OF_CLONES =
+      "clone.*|promot.*|master.*|globally-unique|notify|ordered|collocated|interleave";
 
-  List<Deed> all() throws AdminException { return Stream.of(controls(), ofSettings(), structure(), objects()).flatMap(List::stream).toList(); }
+  List<Deed> all() throws AdminException {
+    return Stream.of(controls(), ofSettings(), structure(), objects())
+        .flatMap(List::stream)
+        .toList();
+  }
 
   private List<Deed> controls() {
-    return List.of(control("stop", "target-role", "Stopped"), control("start", "target-role", "Started"), control("unmanage", "is-managed", "false"), control("manage", "is-managed", "true"),
-        Deed.of("move", place(false, id, node), has("cli-prefer-" + id)).like("crm_resource --move -r " + id + " -N " + node),
-        Deed.of("ban", place(true, id, node), has("cli-ban-" + id + "-on-" + node)).like("crm_resource --ban -r " + id + " -N " + node),
-        Deed.of("clear", ResourceControl.clear(id), has("cli-prefer-" + id).negate()).like("crm_resource --clear -r " + id),
-        Deed.of("cleanup", Cleanup.of(id, Optional.empty()), cluster -> cluster.state().failedOperations().stream().noneMatch(one -> one.resource().configId().equals(id) && one.node().online())),
-        Deed.of("restart", restart(id), cluster -> Optional.of(cluster.configured()).equals(cib.child("configuration")) && !Running.places(cluster.state(), id).isEmpty()),
-        ofNode("standby", true), ofNode("standby", false), ofNode("maintenance", true));
+    return List.of(
+        control("stop", "target-role", "Stopped"),
+        control("start", "target-role", "Started"),
+        control("unmanage", "is-managed", "false"),
+        control("manage", "is-managed", "true"),
+        Deed.of("move", place(false, id, node), has("cli-prefer-" + id))
+            .like("crm_resource --move -r " + id + " -N " + node),
+        Deed.of("ban", place(true, id, node), has("cli-ban-" + id + "-on-" + node))
+            .like("crm_resource --ban -r " + id + " -N " + node),
+        Deed.of("clear", ResourceControl.clear(id), has("cli-prefer-" + id).negate())
+            .like("crm_resource --clear -r " + id),
+        Deed.of(
+            "cleanup",
+            Cleanup.of(id, Optional.empty()),
+            cluster ->
+                cluster.state().failedOperations().stream()
+                    .noneMatch(one ->
+                        one.resource().configId().equals(id)
+                            && one.node().online()
+                            && !one.node().unclean())),
+        Deed.of(
+            "restart",
+            restart(id),
+            cluster ->
+                Optional.of(cluster.configured()).equals(cib.child("configuration"))
+                    && !Running.places(cluster.state(), id).isEmpty()),
+        ofNode("standby", true),
+        ofNode("standby", false),
+        ofNode("maintenance", true));
   }
 
   private List<Deed> ofSettings() throws AdminException {
     String leaf = leaves(id).stream().findFirst().orElse(id);
     Set<String> own = Set.of(leaf);
     return List.of(
-        Deed.setting("parameter", new UpdateResource(leaf, settings("fake=new", "", "", ""), true), own, "parameter:fake=new").like("crm_resource -r " + leaf + " -p fake -v new"),
+        Deed.setting(
+                "parameter",
+                new UpdateResource(leaf, settings("fake=new", "", "", ""), true),
+                own,
+                "parameter:fake=new")
+            .like("crm_resource -r " + leaf + " -p fake -v new"),
         Deed.setting("meta", meta(leaf, "priority=77"), own, "meta:priority=77"),
-        Deed.of("unset", meta(leaf, "target-role="), cluster -> !Pairs.of(CibFragments.resource(cluster.root(), leaf).orElseThrow(), SetKind.OPTIONS).containsKey("target-role"))
+        Deed.of(
+                "unset",
+                meta(leaf, "target-role="),
+                cluster ->
+                    !Pairs.of(
+                            CibFragments.resource(cluster.root(), leaf).orElseThrow(),
+                            SetKind.OPTIONS)
+                        .containsKey("target-role"))
             .changing(key -> key.owner().equals(leaf) && key.name().equals("target-role")),
-        Deed.setting("operation", new UpdateResource(leaf, settings("", "", "", "monitor timeout=77s"), true), own, "op monitor:timeout=77s").changing(key -> key.owner().equals(leaf) && key.kind().equals("op monitor") && !isMonitored(leaf)),
-        Deed.setting("attribute", attributes(node, "site=west"), Set.of(node), "attribute:site=west"),
-        Deed.setting("option", options("no-quorum-policy=freeze"), Set.of(""), "option:no-quorum-policy=freeze").like("crm_attribute -n no-quorum-policy -v freeze"),
-        Deed.setting("default", new SetOptions(SetOptions.Scope.RESOURCE_DEFAULTS, pairs("note=x"), true), CibFragments.resourceIds(cib).stream().flatMap(one -> leaves(one).stream()).collect(toImmutableSet()), "meta:note=x"),
-        Deed.setting("apply", file(ConfigurationFile.exported(NodeActions.draft(cib, node, "standby", "true").cib())), Set.of(node), "attribute:standby=true"));
+        Deed.setting(
+                "operation",
+                new UpdateResource(leaf, settings("", "", "", "monitor timeout=77s"), true),
+                own,
+                "op monitor:timeout=77s")
+            .changing(key ->
+                key.owner().equals(leaf) && key.kind().equals("op monitor") && !isMonitored(leaf)),
+        Deed.setting(
+            "attribute", attributes(node, "site=west"), Set.of(node), "attribute:site=west"),
+        Deed.setting(
+                "option",
+                options("no-quorum-policy=freeze"),
+                Set.of(""),
+                "option:no-quorum-policy=freeze")
+            .like("crm_attribute -n no-quorum-policy -v freeze"),
+        Deed.setting(
+            "default",
+            new SetOptions(SetOptions.Scope.RESOURCE_DEFAULTS, pairs("note=x"), true),
+            CibFragments.resourceIds(cib).stream()
+                .flatMap(one -> leaves(one).stream())
+                .collect(toImmutableSet()),
+            "meta:note=x"),
+        Deed.setting(
+            "apply",
+            new Apply(
+                target ->
+                    ConfigurationFile.exported(
+                        NodeActions.draft(target.cib(), node, "standby", "true").cib()),
+                Optional.empty()),
+            Set.of(node),
+            "attribute:standby=true"));
   }
 
   private List<Deed> structure() throws AdminException {
     String top = CibFragments.path(cib, id).getFirst().id();
     Set<String> family = leaves(top);
-    Predicate<Facts.Key> ofContainer = key -> family.contains(key.owner()) && key.name().matches(OF_CLONES);
+    Predicate<Facts.Key> ofContainer =
+        key -> family.contains(key.owner()) && key.name().matches(OF_CLONES);
     // The instances of a clone have a stickiness of 1 by default.
-    Predicate<Facts.Key> ofClone = ofContainer.or(key -> family.contains(key.owner()) && key.name().equals("resource-stickiness"));
+    Predicate<Facts.Key> ofClone =
+        ofContainer.or(
+            key -> family.contains(key.owner()) && key.name().equals("resource-stickiness"));
     return List.of(
-        Deed.of("create", create("fresh", "plain", settings("", "", "", "")), has("fresh")).changing(key -> key.owner().equals("fresh")),
-        Deed.of("delete", delete(id), cluster -> CibFragments.resource(cluster.root(), id).isEmpty() && Running.places(cluster.state(), id).isEmpty()).changing(key -> leaves(id).contains(key.owner())).like("pcs resource delete " + id),
+        Deed.of("create", create("fresh", "plain", settings("", "", "", "")), has("fresh"))
+            .changing(key -> key.owner().equals("fresh")),
+        Deed.of(
+                "delete",
+                delete(id),
+                cluster ->
+                    CibFragments.resource(cluster.root(), id).isEmpty()
+                        && Running.places(cluster.state(), id).isEmpty())
+            .changing(key -> leaves(id).contains(key.owner()))
+            .like("pcs resource delete " + id),
         Deed.of("rename", rename(id, "fresh"), has("fresh")).renaming(id, "fresh"),
         Deed.of("group", group("fresh", id), has("fresh")).changing(ofClone),
-        Deed.of("ungroup", new Ungroup(id), cluster -> leaves(id).stream().allMatch(one -> CibFragments.path(cluster.root(), one).size() == 1)).changing(ofContainer),
-        Deed.of("clone", cloning(top, false), has(top + "-clone")).changing(ofClone).like("pcs resource clone " + top),
+        Deed.of(
+                "ungroup",
+                new Ungroup(id),
+                cluster ->
+                    leaves(id).stream()
+                        .allMatch(one -> CibFragments.path(cluster.root(), one).size() == 1))
+            .changing(ofContainer),
+        Deed.of("clone", cloning(top, false), has(top + "-clone"))
+            .changing(ofClone)
+            .like("pcs resource clone " + top),
         Deed.of("unclone", new Unclone(id), has(top).negate()).changing(ofClone));
   }
 
   private List<Deed> objects() throws AdminException {
-    String first = cib.at("configuration", "constraints").flatMap(all -> all.children().stream().findFirst()).map(Element::id).orElse("none");
-    ImmutableList<String> devices = words(FenceDevices.all(cib).stream().map(Element::id).findFirst().orElse(id));
+    String first =
+        cib.at("configuration", "constraints")
+            .flatMap(all -> all.children().stream().findFirst())
+            .map(Element::id)
+            .orElse("none");
+    ImmutableList<String> devices =
+        words(FenceDevices.all(cib).stream().map(Element::id).findFirst().orElse(id));
     return List.of(
-        Deed.of("order", constraint("order", id + " " + other, "id=fresh"), has("fresh")).like("pcs constraint order " + id + " then " + other),
-        Deed.of("colocation", constraint("colocation", id + " " + other, "id=fresh"), has("fresh")).like("pcs constraint colocation add " + id + " with " + other),
-        Deed.of("unconstrain", new DeleteObjects(DeleteObjects.Type.CONSTRAINT, words(first)), has(first).negate()),
-        Deed.of("level", new AddFenceLevel(new LevelTarget(node, false), 9, devices, Optional.of("fresh")), has("fresh")),
-        Deed.of("alert", new CreateAlert("fresh", "/bin/true", pairs(""), pairs(""), words(""), words("")), has("fresh")));
+        Deed.of("order", constraint("order", id + " " + other, "id=fresh"), has("fresh"))
+            .like("pcs constraint order " + id + " then " + other),
+        Deed.of("colocation", constraint("colocation", id + " " + other, "id=fresh"), has("fresh"))
+            .like("pcs constraint colocation add " + id + " with " + other),
+        Deed.of(
+            "unconstrain",
+            new DeleteObjects(DeleteObjects.Type.CONSTRAINT, words(first)),
+            has(first).negate()),
+        Deed.of(
+            "level",
+            new AddFenceLevel(new LevelTarget(node, false), 9, devices, Optional.of("fresh")),
+            has("fresh")),
+        Deed.of(
+            "alert",
+            new CreateAlert("fresh", "/bin/true", pairs(""), pairs(""), words(""), words("")),
+            has("fresh")));
   }
 
   private Deed control(String word, String name, String value) {
-    return Deed.setting(word, ResourceControl.setMeta(id, name, value), leaves(id), "meta:" + name + "=" + value).like("crm_resource --meta --force -r " + id + " -p " + name + " -v " + value);
+    return Deed.setting(
+            word,
+            ResourceControl.setMeta(id, name, value),
+            leaves(id),
+            "meta:" + name + "=" + value)
+        .like("crm_resource --meta --force -r " + id + " -p " + name + " -v " + value);
   }
 
   private Deed ofNode(String name, boolean on) {
-    return Deed.setting(name + "=" + on, NodeActions.set(node, name, on), Set.of(node), "attribute:" + name + "=" + on).like("crm_attribute -N " + node + " -n " + name + " -v " + on);
+    return Deed.setting(
+            name + "=" + on,
+            NodeActions.set(node, name, on),
+            Set.of(node),
+            "attribute:" + name + "=" + on)
+        .like("crm_attribute -N " + node + " -n " + name + " -v " + on);
   }
 
   private boolean isMonitored(String leaf) {
     References references = References.of(cib);
-    return references.operations(references.withTemplate(CibFragments.resource(cib, leaf).orElseThrow())).stream().anyMatch(op -> op.attribute("name", "").equals("monitor") && !op.has("role"));
+    return references
+        .operations(references.withTemplate(CibFragments.resource(cib, leaf).orElseThrow()))
+        .stream()
+        .anyMatch(op -> op.attribute("name", "").equals("monitor") && !op.has("role"));
   }
 
   private Set<String> leaves(String resource) {
-    return CibFragments.path(cib, resource).getLast().descendants().filter(one -> one.is("primitive")).map(Element::id).collect(toImmutableSet());
+    return CibFragments.path(cib, resource)
+        .getLast()
+        .descendants()
+        .filter(one -> one.is("primitive"))
+        .map(Element::id)
+        .collect(toImmutableSet());
   }
 
-  private static Predicate<SimulatedCluster> has(String element) { return cluster -> cluster.find(element).isPresent(); }
+  private static Predicate<SimulatedCluster> has(String element) {
+    return cluster -> cluster.find(element).isPresent();
+  }
 }

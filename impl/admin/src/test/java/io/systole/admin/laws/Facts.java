@@ -8,7 +8,11 @@ import io.systole.cib.acl.AccessTree;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Parameters;
+import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,17 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
-import io.systole.scheduler.state.Parameters;
 
 /** The settings and permissions in effect, as the scheduler and the access lists read them. */
 final class Facts {
@@ -46,7 +39,8 @@ final class Facts {
     Element bare = EffectiveCib.of(cib).withoutChildren(part -> part.is("status"));
     read(bare, Instant.now(), facts);
     read(bare, LATER, facts);
-    Acl.asIfOn(Cib.of(bare), CibUser.of("alice", List.of())).ifPresent(acl -> rights(acl.marked(bare), facts));
+    Acl.asIfOn(Cib.of(bare), CibUser.of("alice", List.of()))
+        .ifPresent(acl -> rights(acl.marked(bare), facts));
     return facts;
   }
 
@@ -55,26 +49,46 @@ final class Facts {
     ClusterState cluster = ClusterState.read(cib, time.getEpochSecond(), Origin.LIVE);
     List<Node> nodes = cluster.nodes().stream().filter(Node::isMember).limit(3).toList();
     Set<String> open = new HashSet<>(CibFragments.resourceIds(cib));
-    ClusterOptions.of(cib, time.getEpochSecond()).given().forEach((name, value) -> facts.put(new Key("", "option", name, when), value));
+    ClusterOptions.of(cib, time.getEpochSecond())
+        .given()
+        .forEach((name, value) -> facts.put(new Key("", "option", name, when), value));
     for (Node node : nodes) {
-      node.attributes().forEach((name, value) -> facts.put(new Key(node.name(), "attribute", name, when), value));
+      node.attributes()
+          .forEach(
+              (name, value) -> facts.put(new Key(node.name(), "attribute", name, when), value));
     }
     for (Resource one : cluster.resources()) {
       String id = one.configId();
-      if (!one.isPrimitive() || !open.remove(id)) { continue; }
+      if (!one.isPrimitive() || !open.remove(id)) {
+        continue;
+      }
       facts.put(new Key(id, "agent", "type", when), one.agent().type());
       one.meta().forEach((name, value) -> facts.put(new Key(id, "meta", name, when), value));
       for (Node node : nodes) {
-        Parameters.of(cluster, one, node).forEach((name, value) -> facts.put(new Key(id, "parameter", name, node.name() + when), value));
+        Parameters.of(cluster, one, node)
+            .forEach((name, value) ->
+                facts.put(new Key(id, "parameter", name, node.name() + when), value));
       }
       for (Element op : cluster.references().operations(one.xml())) {
-        op.without("id").attributes().forEach((name, value) -> facts.merge(new Key(id, "op " + op.attribute("name", "") + op.attribute("role", ""), name, when), value, String::concat));
+        op.without("id")
+            .attributes()
+            .forEach((name, value) ->
+                facts.merge(
+                    new Key(
+                        id,
+                        "op " + op.attribute("name", "") + op.attribute("role", ""),
+                        name,
+                        when),
+                    value,
+                    String::concat));
       }
     }
   }
 
   private static void rights(AccessTree tree, Map<Key, String> facts) {
-    if (tree.element().is("primitive")) { facts.put(new Key(tree.element().id(), "right", "alice", ""), tree.access().name()); }
+    if (tree.element().is("primitive")) {
+      facts.put(new Key(tree.element().id(), "right", "alice", ""), tree.access().name());
+    }
     tree.children().forEach(child -> rights(child, facts));
   }
 }

@@ -1,16 +1,22 @@
 package io.systole.admin.laws;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
+import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Preview;
+import io.systole.admin.plan.Step;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.Running;
 import io.systole.cib.CibException;
 import io.systole.cib.SecretNames;
 import io.systole.cib.resources.SetKind;
+import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,19 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
-import io.systole.admin.plan.Step;
 
 /** Checks promise 10 for actions on one CIB. */
 final class Laws {
@@ -39,7 +32,9 @@ final class Laws {
   private final Map<Facts.Key, String> facts;
   private final Multiset<String> counts;
 
-  /** @param counts receives the fate of each action */
+  /**
+   * @param counts receives the fate of each action
+   */
   Laws(Element cib, Multiset<String> counts) throws CibException {
     this.cib = cib;
     this.facts = Facts.of(cib);
@@ -47,18 +42,27 @@ final class Laws {
   }
 
   void check(Deed deed, boolean restricted) throws CibException {
-    SimulatedCluster cluster = restricted ? new SimulatedCluster(cib).asAlice() : new SimulatedCluster(cib);
+    SimulatedCluster cluster =
+        restricted ? new SimulatedCluster(cib).asAlice() : new SimulatedCluster(cib);
     Element before = cluster.root();
     Preview preview;
     try {
       preview = cluster.apply(deed.action()).preview().orElseThrow();
     } catch (AdminException refusal) {
-      counts.add(deed.text() + " " + refusal.kind());
-      assertTrue(before.equals(cluster.root()), "a refusal has left a change: " + refusal.getMessage());
+      counts.add("refused as " + refusal.kind());
+      assertTrue(
+          refusal.kind() != AdminException.Kind.CONFIGURATION
+              || refusal.getMessage().matches(".*(a loop|no fence device|with this interval).*"),
+          "the edit is invalid: " + refusal.getMessage());
+      assertTrue(
+          before.equals(cluster.root()), "a refusal has left a change: " + refusal.getMessage());
       return;
     }
     counts.add(deed.text() + (restricted ? " restricted" : ""));
-    if (!before.child("status").equals(cluster.root().child("status")) && cluster.operations().isEmpty()) { cluster.settle(); }
+    if (!before.child("status").equals(cluster.root().child("status"))
+        && cluster.operations().isEmpty()) {
+      cluster.settle();
+    }
     followsPreview(preview, cluster.operations());
     hasOnlyItsEffect(deed, cluster);
     Element once = cluster.configured();
@@ -72,9 +76,15 @@ final class Laws {
 
   /** The reader of settings agrees with the scheduler. */
   void checkReader(String id) {
-    for (Setting setting : new EffectiveSettings(cib, Instant.now().getEpochSecond()).ofResource(id, SetKind.PARAMETERS)) {
+    for (Setting setting :
+        new EffectiveSettings(cib, Instant.now().getEpochSecond())
+            .ofResource(id, SetKind.PARAMETERS)) {
       facts.forEach((key, value) -> {
-        if (key.owner().equals(id) && key.kind().equals("parameter") && key.name().equals(setting.name()) && !key.where().endsWith("later") && (setting.nodes().isEmpty() || setting.nodes().contains(key.where()))) {
+        if (key.owner().equals(id)
+            && key.kind().equals("parameter")
+            && key.name().equals(setting.name())
+            && !key.where().endsWith("later")
+            && (setting.nodes().isEmpty() || setting.nodes().contains(key.where()))) {
           assertEquals(value, setting.value(), key::toString);
         }
       });
@@ -82,15 +92,32 @@ final class Laws {
   }
 
   private static void followsPreview(Preview preview, List<String> performed) {
-    List<Step> shown = Stream.concat(preview.plan().caused().stream(), preview.plan().dueAnyway().stream()).toList();
+    List<Step> shown =
+        Stream.concat(preview.plan().caused().stream(), preview.plan().dueAnyway().stream())
+            .toList();
     for (String operation : performed) {
-      assertTrue(shown.stream().flatMap(Laws::operations).anyMatch(operation::matches), () -> "not in the preview: " + operation + " " + shown.stream().map(Step::text).filter(text -> text.contains(Splitter.on(' ').splitToList(operation).get(1))).toList());
+      assertTrue(
+          shown.stream().flatMap(Laws::operations).anyMatch(operation::matches),
+          () ->
+              "not in the preview: "
+                  + operation
+                  + " "
+                  + shown.stream()
+                      .map(Step::text)
+                      .filter(text -> text.contains(Splitter.on(' ').splitToList(operation).get(1)))
+                      .toList());
     }
     for (Step step : preview.plan().caused()) {
       // A fencing stands for the stops and demotions on its node.
       boolean fenced = shown.stream().anyMatch(one -> one.kind() == Step.Kind.FENCE);
-      operations(step).filter(one -> !step.blocked() && (one.matches("(start|promote) .*") || (step.interrupts() && !fenced)))
-          .forEach(one -> assertTrue(performed.stream().anyMatch(done -> done.matches(one)), () -> "not performed: " + one + " of " + step.text()));
+      operations(step)
+          .filter(one ->
+              !step.blocked()
+                  && (one.matches("(start|promote) .*") || (step.interrupts() && !fenced)))
+          .forEach(one ->
+              assertTrue(
+                  performed.stream().anyMatch(done -> done.matches(one)),
+                  () -> "not performed: " + one + " of " + step.text()));
     }
   }
 
@@ -98,17 +125,20 @@ final class Laws {
   private static Stream<String> operations(Step step) {
     String id = Running.configuredId(step.resource()).replace(SecretNames.HIDDEN, ".*") + " ";
     String to = id + step.to().orElse("").replace(SecretNames.HIDDEN, ".*");
-    String tasks = switch (step.kind()) {
-      case START -> "start";
-      case STOP, MIGRATE -> "demote stop";
-      case MOVE, RESTART, RECOVER -> "demote stop start promote";
-      case PROMOTE -> step.role() == Role.STOPPED ? "start promote" : "promote";
-      case DEMOTE -> "demote";
-      case REPROMOTE -> "demote promote";
-      case RELOAD -> step.role() == step.nextRole() ? "" : "demote promote";
-      case FENCE -> "";
-    };
-    return Splitter.on(' ').omitEmptyStrings().splitToStream(tasks)
+    String tasks =
+        switch (step.kind()) {
+          case START -> "start";
+          case STOP, MIGRATE -> "demote stop";
+          case MOVE, RESTART, RECOVER -> "demote stop start promote";
+          case PROMOTE -> step.role() == Role.STOPPED ? "start promote" : "promote";
+          case DEMOTE -> "demote";
+          case REPROMOTE -> "demote promote";
+          case RELOAD -> step.role() == step.nextRole() ? "" : "demote promote";
+          case FENCE -> "";
+        };
+    return Splitter.on(' ')
+        .omitEmptyStrings()
+        .splitToStream(tasks)
         .filter(task -> !task.equals("demote") || step.role() == Role.PROMOTED)
         .filter(task -> !task.equals("promote") || step.nextRole() == Role.PROMOTED)
         .map(task -> task + " " + (task.matches("start|promote") ? to : id + ".*"));
@@ -118,10 +148,22 @@ final class Laws {
     Map<Facts.Key, String> after = Facts.of(cluster.root());
     assertTrue(deed.effect().holds(cluster, after), "the effect is missing");
     Map<Facts.Key, String> expected = new HashMap<>();
-    facts.forEach((key, value) -> expected.put(new Facts.Key(key.kind().equals("attribute") ? key.owner() : deed.renamed().getOrDefault(key.owner(), key.owner()), key.kind(), key.name(), key.where()),
-        key.kind().equals("meta") && key.name().equals("container") ? deed.renamed().getOrDefault(value, value) : value));
+    facts.forEach((key, value) ->
+        expected.put(
+            new Facts.Key(
+                key.kind().equals("attribute")
+                    ? key.owner()
+                    : deed.renamed().getOrDefault(key.owner(), key.owner()),
+                key.kind(),
+                key.name(),
+                key.where()),
+            key.kind().equals("meta") && key.name().equals("container")
+                ? deed.renamed().getOrDefault(value, value)
+                : value));
     for (Facts.Key key : Sets.union(expected.keySet(), after.keySet())) {
-      assertTrue(Objects.equals(expected.get(key), after.get(key)) || deed.names().test(key), () -> "side effect: " + key + ": " + expected.get(key) + " -> " + after.get(key));
+      assertTrue(
+          Objects.equals(expected.get(key), after.get(key)) || deed.names().test(key),
+          () -> "side effect: " + key + ": " + expected.get(key) + " -> " + after.get(key));
     }
   }
 }

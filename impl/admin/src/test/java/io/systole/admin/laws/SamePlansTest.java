@@ -1,11 +1,24 @@
 package io.systole.admin.laws;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static io.systole.admin.Requests.file;
+import static io.systole.admin.Requests.words;
+import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultiset;
 import io.systole.admin.AdminException;
+import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.change.Changes;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.plan.Step;
 import io.systole.cib.CibException;
+import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -23,47 +36,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import com.google.common.collect.TreeMultiset;
-import static io.systole.admin.Requests.words;
-import static io.systole.admin.Requests.pairs;
-import static io.systole.admin.Requests.operations;
-import static io.systole.admin.Requests.settings;
-import static io.systole.admin.Requests.parameters;
-import static io.systole.admin.Requests.meta;
-import static io.systole.admin.Requests.create;
-import static io.systole.admin.Requests.role;
-import static io.systole.admin.Requests.place;
-import static io.systole.admin.Requests.restart;
-import static io.systole.admin.Requests.delete;
-import static io.systole.admin.Requests.rename;
-import static io.systole.admin.Requests.group;
-import static io.systole.admin.Requests.cloning;
-import static io.systole.admin.Requests.constraint;
-import static io.systole.admin.Requests.options;
-import static io.systole.admin.Requests.attributes;
-import static io.systole.admin.Requests.file;
-import static io.systole.admin.SimulatedCluster.running;
-import static io.systole.admin.SimulatedCluster.saved;
-import static io.systole.admin.SimulatedCluster.LIMIT;
-import static io.systole.admin.Cibs.constraints;
-import static io.systole.admin.Cibs.acls;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
-import io.systole.admin.plan.Step;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** An action leads to the same plan as the same command of Pacemaker or pcs, where that has its effect. */
+/**
+ * An action leads to the same plan as the same command of Pacemaker or pcs, where that has its
+ * effect.
+ */
 final class SamePlansTest {
 
   private static final Path PROGRAMS = Path.of("/usr/sbin");
@@ -94,10 +71,13 @@ final class SamePlansTest {
     List<String> faults = new ArrayList<>();
     for (Iterator<Subject> all = subjects.iterator(); all.hasNext(); ) {
       Subject subject = all.next();
-      List<Deed> deeds = subject.deeds().all().stream().filter(one -> one.peer().startsWith(prefix)).toList();
+      List<Deed> deeds =
+          subject.deeds().all().stream().filter(one -> one.peer().startsWith(prefix)).toList();
       Deed deed = deeds.get(subject.random().nextInt(deeds.size()));
       Set<String> difference = difference(subject.cib(), deed);
-      if (!difference.isEmpty()) { faults.add(deed.peer() + " " + subject.again() + ": " + difference); }
+      if (!difference.isEmpty()) {
+        faults.add(deed.peer() + " " + subject.again() + ": " + difference);
+      }
     }
     System.out.println(counts);
     faults.forEach(System.out::println);
@@ -122,26 +102,45 @@ final class SamePlansTest {
   }
 
   /** Those commands write into shared sets, and leave the values of members that overrule them. */
-  private static boolean keepsPromise(Deed deed, Element before, Element after) throws CibException {
+  private static boolean keepsPromise(Deed deed, Element before, Element after)
+      throws CibException {
     Map<Facts.Key, String> facts = Facts.of(after);
-    return (deed.text().equals("delete") || deed.peer().contains("constraint") || deed.effect().holds(new SimulatedCluster(after), facts))
-        && Sets.symmetricDifference(Facts.of(before).entrySet(), facts.entrySet()).stream().map(Map.Entry::getKey).allMatch(deed.names());
+    return (deed.text().equals("delete")
+            || deed.peer().contains("constraint")
+            || deed.effect().holds(new SimulatedCluster(after), facts))
+        && Sets.symmetricDifference(Facts.of(before).entrySet(), facts.entrySet()).stream()
+            .map(Map.Entry::getKey)
+            .allMatch(deed.names());
   }
 
   private Optional<Element> byPeer(Element cib, String command) throws Exception {
-    Path file = Files.writeString(folder.resolve("cib.xml"), Xml.write(cib.with("crm_feature_set", "3.16.1").with("validate-with", "pacemaker-3.9")));
-    ProcessBuilder builder = new ProcessBuilder(words(PROGRAMS + "/" + command + (command.startsWith("pcs") ? " -f " + file : ""))).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    Path file =
+        Files.writeString(
+            folder.resolve("cib.xml"),
+            Xml.write(
+                cib.with("crm_feature_set", "3.16.1").with("validate-with", "pacemaker-3.9")));
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                words(PROGRAMS + "/" + command + (command.startsWith("pcs") ? " -f " + file : "")))
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     builder.environment().put("CIB_file", file.toString());
     Process process = builder.start();
     try {
       assertTrue(process.waitFor(Duration.ofMinutes(2)), command);
-    } finally { process.destroyForcibly(); }
-    if (process.exitValue() != 0) { return Optional.empty(); }
+    } finally {
+      process.destroyForcibly();
+    }
+    if (process.exitValue() != 0) {
+      return Optional.empty();
+    }
     Element configuration = SavedCib.read(file.toString()).child("configuration").orElseThrow();
     return Optional.of(cib.withoutChildren(part -> part.is("configuration")).plus(configuration));
   }
 
   private static Set<String> steps(Element cib) {
-    return Step.of(Forecast.plan(cib, Instant.now().getEpochSecond(), Origin.LIVE)).stream().map(Step::text).collect(toImmutableSet());
+    return Step.of(Forecast.plan(cib, Instant.now().getEpochSecond(), Origin.LIVE)).stream()
+        .map(Step::text)
+        .collect(toImmutableSet());
   }
 }

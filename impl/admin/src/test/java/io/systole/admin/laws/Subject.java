@@ -2,28 +2,21 @@ package io.systole.admin.laws;
 
 import com.google.common.collect.Lists;
 import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.state.Node;
+import io.systole.testing.Suites;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.systole.testing.Suites;
-import java.util.SplittableRandom;
-import io.systole.admin.Caller;
-import io.systole.admin.change.Action;
-import io.systole.admin.change.Changes;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.Cibs;
 
 /** A CIB with drawn actions. The same name and {@code -Dsystole.seed} give the same ones. */
 record Subject(String name, Element cib, Deeds deeds, Random random) {
@@ -31,42 +24,79 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
   private static final long SEED = Long.getLong("systole.seed", 0);
 
   static Stream<Subject> drawn(int count) {
-    return IntStream.range(0, count).mapToObj(at -> "drawn-" + at).filter(Subject::isChosen).flatMap(name -> of(name, DrawnCib.of(random(name))));
+    return IntStream.range(0, count)
+        .mapToObj(at -> "drawn-" + at)
+        .filter(Subject::isChosen)
+        .flatMap(name -> of(name, DrawnCib.of(random(name))));
   }
 
   /** One of so many CIBs of the regression suite. */
   static Stream<Subject> ofSuite(int every) throws IOException {
-    return Lists.partition(Suites.cibs(), every).stream().map(List::getFirst).filter(file -> isChosen(file.getFileName().toString())).flatMap(file -> {
-      try { return of(file.getFileName().toString(), EffectiveCib.of(SavedCib.read(file.toString())).without("execution-date")); } catch (AdminException e) { throw new AssertionError(e); }
-    });
+    return Lists.partition(Suites.cibs(), every).stream()
+        .map(List::getFirst)
+        .filter(file -> isChosen(file.getFileName().toString()))
+        .flatMap(file -> {
+          try {
+            return of(
+                file.getFileName().toString(),
+                EffectiveCib.of(SavedCib.read(file.toString())).without("execution-date"));
+          } catch (AdminException e) {
+            throw new AssertionError(e);
+          }
+        });
   }
 
   /** The options that repeat a failure. */
-  String again() { return "-Dsystole.all=true -Dsystole.seed=" + SEED + " -Dsystole.only=" + name + " (" + deeds.id() + ", " + deeds.node() + ")"; }
+  String again() {
+    return "-Dsystole.all=true -Dsystole.seed="
+        + SEED
+        + " -Dsystole.only="
+        + name
+        + " ("
+        + deeds.id()
+        + ", "
+        + deeds.node()
+        + ")";
+  }
 
-  private static boolean isChosen(String name) { return name.matches(System.getProperty("systole.only", ".*")); }
+  private static boolean isChosen(String name) {
+    return name.matches(System.getProperty("systole.only", ".*"));
+  }
 
-  private static Random random(String name) { return new Random(new SplittableRandom(SEED * 31 + name.hashCode()).nextLong()); }
+  private static Random random(String name) {
+    return new Random(new SplittableRandom(SEED * 31 + name.hashCode()).nextLong());
+  }
 
   /** Three of four clusters are at rest. A CIB without a resource or node has no actions. */
   private static Stream<Subject> of(String name, Element given) {
     Random random = random(name);
     SimulatedCluster cluster = new SimulatedCluster(given);
     List<String> ids = CibFragments.resourceIds(given);
-    List<String> nodes = cluster.state().nodes().stream().filter(Node::isMember).limit(3).map(Node::name).toList();
-    if (ids.isEmpty() || nodes.isEmpty()) { return Stream.empty(); }
+    List<String> nodes =
+        cluster.state().nodes().stream().filter(Node::isMember).limit(3).map(Node::name).toList();
+    if (ids.isEmpty() || nodes.isEmpty()) {
+      return Stream.empty();
+    }
     String id = ids.get(random.nextInt(ids.size()));
     String other = ids.get(random.nextInt(ids.size()));
     String top = CibFragments.path(given, id).getFirst().id();
-    String lists = switch (random.nextInt(3)) {
-      case 0 -> Cibs.acls("write /cib", "deny //nvpair[@name='password']");
-      case 1 -> Cibs.acls("write /cib", "deny //resources//*[@id='" + other + "']");
-      default -> Cibs.acls("write " + top, "write //constraints", "write //nodes", "read /cib/status");
-    };
+    String lists =
+        switch (random.nextInt(3)) {
+          case 0 -> Cibs.acls("write /cib", "deny //nvpair[@name='password']");
+          case 1 -> Cibs.acls("write /cib", "deny //resources//*[@id='" + other + "']");
+          default ->
+              Cibs.acls("write " + top, "write //constraints", "write //nodes", "read /cib/status");
+        };
     cluster.interfere(new CibEdit.Replace("acls", Cibs.xml(lists)));
-    cluster.interfere(new CibEdit.Delete("crm_config", Element.of("nvpair", "name", "enable-acl")),
-        new CibEdit.Create("crm_config", Cibs.xml("<options id='lists'><nvpair id='lists-on' name='enable-acl' value='true'/></options>")));
+    cluster.interfere(
+        new CibEdit.Delete("crm_config", Element.of("nvpair", "name", "enable-acl")),
+        new CibEdit.Create(
+            "crm_config",
+            Cibs.xml(
+                "<options id='lists'><nvpair id='lists-on' name='enable-acl' value='true'/></options>")));
     Element cib = (random.nextInt(4) > 0 ? cluster.atRest() : cluster).root();
-    return Stream.of(new Subject(name, cib, new Deeds(cib, id, nodes.get(random.nextInt(nodes.size())), other), random));
+    return Stream.of(
+        new Subject(
+            name, cib, new Deeds(cib, id, nodes.get(random.nextInt(nodes.size())), other), random));
   }
 }

@@ -82,7 +82,7 @@ public final class References {
     return template.isEmpty() ? resource : merged(resource, template.get());
   }
 
-  private static Element merged(Element resource, Element template) {
+  private Element merged(Element resource, Element template) {
     Element.Builder merged =
         Element.builder(resource.name())
             .attributes(template.attributes())
@@ -91,9 +91,13 @@ public final class References {
     template.children().stream().filter(c -> !c.is(OPERATIONS)).forEach(merged::child);
     resource.children().stream().filter(c -> !c.is(OPERATIONS)).forEach(merged::child);
     List<Element> operations = new ArrayList<>();
-    resource.child(OPERATIONS).ifPresent(own -> operations.addAll(own.children()));
+    resource
+        .child(OPERATIONS)
+        .map(this::resolve)
+        .ifPresent(own -> operations.addAll(own.children()));
     template
         .child(OPERATIONS)
+        .map(this::resolve)
         .ifPresent(added ->
             added.children().stream()
                 .filter(t -> operations.stream().noneMatch(own -> sameOperation(own, t)))

@@ -1,0 +1,230 @@
+package io.systole.admin.edits;
+
+import io.systole.admin.listing.ConstraintList;
+import io.systole.admin.status.Running;
+import static io.systole.admin.Requests.constraint;
+import static io.systole.admin.Requests.delete;
+import static io.systole.admin.Requests.options;
+import static io.systole.admin.Requests.pairs;
+import static io.systole.admin.Requests.rename;
+import static io.systole.admin.Requests.role;
+import static io.systole.admin.Requests.words;
+import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Constraints, fencing levels, alerts and options. */
+final class ObjectsTest {
+
+  private final SimulatedCluster cluster =
+      saved(
+          "<p id='a'/><p id='b'/><p id='c'/><p id='with'/><primitive id='pdu' class='stonith' type='fence_apc'/>");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          location | a N1 | score=5 | location a n1 id=location-a-N1 score=5/
+          colocation | a b | "" | colocation a b score=INFINITY/
+          colocation | a b c | "" | colocation c b a id=colocation-a-b-c score=INFINITY/
+          colocation | a with c | "" | cib put constraints
+          order | a b c | kind=Optional | order a b c kind=Optional/
+          order | a with c | "" | order a then with then c/
+          ticket | a site | "" | ticket a site/
+          """)
+  void aConstraintIsAdded(String kind, String subjects, String values, String expected)
+      throws Exception {
+    cluster.apply(constraint(kind, subjects, values));
+    cluster.exports("+" + expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          location | a b c | "" | do not fit
+          order | a | "" | do not fit
+          order | a a | "" | named twice
+          order | a x | "" | no resource 'x'
+          order | a b | knd=1 | Did you mean kind
+          location | a n3 | "" | no node
+          location | a n1 | score=much | no score
+          """)
+  void aWrongConstraintIsRefused(String kind, String subjects, String values, String expected)
+      throws Exception {
+    cluster.refuses(constraint(kind, subjects, values), expected);
+  }
+
+  @Test
+  void eachResourceOfAChainDependsOnTheNext() throws Exception {
+    SimulatedCluster live = new SimulatedCluster(cluster.root());
+    AddConstraint chain = constraint("colocation", "a b c", "");
+    assertEquals(words("constraint add colocation a with b with c"), chain.words());
+    live.apply(chain);
+    live.apply(role("b", "Stopped"));
+    assertEquals(
+        List.of(0L, 1L), Stream.of("a", "c").map(id -> Running.count(live.state(), id)).toList());
+    assertEquals(
+        words("a b c"),
+        ConstraintList.of(live.root(), Optional.empty()).constraints().getFirst().subjects());
+  }
+
+  @Test
+  void theSpellingOfExportsIsASet() throws Exception {
+    cluster.apply(
+        new AddConstraint(
+            AddConstraint.Type.COLOCATION, words("a b c"), Optional.empty(), pairs(""), false));
+    cluster.exports("+colocation a b c score");
+    cluster.noted("c with b with a");
+    assertEquals(words("on with with"), AddConstraint.withoutFillers(words("on with with with")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          site eq 'east' | --rule site eq east role=Promoted score=7
+          a eq 1 or defined b or c gt 2 | --rule a eq 1 or defined b or c gt 2 role
+          not_defined a | --rule not_defined a role
+          site eq 'far east' | far east
+          """)
+  void aRuleIsRead(String rule, String expected) throws Exception {
+    cluster.apply(located(rule));
+    cluster.exports("+" + expected);
+  }
+
+  @Test
+  void aWrongRuleIsRefused() throws Exception {
+    for (String rule :
+        List.of(
+            "a is 1",
+            "defined",
+            "a eq",
+            "a eq 1 xor b eq 1",
+            "defined a or defined b and defined c")) {
+      cluster.refuses(located(rule), "is no rule");
+    }
+    assertEquals(
+        "((date_expression operation=in_range start=2090-01-01 end=2090-12-31))",
+        NodeRule.text(Cibs.xml("<rule>" + Cibs.LATER + "</rule>")));
+  }
+
+  @Test
+  void levelsComeAndGo() throws Exception {
+    for (AddFenceLevel level :
+        List.of(
+            level("N1", 1, "pdu"),
+            level("n1", 9, "pdu"),
+            level("site=east", 1, "pdu"),
+            level("n[12]", 1, "pdu"))) {
+      cluster.apply(level);
+    }
+    cluster.exports(
+        "+add n1 1 pdu --id level-N1-1/",
+        "+add n1 9 pdu/",
+        "+add site=east 1 pdu/",
+        "+add n[12] 1 pdu --pattern/");
+    cluster.refuses(level("n1", 1, "pdu"), "level 1 already");
+    cluster.refuses(level("n1", 0, "pdu"), "no level 0");
+    cluster.refuses(level("n1", 10, "pdu"), "no level 10");
+    cluster.refuses(level("n1", 2, "a"), "no fence device");
+    cluster.refuses(level("n[", 2, "pdu"), "no pattern");
+    DeleteFenceLevels first = new DeleteFenceLevels(new LevelTarget("N1", false), Optional.of(1));
+    assertEquals(words("fence-level delete N1 1"), first.words());
+    cluster.apply(first);
+    cluster.refuses(first, "has no level 1");
+    cluster.apply(new DeleteFenceLevels(first.target(), Optional.empty()));
+    cluster.exports("-add n1", "+add site");
+  }
+
+  @Test
+  void anAlertComesAndGoes() throws Exception {
+    cluster.refuses(alert("a", "", ""), "no absolute path");
+    cluster.refuses(alert("/a", "odd=1", ""), "no option of alerts");
+    cluster.refuses(alert("/a", "", "odd"), "no kind of event");
+    cluster.apply(alert("/a", "timeout=1", "fencing"));
+    cluster.exports(
+        "+alert create mail /a x=1 --meta timeout=1 --recipient me --recipient=-you --select fencing/");
+    cluster.apply(new AddElement("tags", Cibs.xml("<tag id='t'><obj_ref id='mail'/></tag>")));
+    DeleteObjects deletion = new DeleteObjects(DeleteObjects.Type.ALERT, words("mail"));
+    cluster.apply(deletion);
+    cluster.refuses(deletion, "no alert 'mail'");
+    assertEquals(4, cluster.configured().children().size());
+    cluster.refuses(new AddElement("tag", Element.of("tag")), "Did you mean tags");
+  }
+
+  @Test
+  void optionsAndAttributesAreChecked() throws Exception {
+    cluster.refuses(options("resource-stickiness=1"), "--resource-defaults");
+    cluster.refuses(options("timeout=1"), "--operation-defaults");
+    cluster.refuses(options("batch-limit=x"), "no value");
+    cluster.refuses(new SetNodeAttributes("n1", pairs(""), pairs("cpu=x")), "no amount");
+    cluster.apply(new SetOptions(SetOptions.Scope.OPERATION_DEFAULTS, pairs("odd=1"), true));
+    cluster.apply(new SetNodeAttributes("N2", pairs("site=east"), pairs("cpu=4")));
+    cluster.exports(
+        "+options set --operation-defaults odd=1 --force/",
+        "+node attribute n2 site=east --utilization cpu=4/");
+    assertTrue(cluster.find("nodes-2-utilization-cpu").isPresent());
+    assertEquals(
+        List.of(true, false, false, false),
+        Stream.of("x", "1", "value++", "#default")
+            .map(value -> OptionRules.warning("crm_config", "batch-limit", value).isPresent())
+            .toList());
+    assertEquals(Optional.empty(), OptionRules.warning("nodes", "batch-limit", "x"));
+  }
+
+  @Test
+  void eachEditHasItsCommandLine() throws Exception {
+    assertEquals(
+        List.of(
+            "resource delete a",
+            "resource rename a b",
+            "resource ungroup a",
+            "resource unclone a",
+            "resource group g a --before b",
+            "alert delete a"),
+        Stream.of(
+                delete("a").edit(),
+                rename("a", "b").edit(),
+                new Ungroup("a"),
+                new Unclone("a"),
+                new GroupResources(
+                    new GroupPosition("g", Optional.of("b"), Optional.empty()), words("a")),
+                new DeleteObjects(DeleteObjects.Type.ALERT, words("a")))
+            .map(edit -> String.join(" ", edit.words()))
+            .toList());
+  }
+
+  private static AddConstraint located(String rule) throws AdminException {
+    return new AddConstraint(
+        AddConstraint.Type.LOCATION, words("a"), Optional.of(rule), pairs("score=7 role=Promoted"));
+  }
+
+  private static AddFenceLevel level(String target, int index, String device) {
+    return new AddFenceLevel(
+        new LevelTarget(target, target.contains("[")), index, words(device), Optional.empty());
+  }
+
+  private static CreateAlert alert(String path, String values, String selected)
+      throws AdminException {
+    return new CreateAlert(
+        "mail", path, pairs("x=1"), pairs(values), words("me -you"), words(selected));
+  }
+}
