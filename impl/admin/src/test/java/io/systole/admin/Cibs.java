@@ -22,7 +22,7 @@ public final class Cibs {
   private static final String FRAME =
       """
       <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1' dc-uuid='1'>
-      <configuration>%s</configuration><status>
+      <configuration>SECTIONS</configuration><status>
       <node_state id='1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'/>
       <node_state id='2' uname='n2' in_ccm='true' crmd='online' join='member' expected='member'/>
       </status></cib>
@@ -61,7 +61,7 @@ public final class Cibs {
             "<constraints></constraints>")) {
       text += text.contains(usual.substring(0, usual.indexOf('>'))) ? "" : usual;
     }
-    return xml(FRAME.formatted(text.replace("LATER", LATER).replace("ON_N1", ON_N1)));
+    return xml(FRAME.replace("SECTIONS", text.replace("LATER", LATER).replace("ON_N1", ON_N1)));
   }
 
   public static String constraints(String all) {

@@ -63,7 +63,7 @@ public final class Requests {
     return new UpdateResource(id, ResourceSettings.ofMeta(pairs(pairs)), false);
   }
 
-  public static CreateResource create(
+  public static CreateResource creation(
       String id, String agent, ResourceSettings settings, CreateResource.Flag... flags)
       throws AdminException {
     return new CreateResource(

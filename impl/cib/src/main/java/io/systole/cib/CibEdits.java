@@ -42,6 +42,19 @@ public final class CibEdits {
     return apply(cib, edits, CibEdits::edited);
   }
 
+  /**
+   * Applies edits to a user's part of a CIB, whose references may lead to hidden elements. It
+   * checks no reference, and keeps the version.
+   */
+  public static EditResult applyToPart(Cib part, ImmutableList<CibEdit> edits) throws CibException {
+    try {
+      return new EditResult.Applied(
+          Cib.of(edited(part.root(), edits)), EditResult.Kind.CONFIGURATION);
+    } catch (EditRefused e) {
+      return e.result();
+    }
+  }
+
   /** Makes one tree of another by edits. */
   @FunctionalInterface
   interface Editor {

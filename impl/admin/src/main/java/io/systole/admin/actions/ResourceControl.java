@@ -20,7 +20,6 @@ import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The small actions on one resource. They need no more rights than those to what they write. */
@@ -39,7 +38,7 @@ public final class ResourceControl {
   public static Action<String> setMeta(String id, String name, String value) {
     return target -> {
       Element _ = resource(target, id);
-      Draft draft = new Draft(target.cib(), Optional.empty());
+      Draft draft = Draft.of(target, target.cib());
       if (name.equals("target-role")) {
         boolean stops = value.equals("Stopped");
         if (!stops) {
@@ -49,7 +48,7 @@ public final class ResourceControl {
         target.expect(stops ? Goal.stopped(id) : Goal.started(id, 1));
       }
       SettingWriter.setThroughout(draft, id, name, value);
-      draft.notes().forEach(target::note);
+
       target.merge(draft.cib());
       return id;
     };
@@ -61,7 +60,7 @@ public final class ResourceControl {
       Element _ = resource(target, id);
       ManualConstraint constraint =
           ManualConstraint.lasting(ban, id, CibFragments.knownNode(target.cib(), node));
-      Draft draft = new Draft(target.cib(), Optional.empty());
+      Draft draft = Draft.of(target, target.cib());
       String made = ManualLocations.put(draft, constraint.element());
       target.merge(draft.cib());
       target.expect(ban ? Goal.off(id, constraint.node()) : Goal.on(id, constraint.node()));
@@ -76,7 +75,7 @@ public final class ResourceControl {
   public static Action<List<String>> clear(String id) {
     return target -> {
       Element _ = resource(target, id);
-      Draft draft = new Draft(target.cib(), Optional.empty());
+      Draft draft = Draft.of(target, target.cib());
       List<String> removed = new ArrayList<>(ManualLocations.clear(draft, id));
       removed.addAll(TemporaryStop.lift(draft, id));
       target.merge(draft.cib());

@@ -36,7 +36,7 @@ public final class Changes {
   public static <R> Done<R> preview(Session session, Action<R> action, Instant now)
       throws AdminException {
     CibAccess access = session.cib();
-    Target target = new Target(session, access.query(""), access.isLive());
+    Target target = Target.read(session, access);
     R result = action.perform(target);
     Verification.check(target);
     askCluster(access, target);
@@ -115,7 +115,7 @@ public final class Changes {
       throws AdminException {
     CibAccess access = session.cib();
     for (int tries = 1; ; tries++) {
-      Target target = new Target(session, access.query(""), access.isLive());
+      Target target = Target.read(session, access);
       if (basis.isPresent() && !basis.get().equals(Preview.basisOf(target.cib()))) {
         throw overtaken();
       }

@@ -6,6 +6,7 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibCodes;
 import io.systole.admin.access.CibFragments;
 import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
@@ -27,6 +28,7 @@ final class RecordingCib implements CibAccess {
   private final boolean live;
   private final List<Recorded> recorded = new ArrayList<>();
   private Cib cib;
+  private boolean partial;
 
   RecordingCib(Element original, boolean live) throws AdminException {
     this.live = live;
@@ -74,17 +76,23 @@ final class RecordingCib implements CibAccess {
   void record(ChangeStep step, List<Element> edits) throws AdminException {
     try {
       if (!edits.isEmpty()) {
+        CibChange change = CibEditCodec.readChange(Element.of("change").withChildren(edits));
+        EditResult result = SchemaGuard.judged(cib, change.applyTo(cib));
         cib =
             accepted(
-                SchemaGuard.judged(
-                    cib,
-                    CibEditCodec.readChange(Element.of("change").withChildren(edits))
-                        .applyTo(cib)));
+                partial && result instanceof EditResult.Refused
+                    ? CibEdits.applyToPart(cib, change.edits())
+                    : result);
       }
     } catch (CibException e) {
       throw unreadable(e);
     }
     recorded.add(new Recorded(step, edits, root()));
+  }
+
+  /** Access lists may hide parts of the original. Only the cluster can then validate a change. */
+  void leaveValidationToCluster() {
+    partial = true;
   }
 
   Element root() {
@@ -103,7 +111,7 @@ final class RecordingCib implements CibAccess {
   /** A CIB without a hold. */
   static Element released(Element cib, ChangeStep.Hold hold) throws AdminException {
     try {
-      return accepted(CibEdits.apply(Cib.of(cib), hold.undo())).root();
+      return accepted(CibEdits.applyToPart(Cib.of(cib), hold.undo())).root();
     } catch (CibException e) {
       throw unreadable(e);
     }

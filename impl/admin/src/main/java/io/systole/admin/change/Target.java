@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
@@ -29,6 +30,7 @@ public final class Target {
   private final Element cib;
   private final RecordingCib copy;
   private final Set<String> notes = new LinkedHashSet<>();
+  private HiddenParts hidden = HiddenParts.NONE;
   private Expectation expectation = Expectation.NONE;
   private Predicate<Finding> tolerated = _ -> false;
 
@@ -36,6 +38,22 @@ public final class Target {
     this.session = session;
     this.cib = cib;
     this.copy = new RecordingCib(cib, live);
+  }
+
+  static Target read(Session session, CibAccess access) throws AdminException {
+    Target target = new Target(session, access.query(""), access.isLive());
+    new CibQuestion.Shared()
+        .askIfRestricted(access)
+        .ifPresent(parts -> {
+          target.hidden = parts;
+          target.copy.leaveValidationToCluster();
+        });
+    return target;
+  }
+
+  /** The ids of elements to which parts refer that the caller cannot see. */
+  public Set<String> sharedWithHidden() {
+    return hidden.shared();
   }
 
   public Session session() {

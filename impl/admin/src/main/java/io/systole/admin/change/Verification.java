@@ -65,7 +65,8 @@ public final class Verification {
   }
 
   /** A loop of orders may lead through resources that the user cannot see. */
-  public static Errors newErrors(CibView before, CibView after) {
+  public static Errors newErrors(CibView before, CibView after) throws AdminException {
+    HiddenParts.check(before, after);
     Visibility visibility = before.visibility().plus(after.visibility());
     return new Errors(
         newErrors(before.whole(), after.whole()).stream()

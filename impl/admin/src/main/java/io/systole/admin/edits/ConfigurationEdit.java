@@ -9,7 +9,6 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.xml.Element;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** An action that changes the configuration and nothing else. */
@@ -23,9 +22,9 @@ public interface ConfigurationEdit extends Action<CibVersion> {
 
   /** A CIB after this edit. The target receives the notes. */
   default Element edited(Target target, Element cib) throws AdminException {
-    Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
+    Draft draft = Draft.of(target, cib);
     edit(draft);
-    draft.notes().forEach(target::note);
+
     return draft.cib();
   }
 

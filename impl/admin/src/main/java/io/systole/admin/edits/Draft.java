@@ -8,6 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.change.Target;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.resources.References;
@@ -17,12 +18,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,7 +48,7 @@ public final class Draft {
   private final Map<String, String> owners = new HashMap<>();
 
   private final Multiset<String> referenced = HashMultiset.create();
-  private final Set<String> notes = new LinkedHashSet<>();
+  private Consumer<String> notes = _ -> {};
 
   private Element lastPut = Element.of("configuration");
   private boolean replays;
@@ -89,6 +90,14 @@ public final class Draft {
     return draft;
   }
 
+  /** A draft for an action. The target receives its notes. */
+  public static Draft of(Target target, Element cib) {
+    Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
+    draft.referenced.addAll(target.sharedWithHidden());
+    draft.notes = target::note;
+    return draft;
+  }
+
   /** The CIB with all edits. */
   public Element cib() {
     Map<String, Element> all = new LinkedHashMap<>();
@@ -121,13 +130,8 @@ public final class Draft {
     }
   }
 
-  /** The consequences of the edits that their author may not expect. */
-  public List<String> notes() {
-    return List.copyOf(notes);
-  }
-
   void note(String text) {
-    notes.add(text);
+    notes.accept(text);
   }
 
   /** The CIB without the edits. */

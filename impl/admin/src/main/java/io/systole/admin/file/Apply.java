@@ -125,9 +125,12 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
             .collect(Collectors.toSet());
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
+    long deadline = now.now() + time.toSeconds();
+    // The cluster recognises a new order only by its values.
+    boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
     // A service is followed by its primitives, since the file may put them into a new group.
     return new PendingRevert(
-        now.now() + time.toSeconds(),
+        taken ? deadline + 1 : deadline,
         then.resources().stream()
             .filter(one -> one.isPrimitive() && running.contains(one.configId()))
             .map(one -> one.top().id())

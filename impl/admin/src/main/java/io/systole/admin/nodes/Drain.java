@@ -56,7 +56,7 @@ public record Drain(Session session, String node, Duration limit) {
   static Outlook outlook(Element cib, String node, NodeConfiguration.Engine engine, Count count)
       throws AdminException {
     ClusterState now = Services.present(cib);
-    Element drained = NodeActions.draft(cib, node, NodeActions.STANDBY, "true").cib();
+    Element drained = NodeActions.withAttribute(cib, node, NodeActions.STANDBY, "true");
     Simulation.Outcome first =
         Simulation.run(Forecast.afterwards(drained, now.now()), Request.execution(now.now()));
     ClusterState then = Services.present(Objects.requireNonNull(first.output()));

@@ -27,9 +27,7 @@ public final class NodeActions {
     return target -> {
       Element cib = target.cib();
       String name = CibFragments.knownNode(cib, node);
-      Draft draft = draft(cib, name, attribute, Boolean.toString(on));
-      draft.notes().forEach(target::note);
-      target.merge(draft.cib());
+      target.merge(edit(name, attribute, Boolean.toString(on)).edited(target, cib));
       if (attribute.equals(STANDBY) && on) {
         target.expect(Goal.empty(name));
       }
@@ -68,11 +66,15 @@ public final class NodeActions {
     };
   }
 
-  /** A draft in which a node has a lasting attribute. */
-  public static Draft draft(Element cib, String node, String name, String value)
+  /** A CIB in which a node has a lasting attribute. */
+  public static Element withAttribute(Element cib, String node, String name, String value)
       throws AdminException {
     Draft draft = new Draft(cib, Optional.empty());
-    new SetNodeAttributes(node, ImmutableMap.of(name, value), ImmutableMap.of()).edit(draft);
-    return draft;
+    edit(node, name, value).edit(draft);
+    return draft.cib();
+  }
+
+  private static SetNodeAttributes edit(String node, String name, String value) {
+    return new SetNodeAttributes(node, ImmutableMap.of(name, value), ImmutableMap.of());
   }
 }

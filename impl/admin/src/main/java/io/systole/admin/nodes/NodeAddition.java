@@ -265,7 +265,7 @@ public final class NodeAddition {
           CibEditCodec.write(
                   CibChange.of(
                       ConfigurationEdits.between(
-                          cib, NodeActions.draft(cib, name, NodeActions.STANDBY, "true").cib())))
+                          cib, NodeActions.withAttribute(cib, name, NodeActions.STANDBY, "true"))))
               .children());
     }
     edits.add(Element.of("delete", "section", "constraints").plus(bareBan()));

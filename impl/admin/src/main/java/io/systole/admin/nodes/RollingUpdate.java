@@ -84,7 +84,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
   private void note(Drain drain, String progress) throws AdminException {
     Action<String> note =
         target -> {
-          target.merge(NodeActions.draft(target.cib(), drain.node(), PROGRESS, progress).cib());
+          target.merge(NodeActions.withAttribute(target.cib(), drain.node(), PROGRESS, progress));
           return progress;
         };
     var _ = Changes.apply(session, note, Instant.now(), _ -> {});

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -73,6 +74,15 @@ public final class EffectiveSettings {
         .collect(
             ImmutableSetMultimap.toImmutableSetMultimap(
                 sets::name, pair -> pair.attribute("value", "")));
+  }
+
+  /** The id of the pair that would decide a resource's own setting if all rules held. */
+  public Optional<String> firstPair(Setting own) {
+    return CibFragments.resource(cib, own.holder()).stream()
+        .flatMap(one -> sets.possible(configuration.references().withTemplate(one), own.kind()))
+        .filter(pair -> sets.name(pair).equals(own.name()))
+        .map(Element::id)
+        .findFirst();
   }
 
   /** The attributes or the capacity of a node. */

@@ -8,6 +8,7 @@ import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Prediction;
 import io.systole.admin.change.Verification;
+import io.systole.admin.change.HiddenParts;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.status.ClusterStatus;
@@ -64,6 +65,19 @@ public sealed interface CibQuestion<R> {
     public StatusReport answer(CibView view) {
       return new StatusFilter(view.visibility())
           .report(StatusReport.of(view.whole(), missingControllers));
+    }
+  }
+
+  /** The visible elements that an edit has to leave to their hidden users. */
+  record Shared() implements CibQuestion<HiddenParts> {
+    @Override
+    public Class<HiddenParts> result() {
+      return HiddenParts.class;
+    }
+
+    @Override
+    public HiddenParts answer(CibView view) {
+      return HiddenParts.of(view);
     }
   }
 

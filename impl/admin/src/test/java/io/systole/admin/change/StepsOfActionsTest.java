@@ -256,6 +256,7 @@ final class StepsOfActionsTest {
             GROUP + "<p id='vm'/><p id='off'><meta target-role='Stopped'/></p>",
             constraints(ORDER));
     cluster.apply(ResourceControl.setMeta("vm", "is-managed", "false"));
+    cluster.apply(meta("b", "is-managed=false"));
     cluster.refuses(restart("g"), "in a simulation, g did not stop");
     cluster.refuses(restart("vm"), "not managed");
     cluster.refuses(delete("vm"), "not managed");

@@ -1,7 +1,7 @@
 package io.systole.admin.edits;
 
 import static io.systole.admin.Requests.cloning;
-import static io.systole.admin.Requests.create;
+import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.meta;
 import static io.systole.admin.Requests.operations;
 import static io.systole.admin.Requests.pairs;
@@ -40,7 +40,7 @@ final class DefinitionsTest {
   void aResourceIsCreated(ArgumentsAccessor row) throws Exception {
     SimulatedCluster cluster = saved("");
     CreateResource request =
-        create(
+        creation(
             "a",
             cell(row, 0),
             settings(cell(row, 1), cell(row, 2), cell(row, 3), cell(row, 4)),
@@ -74,7 +74,7 @@ final class DefinitionsTest {
   void aMistakeIsRefused(ArgumentsAccessor row) throws Exception {
     saved("<p id='old' type='address'><params ip='1'/></p>")
         .refuses(
-            create(
+            creation(
                 "a",
                 cell(row, 0),
                 settings(cell(row, 1), cell(row, 2), cell(row, 3), cell(row, 4))),

@@ -1,8 +1,5 @@
 package io.systole.admin.edits;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.delete;
@@ -16,9 +13,13 @@ import static io.systole.admin.Requests.role;
 import static io.systole.admin.Requests.settings;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.access.CibFragments;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -190,5 +191,14 @@ final class SettingWriterTest {
     saved("<p id='a'>" + set + "</p>", acls("write a", "deny s"))
         .asAlice()
         .refuses(parameters("a", "fake=2"), refusal);
+  }
+
+  @Test
+  void aResourceOfAHiddenTemplateCanBeRenamed() throws Exception {
+    SimulatedCluster cluster =
+        saved("<template id='t'/><p id='a' template='t'/>", acls("write /cib", "deny t")).asAlice();
+    cluster.apply(rename("a", "b"));
+    assertEquals(List.of("b"), CibFragments.resourceIds(cluster.root()));
+    cluster.refuses(meta("b", "note=(hidden)"), "placeholder");
   }
 }

@@ -119,14 +119,13 @@ final class GoingBackTest {
   }
 
   private static Element cib(String name, String value) throws AdminException {
-    return NodeActions.draft(
-            Cibs.of(
-                "<p id='db'/>",
-                constraints(
-                    "<rsc_location rsc='db'><rule score='1'><expression attribute='db-tested' operation='defined'/></rule></rsc_location>")),
-            "n1",
-            name,
-            value)
-        .cib();
+    return NodeActions.withAttribute(
+        Cibs.of(
+            "<p id='db'/>",
+            constraints(
+                "<rsc_location rsc='db'><rule score='1'><expression attribute='db-tested' operation='defined'/></rule></rsc_location>")),
+        "n1",
+        name,
+        value);
   }
 }

@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.constraint;
-import static io.systole.admin.Requests.create;
+import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.group;
 import static io.systole.admin.Requests.meta;
@@ -136,7 +136,7 @@ record Deeds(Element cib, String id, String node, String other) {
             new Apply(
                 target ->
                     ConfigurationFile.exported(
-                        NodeActions.draft(target.cib(), node, "standby", "true").cib()),
+                        NodeActions.withAttribute(target.cib(), node, "standby", "true")),
                 Optional.empty()),
             Set.of(node),
             "attribute:standby=true"));
@@ -152,7 +152,7 @@ record Deeds(Element cib, String id, String node, String other) {
         ofContainer.or(
             key -> family.contains(key.owner()) && key.name().equals("resource-stickiness"));
     return List.of(
-        Deed.of("create", create("fresh", "plain", settings("", "", "", "")), has("fresh"))
+        Deed.of("create", creation("fresh", "plain", settings("", "", "", "")), has("fresh"))
             .changing(key -> key.owner().equals("fresh")),
         Deed.of(
                 "delete",

@@ -21,6 +21,7 @@ import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RevertTest {
 
@@ -193,5 +196,58 @@ final class RevertTest {
         .map(Element::id)
         .filter(id -> !id.isEmpty())
         .toList();
+  }
+
+  @Test
+  void aLaterChangeRemovesTheOrderAtOnceButARestartDoesNot() throws Exception {
+    apply(ORDER, "bad");
+    Cib applied = history.getLast();
+    RevertAttempt attempt = new RevertAttempt(this::answer, (_, down) -> cleared.addAll(down));
+    change(List.of(location("cli-restart-db")));
+    assertEquals(Optional.empty(), attempt.dropIfCancelled(ORDER, applied));
+    change(List.of(location("later")));
+    assertEquals(
+        Optional.of(RevertOutcome.SUPERSEDED),
+        attempt.dropIfCancelled(ORDER, applied).map(RevertDecided::outcome));
+    assertEquals(Optional.empty(), PendingRevert.of(history.getLast().root()));
+    assertEquals(List.of(), cleared);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100, web, stop, 1, 2",
+    "101, web, stop, 0, 0",
+    "101, db, stop, 1, 2",
+    "100, web, start, 0, 2"
+  })
+  void failuresSinceTheChangeAreForgotten(
+      long since, String down, String last, int histories, int attributes) throws Exception {
+    change(
+        List.of(
+            new CibEdit.Create("nodes", Element.of("node", "id", "1", "uname", "n1")),
+            new CibEdit.Create(
+                "status",
+                Xml.parse(
+                    """
+                    <node_state id='1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'>
+                    <transient_attributes id='1'><instance_attributes id='s'><nvpair id='a' name='site' value='200'/>
+                    <nvpair id='b' name='fail-count-db#start_0' value='1'/><nvpair id='c' name='last-failure-db#start_0' value='100'/>
+                    </instance_attributes></transient_attributes>
+                    <lrm id='1'><lrm_resources><lrm_resource id='db' class='ocf' provider='test' type='spy'>
+                    <lrm_rsc_op id='db_last_0' operation='%s' interval='0' call-id='1' rc-code='0' op-status='0' transition-key='1:1:0:dc'/>
+                    </lrm_resource></lrm_resources></lrm></node_state>
+                    """
+                        .formatted(last)))));
+    new RecentFailures(
+            this::answer,
+            request -> {
+              cleared.add(request.attribute("name", ""));
+              return request;
+            })
+        .clear(Instant.ofEpochSecond(since), List.of(down));
+    assertEquals(attributes, cleared.size());
+    assertEquals(
+        1 - histories,
+        history.getLast().root().descendants().filter(one -> one.is("lrm_resource")).count());
   }
 }
