@@ -116,30 +116,6 @@ public final class CibFragments {
     };
   }
 
-  /**
-   * The way from the resources down to the resource of that id, each element with its id alone and
-   * the last with {@code content}: what a merge needs to find its place.
-   */
-  public static Optional<Element> around(Element cib, String id, Element content) {
-    List<Element> path = new ArrayList<>();
-    for (Element top : resources(cib).children()) {
-      path.clear();
-      if (descend(top, id, path)) {
-        Element fragment = bare(path.getLast()).plus(content);
-        for (int i = path.size() - 2; i >= 0; i--) {
-          fragment = bare(path.get(i)).plus(fragment);
-        }
-        return Optional.of(fragment);
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** A meta-attribute of a resource as the fragment that sets it, in the set where it stands. */
-  public static Element metaAttribute(Element resource, String name, String value) {
-    return attribute(resource, "meta_attributes", name, value);
-  }
-
   /** A name and value in a set of {@code owner}, in the place where the name stands already. */
   public static Element attribute(Element owner, String setName, String name, String value) {
     ImmutableList<Element> sets = owner.children(setName);

@@ -86,8 +86,7 @@ public record HiddenParts(Set<String> shared) {
 
   private static Multiset<String> references(Element cib) {
     return cib.child("configuration").stream()
-        .flatMap(Element::descendants)
-        .flatMap(one -> one.attribute("id-ref").stream())
+        .flatMap(References::idsUsedIn)
         .collect(ImmutableMultiset.toImmutableMultiset());
   }
 

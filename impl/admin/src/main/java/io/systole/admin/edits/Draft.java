@@ -152,7 +152,9 @@ public final class Draft {
    */
   References referencesOf(Element element) {
     return References.of(
-        element.has("template") || references(element).findAny().isPresent() ? cib() : element);
+        element.has("template") || References.idsUsedIn(element).findAny().isPresent()
+            ? cib()
+            : element);
   }
 
   boolean replays() {
@@ -172,7 +174,7 @@ public final class Draft {
     String key = ConfigurationFile.key(object);
     Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
     ids(object).forEach(id -> owners.put(id, key));
-    references(object).forEach(referenced::add);
+    References.idsUsedIn(object).forEach(referenced::add);
     lastPut = object;
     touched.add(section);
   }
@@ -303,11 +305,7 @@ public final class Draft {
   private void forget(Element object) {
     String key = ConfigurationFile.key(object);
     ids(object).forEach(id -> owners.remove(id, key));
-    references(object).forEach(referenced::remove);
-  }
-
-  private static Stream<String> references(Element object) {
-    return object.descendants().flatMap(one -> one.attribute("id-ref").stream());
+    References.idsUsedIn(object).forEach(referenced::remove);
   }
 
   /** The id of a remote node is that of its resource. */

@@ -61,6 +61,52 @@ public final class SettingWriter {
     }
   }
 
+  /**
+   * Gives a parameter a value, and leaves no earlier one in the resource's sets. Other users of a
+   * set keep theirs.
+   */
+  public static void replaceParameter(Draft draft, Element resource, String name, String value)
+      throws AdminException {
+    if (resource.children(SetKind.PARAMETERS.tag()).stream()
+            .flatMap(set -> set.children().stream())
+            .filter(pair -> pair.attribute("name", "").equals(name))
+            .map(pair -> pair.attribute("value"))
+            .distinct()
+            .count()
+        > 1) {
+      throw new AdminException(
+          Kind.MULTIPLE,
+          resource.id() + " has several values of " + name,
+          "A secret has one value. Remove the others first.");
+    }
+    Element replaced =
+        resource.withChildren(
+            resource.children().stream()
+                .map(set ->
+                    !set.is(SetKind.PARAMETERS.tag())
+                        ? set
+                        : set.withChildren(
+                            set.children().stream()
+                                .map(pair ->
+                                    pair.has("id") && pair.attribute("name", "").equals(name)
+                                        ? pair.with("value", value)
+                                        : pair)
+                                .toList()))
+                .toList());
+    boolean present =
+        CibFragments.pair(replaced, SetKind.PARAMETERS.tag(), name)
+            .filter(pair -> pair.has("id"))
+            .isPresent();
+    draft.replaceResource(
+        resource.id(),
+        List.of(
+            present
+                ? replaced
+                : new SettingWriter(draft, resource, SetKind.PARAMETERS)
+                    .write(Map.of(name, value))));
+    SharedParts.keep(draft);
+  }
+
   /** Adds a set to a new element. An empty value stays. */
   static Element added(Draft draft, Element owner, SetKind kind, Map<String, String> values) {
     if (values.isEmpty()) {

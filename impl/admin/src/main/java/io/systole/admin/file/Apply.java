@@ -109,7 +109,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
         throw new AdminException(
             AdminException.Kind.UNSAFE,
             "a revert is pending, and " + service.id() + " has not recovered from that change",
-            "Nothing was changed. Wait for the revert, go back by 'systole cib revert', or cancel it by 'systole apply --confirm'.");
+            "Nothing was changed. Wait for the revert, go back by 'systole cib revert', or"
+                + " cancel it by 'systole apply --confirm'.");
       }
     }
   }

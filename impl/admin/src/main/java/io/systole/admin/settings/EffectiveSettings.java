@@ -166,7 +166,9 @@ public final class EffectiveSettings {
     } else if (source == Source.OWN
         && (!holder.children().contains(set)
             || set.children("nvpair").stream()
-                .anyMatch(one -> one.has("id-ref") && sets.name(one).equals(pair.getKey())))) {
+                .anyMatch(one ->
+                    !references.resolve(one).equals(one)
+                        && sets.name(one).equals(pair.getKey())))) {
       source = Source.REFERENCE;
     }
     return new Setting(

@@ -7,7 +7,6 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class CibFragmentsTest {
@@ -34,14 +33,9 @@ final class CibFragmentsTest {
 
   @Test
   void leadsFromTheTopToTheResource() throws XmlException {
-    Element setting = Element.of("meta_attributes", "id", "m");
     assertEquals(
-        Optional.of(
-            Xml.parse(
-                "<clone id='c'><group id='g'><primitive id='b'><meta_attributes id='m'/>"
-                    + "</primitive></group></clone>")),
-        CibFragments.around(cib(), "b", setting));
-    assertEquals(Optional.empty(), CibFragments.around(cib(), "nowhere", setting));
+        List.of("c", "g", "b"), CibFragments.path(cib(), "b").stream().map(Element::id).toList());
+    assertEquals(List.of(), CibFragments.path(cib(), "nowhere"));
   }
 
   @Test
@@ -51,7 +45,7 @@ final class CibFragmentsTest {
         Xml.parse(
             "<meta_attributes id='m'><nvpair id='x' name='target-role' value='Started'/>"
                 + "</meta_attributes>"),
-        CibFragments.metaAttribute(b, "target-role", "Started"));
+        CibFragments.attribute(b, "meta_attributes", "target-role", "Started"));
   }
 
   @Test
@@ -61,6 +55,6 @@ final class CibFragmentsTest {
         Xml.parse(
             "<meta_attributes id='a-meta_attributes'><nvpair id='a-meta_attributes-target-role'"
                 + " name='target-role' value='Started'/></meta_attributes>"),
-        CibFragments.metaAttribute(a, "target-role", "Started"));
+        CibFragments.attribute(a, "meta_attributes", "target-role", "Started"));
   }
 }

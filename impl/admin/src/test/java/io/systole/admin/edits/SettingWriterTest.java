@@ -14,11 +14,16 @@ import static io.systole.admin.Requests.settings;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.systole.admin.AdminException;
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.settings.EffectiveSettings;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -200,5 +205,32 @@ final class SettingWriterTest {
     cluster.apply(rename("a", "b"));
     assertEquals(List.of("b"), CibFragments.resourceIds(cluster.root()));
     cluster.refuses(meta("b", "note=(hidden)"), "placeholder");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "<params id='s' fake='1'/>",
+        "<params id='s' state='1'>LATER</params>",
+        "<params fake='1'/><params id='s' fake='1'/>"
+      })
+  void aSecretTakesThePlaceOfItsValue(String sets) throws Exception {
+    SimulatedCluster before =
+        saved(
+            "<p id='a'>"
+                + sets
+                + "</p><p id='b'><params id-ref='s'/></p><p id='c'><params fake='1'/><params fake='2'/></p>");
+    Draft draft = new Draft(before.root(), Optional.empty());
+    SettingWriter.replaceParameter(draft, draft.resource("a"), "fake", "lrm://");
+    SimulatedCluster after = new SimulatedCluster(draft.cib());
+    assertEquals("fake=lrm://", after.values("a"));
+    assertEquals(
+        Set.of("lrm://"),
+        new EffectiveSettings(after.root(), 0).possibleParameters("a").get("fake"));
+    assertEquals(before.values("b"), after.values("b"));
+    assertThrows(
+        AdminException.class,
+        () -> SettingWriter.replaceParameter(draft, draft.resource("c"), "fake", "lrm://"));
   }
 }

@@ -64,7 +64,7 @@ final class Laws {
       cluster.settle();
     }
     followsPreview(preview, cluster.operations());
-    hasOnlyItsEffect(deed, cluster);
+    hasOnlyItsEffect(deed, cluster, restricted);
     Element once = cluster.configured();
     try {
       cluster.apply(deed.action());
@@ -144,9 +144,18 @@ final class Laws {
         .map(task -> task + " " + (task.matches("start|promote") ? to : id + ".*"));
   }
 
-  private void hasOnlyItsEffect(Deed deed, SimulatedCluster cluster) throws CibException {
+  private void hasOnlyItsEffect(Deed deed, SimulatedCluster cluster, boolean restricted)
+      throws CibException {
     Map<Facts.Key, String> after = Facts.of(cluster.root());
-    assertTrue(deed.effect().holds(cluster, after), "the effect is missing");
+    // A member that is denied to the user keeps its own values.
+    boolean beyondRights =
+        restricted
+            && after.keySet().stream()
+                .anyMatch(key ->
+                    deed.names().test(key)
+                        && "DENIED"
+                            .equals(after.get(new Facts.Key(key.owner(), "right", "alice", ""))));
+    assertTrue(beyondRights || deed.effect().holds(cluster, after), "the effect is missing");
     Map<Facts.Key, String> expected = new HashMap<>();
     facts.forEach((key, value) ->
         expected.put(

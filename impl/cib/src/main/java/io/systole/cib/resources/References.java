@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the references in a CIB: {@code id-ref}, and the template of a resource. */
@@ -58,6 +59,11 @@ public final class References {
     }
     Element found = find(element.attribute(STAND_IN, ""));
     return found == null ? element : found;
+  }
+
+  /** The value of each {@code id-ref} in an element, at any depth. */
+  public static Stream<String> idsUsedIn(Element element) {
+    return element.descendants().flatMap(one -> one.attribute(STAND_IN).stream());
   }
 
   /** The template that a resource is made from, if there is one. */

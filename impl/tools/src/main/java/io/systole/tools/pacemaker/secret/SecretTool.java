@@ -5,7 +5,13 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.SettingWriter;
 import io.systole.admin.secrets.SecretCopies;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;
@@ -222,9 +228,16 @@ public final class SecretTool implements PacemakerCommand {
 
   private static void putIntoCib(Work work, String value) throws AdminException {
     Element cib = cib(work);
-    Element content = CibFragments.attribute(resource(work, cib), SET, work.parameter(), value);
-    Element fragment = CibFragments.around(cib, work.resource(), content).orElseThrow();
-    change(work, Element.of("modify", "section", "resources", "create", "true").plus(fragment));
+    Draft draft = new Draft(cib, Optional.empty());
+    SettingWriter.replaceParameter(draft, resource(work, cib), work.parameter(), value);
+    List<CibEdit> edits = ConfigurationEdits.between(cib, draft.cib());
+    if (!edits.isEmpty()) {
+      change(
+          work,
+          CibEditCodec.write(CibChange.of(ImmutableList.copyOf(edits)))
+              .children()
+              .toArray(Element[]::new));
+    }
   }
 
   private static void removeFromCib(Work work) throws AdminException, Secrets.SecretException {
@@ -246,8 +259,8 @@ public final class SecretTool implements PacemakerCommand {
     return work.context().cib().query("");
   }
 
-  private static void change(Work work, Element edit) throws AdminException {
-    Element _ = work.context().cib().change(Element.of("change").plus(edit));
+  private static void change(Work work, Element... edits) throws AdminException {
+    work.context().cib().edit(edits);
   }
 
   private static Element resource(Work work, Element cib) throws AdminException {
