@@ -1,7 +1,5 @@
 package io.systole.admin.edits;
 
-import io.systole.admin.listing.ConstraintList;
-import io.systole.admin.status.Running;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.options;
@@ -16,6 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.AdminException;
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.listing.ConstraintList;
+import io.systole.admin.status.Running;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,5 @@
 package io.systole.admin.edits;
 
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.actions.ResourceControl;
-import io.systole.xml.Element;
-import java.util.stream.Stream;
 import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.cloning;
@@ -19,10 +15,14 @@ import static io.systole.admin.SimulatedCluster.saved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.change.Action;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -52,11 +52,12 @@ final class ActionLawsTest {
           }
         } catch (AssertionError | RuntimeException e) {
           faults.add(deed.text() + (restricted ? " as alice: " : ": ") + e + " " + subject.again());
+          System.out.println(faults.getLast());
         }
       }
     }
     System.out.println(counts);
-    faults.forEach(System.out::println);
+
     assertEquals(List.of(), faults.stream().limit(3).toList());
   }
 }
