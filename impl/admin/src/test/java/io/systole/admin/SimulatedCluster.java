@@ -13,6 +13,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandExport;
+import io.systole.admin.plan.Forecast;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.QuestionCodec;
@@ -166,8 +167,13 @@ public class SimulatedCluster extends Session {
             .cib();
   }
 
+  /** Running operations end first. They are not recorded. */
   public void settle() {
-    Playthrough played = Playthrough.from(state(), new Playthrough.Faultless());
+    long now = Instant.now().getEpochSecond();
+    Playthrough played =
+        Playthrough.from(
+            ClusterState.read(Forecast.afterwards(root(), now), now, Origin.LIVE),
+            new Playthrough.Faultless());
     played.steps().stream()
         .filter(step -> step.task().matches("start|stop|promote|demote"))
         .forEach(step ->

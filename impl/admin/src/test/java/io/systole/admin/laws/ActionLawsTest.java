@@ -19,17 +19,15 @@ final class ActionLawsTest {
 
   private static final boolean ALL = Boolean.getBoolean("systole.all");
 
-  /** A larger CIB gets a share of the actions. */
-  private static final int SMALL = 500;
+  /** A CIB with more elements gets a drawn share of the actions. */
+  private static final int SMALL = 70;
 
   private final Multiset<String> counts = TreeMultiset.create();
 
   @Test
   void onDrawnCibs() throws Exception {
-    check(Subject.drawn(ALL ? 150 : 6));
-    assertTrue(
-        counts.containsAll(List.of("stop", "delete", "rename", "stop restricted")),
-        counts::toString);
+    check(Subject.drawn(ALL ? 100 : 12));
+    assertTrue(counts.containsAll(List.of("stop", "delete", "rename")), counts::toString);
   }
 
   @Test

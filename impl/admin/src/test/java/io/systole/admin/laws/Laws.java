@@ -8,6 +8,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.settings.EffectiveSettings;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks promise 10 for actions on one CIB. */
@@ -65,13 +67,17 @@ final class Laws {
     }
     followsPreview(preview, cluster.operations());
     hasOnlyItsEffect(deed, cluster, restricted);
-    Element once = cluster.configured();
     try {
-      cluster.apply(deed.action());
+      Element once = cluster.cib().query("").child("configuration").orElseThrow();
+      assertTrue(
+          Optional.of(once)
+              .equals(
+                  Changes.onCopy(cluster, cluster.cib().query(""), deed.action())
+                      .child("configuration")),
+          "a repetition has changed more");
     } catch (AdminException refusal) {
       counts.add("repetition refused");
     }
-    assertTrue(once.equals(cluster.configured()), "a repetition has changed more");
   }
 
   /** The reader of settings agrees with the scheduler. */
