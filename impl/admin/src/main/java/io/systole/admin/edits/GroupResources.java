@@ -49,7 +49,7 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
     Element primitive = path.getLast();
     for (Element container : path.subList(0, path.size() - 1).reversed()) {
       primitive = Inheritance.handDown(draft, container, primitive, next);
-      ResourceReferences.noteConstraints(draft, container.id(), List.of(primitive));
+      ResourceReferences.leave(draft, container.id(), List.of(primitive));
     }
     return primitive;
   }

@@ -10,6 +10,7 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.cib.resources.LocationConstraint;
 import io.systole.cib.resources.SetKind;
+import io.systole.cib.values.Score;
 import io.systole.xml.Element;
 import java.util.HashSet;
 import java.util.List;
@@ -106,10 +107,21 @@ final class ResourceReferences {
             .collect(toImmutableSet()));
   }
 
-  /** Notes the constraints of a container that its former members lose. */
-  static void noteConstraints(Draft draft, String container, List<Element> members) {
+  /**
+   * Members that leave a container get copies of its tickets and bans. They lose its other
+   * constraints.
+   */
+  static void leave(Draft draft, String container, List<Element> members) {
     for (Element constraint : draft.objects(Draft.CONSTRAINTS)) {
-      if (!without(constraint, Set.of(container)).equals(Optional.of(constraint))) {
+      if (constraint.attribute("rsc", "").equals(container) && forbids(constraint)) {
+        members.forEach(member ->
+            draft.put(
+                Draft.CONSTRAINTS,
+                draft.withFreeIds(
+                    constraint
+                        .with("id", constraint.id() + "-" + member.id())
+                        .with("rsc", member.id()))));
+      } else if (!without(constraint, Set.of(container)).equals(Optional.of(constraint))) {
         draft.note(
             "the constraint "
                 + constraint.id()
@@ -117,6 +129,14 @@ final class ResourceReferences {
                 + String.join(", ", members.stream().map(Element::id).toList()));
       }
     }
+  }
+
+  private static boolean forbids(Element constraint) {
+    return constraint.is("rsc_ticket")
+        || (constraint.is("rsc_location")
+            && constraint
+                .descendants()
+                .anyMatch(one -> Score.parse(one.attribute("score", "0"), 0) == -Score.INFINITY));
   }
 
   static void notePatterns(Draft draft, String from, String to) {

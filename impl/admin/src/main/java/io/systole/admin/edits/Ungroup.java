@@ -34,7 +34,7 @@ public record Ungroup(String id) implements ConfigurationEdit {
     if (ends && leaving.size() == 1) {
       ResourceReferences.rename(draft, group.id(), leaving.getFirst().id());
     } else {
-      ResourceReferences.noteConstraints(draft, group.id(), leaving);
+      ResourceReferences.leave(draft, group.id(), leaving);
     }
     ResourceReferences.removeVanished(draft, rest);
     Permissions.keep(draft, Map.of());

@@ -7,12 +7,12 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Forecast;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.PlanDifference;
-import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.simulate.Simulation;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -57,9 +56,8 @@ public record Drain(Session session, String node, Duration limit) {
       throws AdminException {
     ClusterState now = Services.present(cib);
     Element drained = NodeActions.withAttribute(cib, node, NodeActions.STANDBY, "true");
-    Simulation.Outcome first =
-        Simulation.run(Forecast.afterwards(drained, now.now()), Request.execution(now.now()));
-    ClusterState then = Services.present(Objects.requireNonNull(first.output()));
+    Course course = Course.of(drained, now.now(), Origin.LIVE);
+    ClusterState then = course.rest();
     List<String> obstacles = new ArrayList<>();
     lossOfQuorum(now, node, engine, count).ifPresent(obstacles::add);
     now.nodes().stream()
@@ -69,7 +67,11 @@ public record Drain(Session session, String node, Duration limit) {
         .forEach(id -> obstacles.add(id + " would run nowhere; see: systole why " + id));
     held(then, node).forEach(id -> obstacles.add(id + " would stay: it is unmanaged or blocked"));
     return new Outlook(
-        PlanDifference.lines(Objects.requireNonNull(first.plan()), _ -> true), obstacles);
+        course.plans().stream()
+            .flatMap(plan -> PlanDifference.lines(plan, _ -> true).stream())
+            .distinct()
+            .toList(),
+        obstacles);
   }
 
   private static Optional<String> lossOfQuorum(

@@ -94,7 +94,7 @@ final class StructureTest {
     SimulatedCluster cluster = saved(SHOP);
     cluster.apply(place(true, "g", "n1"));
     cluster.apply(new Ungroup("b"));
-    cluster.noted("no longer applies to b");
+    cluster.exports("+location b n1 id=cli-ban-g-on-n1-b");
     cluster.apply(new Ungroup("g"));
     cluster.exports("+location a n1 id=cli-ban-a-on-n1");
     cluster.apply(cloning("a", false));
@@ -234,5 +234,12 @@ final class StructureTest {
     cluster.refuses(rename("a", "b"), "the resource 'b' exists");
     cluster.refuses(rename("a", "1"), "can't be an id");
     cluster.refuses(delete("c nothing"), "no resource 'nothing'");
+  }
+
+  @Test
+  void aSiteWithoutTheTicketStartsNoFormerMember() throws Exception {
+    SimulatedCluster cluster = running(SHOP, constraints("<rsc_ticket rsc='g' ticket='site'/>"));
+    cluster.apply(new Ungroup("g"));
+    assertEquals(List.of(), cluster.operations());
   }
 }

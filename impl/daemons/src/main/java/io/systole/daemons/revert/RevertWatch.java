@@ -2,6 +2,7 @@ package io.systole.daemons.revert;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
+import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
@@ -47,6 +48,7 @@ public final class RevertWatch implements AutoCloseable {
   /** The first CIB with the pending order that this controller has seen. */
   private Cib applied = Cib.empty();
 
+  private CibVersion configured = CibVersion.ZERO;
   private boolean cancelled;
   private boolean hasSeenCib;
   private long dueMillis;
@@ -64,7 +66,8 @@ public final class RevertWatch implements AutoCloseable {
     boolean first = !hasSeenCib;
     hasSeenCib = true;
     if (now.equals(pending)) {
-      if (now.isPresent() && cib.version().numUpdates() == 0) {
+      if (now.isPresent() && !configured.equals(cib.version().ofConfiguration())) {
+        configured = cib.version().ofConfiguration();
         cancelled = PendingRevert.isCancelled(applied.root(), cib.root());
         if (cancelled && isDc.getAsBoolean()) {
           begin(-1);
