@@ -160,7 +160,9 @@ record Deeds(Element cib, String id, String node, String other) {
                 cluster ->
                     CibFragments.resource(cluster.root(), id).isEmpty()
                         && Running.places(cluster.state(), id).isEmpty())
-            .changing(key -> leaves(id).contains(key.owner()))
+
+            // A service among the members makes a clone anonymous.
+            .changing(ofContainer.or(key -> leaves(id).contains(key.owner())))
             .like("pcs resource delete " + id),
         Deed.of("rename", rename(id, "fresh"), has("fresh")).renaming(id, "fresh"),
         Deed.of("group", group("fresh", id), has("fresh")).changing(ofClone),
