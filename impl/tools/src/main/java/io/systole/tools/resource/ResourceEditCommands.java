@@ -119,7 +119,8 @@ public final class ResourceEditCommands {
                 "RESOURCE",
                 "Take a member out of its group, or dissolve a group")
             .description(
-                "The constraints of a dissolved group are removed, unless it had only one member.")
+                "The constraints of a dissolved group are removed, unless it had only one member."
+                    + " Members keep its settings, tickets and bans.")
             .example("web", "takes web out of its group")
             .build(),
         arguments -> new Ungroup(arguments.last(0)));
