@@ -8,6 +8,7 @@ import io.systole.simulation.calls.Finding;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Rule;
 import io.systole.simulation.calls.Service;
+import io.systole.simulation.calls.Span;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -61,6 +62,10 @@ final class RecordedCluster {
     }
     run.listen(this::stepped);
     guest().ifPresent(guest -> guest.bootOnlyIf(() -> guestHasPower));
+    run.nodes()
+        .forEach((name, node) ->
+            node.onInstall(() ->
+                recorder.happened(Kind.EXECUTOR_RESTART, name.value(), Span.at(recorder.now()))));
   }
 
   Layout layout() {

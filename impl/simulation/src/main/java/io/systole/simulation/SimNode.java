@@ -57,6 +57,7 @@ final class SimNode implements Machine {
   private Duration clockStep = Duration.ZERO;
   private Duration diskDelay = Duration.ZERO;
   private Duration socketDelay = Duration.ZERO;
+  private Runnable installed = () -> {};
   private long numbers;
   private boolean left;
   private boolean otherBuild;
@@ -327,6 +328,12 @@ final class SimNode implements Machine {
     otherBuild = other;
     hadOtherBuild |= other;
     manager().replace();
+    installed.run();
+  }
+
+  /** Runs {@code listener} after each {@link #install}. */
+  void onInstall(Runnable listener) {
+    installed = listener;
   }
 
   boolean hadOtherBuild() {
