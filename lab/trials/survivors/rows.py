@@ -14,10 +14,18 @@ def lose(site: Site, *nodes: str) -> str:
     return site.change(site.up()[0])
 
 
-def reboot(site: Site, quorum: str = "true") -> str:
+def power_cycle(site: Site) -> None:
     survivors = site.up()
+    if not site.is_systole:
+        # Pacemaker acknowledges a change before it has written it.
+        site.until(survivors[0], f"grep change-{site.changes} /var/lib/pacemaker/cib/cib.xml")
     site.switch("off", *survivors)
     site.boot(*survivors)
+
+
+def reboot(site: Site, quorum: str = "true") -> str:
+    survivors = site.up()
+    power_cycle(site)
     site.until(survivors[0], quorum)
     site.serves(survivors[-1])
     return site.change(survivors[0])
@@ -131,8 +139,7 @@ def lost_site(site: Site) -> None:
     unblock(site, "node1", "corosync-quorumtool -e 1")
     site.shows("node1", STORE_SERVES)
     first = site.change("node1")
-    site.switch("off", "node1")
-    site.boot("node1")
+    power_cycle(site)
     unblock(site, "node1", f"{CANCEL_WAIT}; corosync-quorumtool -e 1")
     site.reunite([first, site.change("node1")])
     site.shows("node3", STORE_SERVES)

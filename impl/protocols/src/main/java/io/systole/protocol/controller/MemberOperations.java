@@ -1,11 +1,15 @@
 package io.systole.protocol.controller;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.Epoch;
@@ -13,10 +17,12 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.executor.OperationKey;
+import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Runs the DC's orders on a member, and writes their results into the CIB. */
 final class MemberOperations {
@@ -124,6 +130,28 @@ final class MemberOperations {
         pass(step, order);
       }
     }
+    if (!forRound && hasDropped(step, told)) {
+      // Only a round proves to the DC that an order will never end.
+      step.state()
+          .join()
+          .offer()
+          .ifPresent(round -> step.stepJoin(new JoinEvent.RoundRefused(round)));
+    }
+  }
+
+  /**
+   * Whether an operation that the CIB shows as pending has gone without a result, and is not
+   * ordered again. A restarted executor drops the orders of earlier epochs before anybody listens.
+   */
+  private static boolean hasDropped(StepContext step, Element told) {
+    Set<TransitionKey> known =
+        told.descendants()
+            .flatMap(entry -> new OperationRecord(entry).key().stream())
+            .collect(toImmutableSet());
+    return RunningOperations.reported(step.state().daemons().cib().root()).stream()
+        .filter(intent -> intent.call().performer().equals(step.self()))
+        .anyMatch(
+            intent -> !known.contains(intent.key()) && outstanding(step, intent.key()).isEmpty());
   }
 
   private static boolean hasEnded(Element told, OperationOrdered order) {

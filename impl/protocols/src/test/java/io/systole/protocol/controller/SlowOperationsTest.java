@@ -129,6 +129,24 @@ class SlowOperationsTest {
     assertEquals(List.of("db start OPEN"), ledger());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOrderOfAnEarlierRoundEndsAtOnceIfARestartedExecutorHasDroppedIt(boolean dropped) {
+    plan(graph(START));
+    Element pending = TestResults.pending(TestCluster.node(2), held(2));
+    cluster.showAsPending(cluster.at(2), held(2));
+    cluster.formView();
+    cluster.story.clear();
+    cluster.withoutExecutor.add(TestCluster.node(2));
+    Element history =
+        Element.of("lrm_resources").withChildren(dropped ? List.of() : List.of(pending));
+
+    cluster.happen(2, new ControllerEvent.HistoryTold(history));
+    assertEquals(dropped ? 1 : 0, lines("opens epoch").size());
+    cluster.happen(2, new ControllerEvent.HistoryTold(history));
+    assertEquals(dropped ? List.of() : List.of("db start OPEN"), ledger());
+  }
+
   @Test
   void anEntryOutlastsTheDc() {
     plan(graph(START));

@@ -21,7 +21,8 @@ final class StoppedResourcesTest {
           stop    | 1 | always    | rsc='a' node='far'         | false
           start   | 0 | never     | rsc='a' node='far'         | false
                   |   | always    | rsc='a' node='far'         | false
-                  |   | never     | rsc='a' node='far'         | true
+                  |   | never     | rsc='a' node='far' score='-INFINITY' | true
+                  |   | never     | rsc='a' node='far' score='100'       | false
                   |   | never     | rsc='a' node='other'       | false
                   |   | exclusive | rsc='a' node='other'       | true
                   |   | exclusive | rsc='a' node='far'         | false
