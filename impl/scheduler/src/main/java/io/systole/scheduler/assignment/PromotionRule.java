@@ -45,6 +45,7 @@ final class PromotionRule {
   /** Makes nodes more attractive on which an instance is likely to be promoted. */
   void addScores(Resource clone) {
     for (Resource instance : clone.children()) {
+      Scores seen = assignment.snapshot(instance);
       Scores table = assignment.scores(instance);
       for (int i = 0; i < table.size(); i++) {
         if (!table.has(i) || !assignment.available(assignment.node(i))) {
@@ -58,6 +59,7 @@ final class PromotionRule {
           assignment.priority[instance.index()] = score;
         }
       }
+      assignment.recordChange(instance, seen, "", "its promotion score");
     }
   }
 
