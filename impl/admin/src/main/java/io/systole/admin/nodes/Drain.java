@@ -5,10 +5,14 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
+import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.Visibility;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Takes a node out of service and puts it back. Each call connects anew: the node may be this one.
@@ -42,8 +47,13 @@ public record Drain(Session session, String node, Duration limit) {
     Element cib = session.clusterCib();
     NodeConfiguration self = session.configuration();
     String own = self.node().value();
-    return outlook(
-        cib, node, self.engine(), () -> RunningCorosync.votes(Machine.from(own).of(own)));
+    return withQuorum(
+        new CibQuestion.Drained(node).ask(session.cib(), cib),
+        lossOfQuorum(
+            Services.present(cib),
+            node,
+            self.engine(),
+            () -> RunningCorosync.votes(Machine.from(own).of(own))));
   }
 
   /** Asks Corosync. Only it knows whether a quorum device gives its votes now. */
@@ -52,14 +62,25 @@ public record Drain(Session session, String node, Duration limit) {
     RunningCorosync.Votes votes() throws AdminException;
   }
 
-  static Outlook outlook(Element cib, String node, NodeConfiguration.Engine engine, Count count)
-      throws AdminException {
+  static Outlook withQuorum(Outlook services, Optional<String> loss) {
+    return new Outlook(
+        services.moves(), Stream.concat(loss.stream(), services.obstacles().stream()).toList());
+  }
+
+  /**
+   * The consequences for the services of the whole CIB, without the names that the user may not
+   * read.
+   */
+  public static Outlook ofServices(CibView view, String node) throws AdminException {
+    Visibility visibility = view.visibility();
+    String _ = CibFragments.knownNode(visibility.seen(), node);
+    Element cib = view.whole();
     ClusterState now = Services.present(cib);
     Element drained = NodeActions.withAttribute(cib, node, NodeActions.STANDBY, "true");
     Course course = Course.of(drained, now.now(), Origin.LIVE);
     ClusterState then = course.rest();
     List<String> obstacles = new ArrayList<>();
-    lossOfQuorum(now, node, engine, count).ifPresent(obstacles::add);
+
     now.nodes().stream()
         .filter(Node::unclean)
         .forEach(lost -> obstacles.add(lost.name() + " has to be fenced first"));
@@ -68,13 +89,15 @@ public record Drain(Session session, String node, Duration limit) {
     held(then, node).forEach(id -> obstacles.add(id + " would stay: it is unmanaged or blocked"));
     return new Outlook(
         course.plans().stream()
-            .flatMap(plan -> PlanDifference.lines(plan, _ -> true).stream())
+            .flatMap(
+                plan -> PlanDifference.lines(plan, one -> visibility.showsState(one.id())).stream())
+            .map(visibility::text)
             .distinct()
             .toList(),
-        obstacles);
+        obstacles.stream().map(visibility::text).distinct().toList());
   }
 
-  private static Optional<String> lossOfQuorum(
+  static Optional<String> lossOfQuorum(
       ClusterState now, String node, NodeConfiguration.Engine engine, Count count) {
     List<Node> online = now.nodes().stream().filter(one -> one.isMember() && one.online()).toList();
     long others = online.stream().filter(one -> !one.name().equals(node)).count();

@@ -9,6 +9,7 @@ import io.systole.admin.change.HiddenParts;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Prediction;
 import io.systole.admin.change.Verification;
+import io.systole.admin.nodes.Drain;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.status.ClusterStatus;
@@ -198,6 +199,19 @@ public sealed interface CibQuestion<R> {
     @Override
     public Outcome answer(CibView view) {
       return Outcome.of(Services.present(view.whole()), expectation, view.visibility());
+    }
+  }
+
+  /** The consequences for the services if a node is drained. */
+  record Drained(String node) implements CibQuestion<Drain.Outlook> {
+    @Override
+    public Class<Drain.Outlook> result() {
+      return Drain.Outlook.class;
+    }
+
+    @Override
+    public Drain.Outlook answer(CibView view) throws AdminException {
+      return Drain.ofServices(view, node);
     }
   }
 }

@@ -1,15 +1,22 @@
 package io.systole.admin.nodes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.view.CibView;
+import io.systole.cib.Cib;
+import io.systole.cib.acl.CibUser;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.EngineQuorum;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.scheduler.simulate.Services;
+import io.systole.testing.Laws;
 import io.systole.testing.SampleCluster;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,6 +92,25 @@ final class DrainTest {
   private static Drain.Outlook outlook(
       String changes, NodeConfiguration.Engine engine, Drain.Count count) throws Exception {
 
-    return Drain.outlook(SampleCluster.cib(changes), "a", engine, count);
+    return outlookOf(SampleCluster.cib(changes), "a", engine, count);
+  }
+
+  @Test
+  void aHiddenServiceThatWouldStopIsAnObstacle() throws Exception {
+    Element cib =
+        Laws.denying(SampleCluster.cib("location l=-INFINITY"), List.of("//primitive[@id='web']"));
+    Drain.Outlook outlook =
+        Drain.ofServices(CibView.of(Cib.of(cib), CibUser.of("nobody", List.of())), "a");
+    assertEquals(
+        List.of("(hidden) would run nowhere; see: systole why (hidden)"), outlook.obstacles());
+    assertFalse(outlook.toString().contains("web"));
+  }
+
+  private static Drain.Outlook outlookOf(
+      Element cib, String node, NodeConfiguration.Engine engine, Drain.Count count)
+      throws AdminException {
+    return Drain.withQuorum(
+        Drain.ofServices(CibView.of(cib), node),
+        Drain.lossOfQuorum(Services.present(cib), node, engine, count));
   }
 }

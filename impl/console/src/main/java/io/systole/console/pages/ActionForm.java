@@ -438,7 +438,8 @@ final class ActionForm {
     return Inputs.field(
         field,
         setting.name(),
-        (setting.help() + inEffect.map(one -> " Origin: " + one.origin() + ".").orElse("")).strip(),
+        (setting.help() + inEffect.map(one -> " (Origin: " + one.origin() + ")").orElse(""))
+            .strip(),
         all(control, when(!first.isEmpty(), Inputs.hidden(FIRST + field, first))));
   }
 
