@@ -22,13 +22,15 @@ public final class AclNode {
         <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
         <resources>
           <primitive id="web" class="ocf" provider="test" type="Dummy">
-            <instance_attributes id="w"><nvpair id="w1" name="password" value="SECRET"/></instance_attributes>
+            <instance_attributes id="w"><nvpair id="w1" name="password" value="SECRET"/>
+              </instance_attributes>
           </primitive>
           <primitive id="payroll" class="ocf" provider="test" type="Dummy"/>
         </resources>
         <constraints><rsc_location id="here" rsc="web" node="n1" score="5"/></constraints>
         <alerts><alert id="mail" path="/bin/true">
-          <instance_attributes id="m"><nvpair id="m1" name="token" value="SECRET"/></instance_attributes>
+          <instance_attributes id="m"><nvpair id="m1" name="token" value="SECRET"/>
+            </instance_attributes>
         </alert></alerts>
         <acls>
           <acl_role id="own"><acl_permission id="p" kind="write" reference="web"/></acl_role>

@@ -14,8 +14,10 @@ public final class FileCluster {
 
   private static final String CIB =
       """
-      <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1' dc-uuid='1'>
-      <configuration><crm_config/><nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes>
+      <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'
+        have-quorum='1' dc-uuid='1'>
+      <configuration><crm_config/><nodes><node id='1' uname='node1'/><node id='2' uname='node2'/>
+        </nodes>
       <resources/><constraints/></configuration><status>
       <node_state id='1' uname='node1' in_ccm='true' crmd='online' join='member' expected='member'/>
       <node_state id='2' uname='node2' in_ccm='true' crmd='online' join='member' expected='member'/>
@@ -40,8 +42,10 @@ public final class FileCluster {
     Files.writeString(file(), CIB);
     Files.writeString(
         folder.resolve("systole.xml"),
-        "<systole cluster='c' node='node1' state='state' run='run' log='log'><engine type='jgroups' expected-votes='1'>"
-            + "<member node='node1' id='1' address='127.0.0.1' port='7801'/></engine><agents ocf='ocf' fence='fence'/></systole>");
+        "<systole cluster='c' node='node1' state='state' run='run' log='log'>"
+            + "<engine type='jgroups' expected-votes='1'>"
+            + "<member node='node1' id='1' address='127.0.0.1' port='7801'/></engine>"
+            + "<agents ocf='ocf' fence='fence'/></systole>");
     for (Map.Entry<String, String> agent : AGENTS.entrySet()) {
       Path script = folder.resolve(agent.getKey());
       Files.createDirectories(script.getParent());
@@ -55,7 +59,8 @@ public final class FileCluster {
     StringBuilder parameters = new StringBuilder();
     StringBuilder actions =
         new StringBuilder(
-            "<action name='start' timeout='20s'/><action name='monitor' timeout='20s' interval='10s'/>");
+            "<action name='start' timeout='20s'/>"
+                + "<action name='monitor' timeout='20s' interval='10s'/>");
     for (String word : Splitter.on(' ').split(words)) {
       if (word.startsWith("+")) {
         actions.append("<action name='").append(word.substring(1)).append("' timeout='20s'/>");

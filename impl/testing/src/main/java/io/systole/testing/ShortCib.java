@@ -38,11 +38,15 @@ public final class ShortCib {
     return Xml.parse(
         SampleCluster.changed(
             """
-            <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1' dc-uuid='n1'>
+            <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'
+              have-quorum='1' dc-uuid='n1'>
             <configuration><crm_config><cluster_property_set id='o'><!--option-->
-            <nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>
-            <nodes><node id='n1' uname='n1'><instance_attributes id='i'><!--n1--></instance_attributes></node>
-            <node id='n2' uname='n2'/></nodes><resources>%s</resources><constraints><!--constraint--></constraints>
+            <nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set>
+              </crm_config>
+            <nodes><node id='n1' uname='n1'><instance_attributes id='i'><!--n1-->
+              </instance_attributes></node>
+            <node id='n2' uname='n2'/></nodes><resources>%s</resources><constraints>
+              <!--constraint--></constraints>
             </configuration><status>%s%s</status></cib>
             """
                 .formatted(expanded, state("n1", history), state("n2", history)),
@@ -56,8 +60,10 @@ public final class ShortCib {
             .results()
             .map(one ->
                 """
-                <lrm_resource id='%1$s'%2$s><lrm_rsc_op id='%1$s_last_0' operation='%3$s' call-id='1' rc-code='%4$s' op-status='0'
-                  interval='0' transition-key='1:1:0:x' op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'/></lrm_resource>
+                <lrm_resource id='%1$s'%2$s><lrm_rsc_op id='%1$s_last_0' operation='%3$s'
+                  call-id='1' rc-code='%4$s' op-status='0'
+                  interval='0' transition-key='1:1:0:x'
+                    op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'/></lrm_resource>
                 """
                     .formatted(
                         one.group(1),

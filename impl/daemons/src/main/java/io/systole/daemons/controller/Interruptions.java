@@ -179,8 +179,9 @@ final class Interruptions {
         (service.is("primitive") || service.is("group"))
             && service
                 .descendants()
-                .noneMatch(
-                    one -> one.has("template") || one.attribute("name", "").equals("remote-node"));
+                .noneMatch(one ->
+                    (one.is("primitive") && !one.has("class"))
+                        || one.attribute("name", "").equals("remote-node"));
     service
         .descendants()
         .filter(one -> one.is("primitive"))

@@ -106,8 +106,8 @@ public final class NodeCommands {
                   + attribute
                   + " to "
                   + value
-                  + ", and forgets what was set until the node leaves. Without NODE it is the node that"
-                  + " this machine is.")
+                  + ", and forgets what was set until the node leaves. Without NODE"
+                  + " it is the node that this machine is.")
           .example("node2", described.summary())
           .build();
     }

@@ -47,9 +47,9 @@ public final class ResourceEditCommands {
         usage ->
             usage
                 .description(
-                    "Names and values are checked as by 'resource create'. An empty value, as in NAME=,"
-                        + " removes the setting. --op changes the operation of that name and role, or"
-                        + " adds it.")
+                    "Names and values are checked as by 'resource create'. An empty value,"
+                        + " as in NAME=, removes the setting. --op changes the operation of that"
+                        + " name and role, or adds it.")
                 .example(
                     "address ip=192.0.2.11", "changes a parameter, which restarts the resource")
                 .example("web --op 'monitor interval=30s'", "changes the monitor")
