@@ -90,6 +90,9 @@ public final class Cleanup {
       ClusterState cluster = Services.present(target.cib());
       target.concerns(List.of(resource));
       Resource top = Running.instances(cluster, resource).getFirst().top();
+      if (top.orphan() && !Running.nodes(top).isEmpty()) {
+        target.note(resource + " is not cleaned up: it runs, and is deleted or hidden from you");
+      }
       Optional<Node> only =
           node.isEmpty() ? Optional.empty() : Optional.of(Running.node(cluster, node.get()));
       return new Cleanup(cluster, Running.primitives(top).toList(), Optional.empty())

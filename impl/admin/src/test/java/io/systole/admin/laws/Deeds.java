@@ -73,11 +73,12 @@ record Deeds(Element cib, String id, String node, String other) {
             "cleanup",
             Cleanup.of(id, Optional.empty()),
             cluster ->
-                cluster.state().failedOperations().stream()
-                    .noneMatch(one ->
-                        one.resource().configId().equals(id)
-                            && one.node().online()
-                            && !one.node().unclean())),
+                cluster.notices().contains("hidden from you")
+                    || cluster.state().failedOperations().stream()
+                        .noneMatch(one ->
+                            one.resource().configId().equals(id)
+                                && one.node().online()
+                                && !one.node().unclean())),
         Deed.of(
             "restart",
             restart(id),

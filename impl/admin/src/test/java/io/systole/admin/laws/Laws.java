@@ -52,8 +52,10 @@ final class Laws {
       preview = cluster.apply(deed.action()).preview().orElseThrow();
     } catch (AdminException refusal) {
       counts.add("refused as " + refusal.kind());
+      // A clone whose member is hidden looks empty.
       assertTrue(
           refusal.kind() != AdminException.Kind.CONFIGURATION
+              || (restricted && refusal.getMessage().contains("holds 0 resources"))
               || refusal.getMessage().matches(".*(a loop|no fence device|with this interval).*"),
           "the edit is invalid: " + refusal.getMessage());
       assertTrue(
