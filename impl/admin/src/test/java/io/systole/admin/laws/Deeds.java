@@ -92,7 +92,7 @@ record Deeds(Element cib, String id, String node, String other) {
 
   private List<Deed> ofSettings() throws AdminException {
     String leaf = leaves(id).stream().findFirst().orElse(id);
-    Set<String> own = Set.of(leaf);
+    Set<String> own = leaves(leaf);
     return List.of(
         Deed.setting(
                 "parameter",

@@ -77,10 +77,11 @@ final class SamePlansTest {
       Set<String> difference = difference(subject.cib(), deed);
       if (!difference.isEmpty()) {
         faults.add(deed.peer() + " " + subject.again() + ": " + difference);
+        System.out.println(faults.getLast());
       }
     }
     System.out.println(counts);
-    faults.forEach(System.out::println);
+
     assertEquals(List.of(), faults.stream().limit(3).toList());
   }
 
