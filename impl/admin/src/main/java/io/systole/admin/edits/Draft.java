@@ -157,6 +157,15 @@ public final class Draft {
             : element);
   }
 
+  /** Whether a resource's template, or a part of this name, lies where the user cannot see it. */
+  boolean usesHidden(Element resource, String part) {
+    References references = referencesOf(resource);
+    return references.missingTemplate(resource).isPresent()
+        || references.withTemplate(resource).children(part).stream()
+            .flatMap(References::idsUsedIn)
+            .anyMatch(id -> references.find(id) == null);
+  }
+
   boolean replays() {
     return replays;
   }

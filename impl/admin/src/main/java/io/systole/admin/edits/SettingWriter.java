@@ -55,7 +55,9 @@ public final class SettingWriter {
     for (Element part :
         draft.resource(id).descendants().filter(CibFragments::isResource).toList()) {
       SettingWriter writer = new SettingWriter(draft, part, SetKind.OPTIONS);
-      if (part.id().equals(id) || writer.names().contains(name)) {
+      if (part.id().equals(id)
+          || writer.names().contains(name)
+          || draft.usesHidden(part, SetKind.OPTIONS.tag())) {
         draft.replaceResource(part.id(), List.of(writer.write(Map.of(name, value))));
       }
     }

@@ -76,7 +76,13 @@ public record UpdateResource(
    * Copies the operations that an {@code id-ref} gives, and those of the template that the edit
    * would hide.
    */
-  private Element withOwnOperations(Draft draft, Element resource) {
+  private Element withOwnOperations(Draft draft, Element resource) throws AdminException {
+    if (draft.usesHidden(resource, "operations")) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED,
+          "the operations of " + id + " come from a part that you cannot see",
+          "Nothing was changed. Ask an administrator.");
+    }
     References references = draft.referencesOf(resource);
     Element own =
         resource.withChildren(
