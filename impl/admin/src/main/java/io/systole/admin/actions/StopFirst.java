@@ -23,6 +23,7 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -162,7 +163,9 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
       throws AdminException {
     for (Resource orphan : orphans) {
       String id = orphan.configId();
-      if (orphan.status().failed() && Running.places(before, id).isEmpty()) {
+      if (orphan.status().failed()
+          && !Running.places(before, id)
+              .containsAll(Running.nodes(orphan).stream().map(Node::name).toList())) {
         throw new AdminException(
             Kind.UNSAFE,
             "an ignored failure of " + id + " would count again, and could have its node fenced",
