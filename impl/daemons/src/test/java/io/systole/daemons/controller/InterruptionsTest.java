@@ -69,7 +69,7 @@ final class InterruptionsTest {
   private static String ran(String id, String operation) {
     return """
     <lrm_resource id='%1$s' AGENT><lrm_rsc_op id='%1$s_last_0' operation='%2$s'
-     operation_key='%1$s_%2$s_0' call-id='1' rc-code='0' op-status='0' interval='0'/></lrm_resource>
+     operation_key='%1$s_%2$s_0' call-id='1' rc-code='0' op-status='0' interval='0' transition-key='1:1:0:x'/></lrm_resource>
     """
         .formatted(id, operation);
   }
