@@ -93,6 +93,11 @@ public final class Cleanup {
       if (top.orphan() && !Running.nodes(top).isEmpty()) {
         target.note(resource + " is not cleaned up: it runs, and is deleted or hidden from you");
       }
+      cluster.nodes().stream()
+          .filter(one -> node.isEmpty() && one.online() && one.unclean())
+          .forEach(one ->
+              target.note(
+                  one.name() + " is not cleaned up unless you name it: it may have to be fenced"));
       Optional<Node> only =
           node.isEmpty() ? Optional.empty() : Optional.of(Running.node(cluster, node.get()));
       return new Cleanup(cluster, Running.primitives(top).toList(), Optional.empty())

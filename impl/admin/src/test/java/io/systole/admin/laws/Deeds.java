@@ -73,7 +73,7 @@ record Deeds(Element cib, String id, String node, String other) {
             "cleanup",
             Cleanup.of(id, Optional.empty()),
             cluster ->
-                cluster.notices().contains("hidden from you")
+                cluster.notices().contains("is not cleaned up")
                     || cluster.state().failedOperations().stream()
                         .noneMatch(one ->
                             one.resource().configId().equals(id)
