@@ -13,7 +13,10 @@ CONSTANTS Size, Views, Writes, Crashes,
           Eras,    \* consents and restores
           Restores, \* 1 if an era may begin by a restore, else 0
           Outs,    \* one digit per view: the node that it lacks; 8 for none, 9 for any choice,
-                   \* 7 for all but node 1
+                   \* 7 for all but node 1, 6 for all but 1 and 2, 5 for those two
+          Lists,   \* one digit per view: the engine lists the nodes up to this one
+          Fences,  \* one digit per view: 1 if the absent nodes are fenced, 0 if not, 2 for both
+          Calm,    \* so many views at the beginning are not interrupted
           Silent   \* the node that never answers in the second view, or 0
 
 VARIABLES replica, disk, views, writes, crashes, losses, eras
@@ -39,37 +42,41 @@ Present(n) == views[replica[n].view]
 Answers(n) == IF n = Silent THEN Len(views) # 2 ELSE TRUE
 In(n, phase) == Answers(n) /\ replica[n].view > 0 /\ replica[n].phase = phase
 Open(view) == \A m \in Members(view) : view.stored[m] >= 0
-MayLead(n) == N!MayLead(Present(n).hellos, replica[n].peerOut, Size) = TRUE
+MayLead(n) == N!MayLead(Present(n).hellos) = TRUE
 
 (* The index up to which a quorum has the term on its disks, or -1. *)
 Committed(view) ==
   IF ~Open(view) THEN -1
-  ELSE N!Greatest({i \in 0..Writes :
-    Cardinality({m \in Members(view) : view.stored[m] >= i}) >= N!Needed(Members(view), Size)})
+  ELSE N!Greatest({i \in 0..Writes : {m \in Members(view) : view.stored[m] >= i} \in view.quorums})
 
-(* Only the model without writes interrupts the first term. That keeps the others small. *)
-Settled == IF views = <<>> THEN FALSE ELSE Open(views[1]) \/ Writes = 0
+Digit(digits, v) == (digits \div 10 ^ (Views - v)) % 10
 
-Begin(members, left) ==
+(* Calm views keep a model small. *)
+Settled == views # <<>> /\ \A v \in DOMAIN views : v <= Calm => Open(views[v])
+
+Begin(members, ended, fenced) ==
   /\ Len(views) < Views
-  /\ LET hellos == [m \in members |-> N!Hello(replica[m])]
+  /\ replica' = [n \in Nodes |-> IF n \in members THEN N!BeginView(replica[n], Len(views) + 1, members, ended)
+                                 ELSE IF fenced THEN N!Started(disk[n]) ELSE replica[n]]
+  /\ LET hellos == [m \in members |-> N!Hello(replica'[m], 1..Digit(Lists, Len(views) + 1))]
      IN views' = Append(views, [hellos |-> hellos, promised |-> {}, log |-> N!Newest(hellos).log,
-                                stored |-> [m \in members |-> -1]])
-  /\ replica' = [n \in Nodes |-> IF n \in members
-                                 THEN N!BeginView(replica[n], Len(views) + 1, members, left)
-                                 ELSE replica[n]]
+                                stored |-> [m \in members |-> -1], quorums |-> N!Quorums(hellos)])
   /\ UNCHANGED <<disk, writes, faults>>
 
 Planned(digit) ==
   CASE digit = 9 -> {Nodes \ {out} : out \in 0..Size}
     [] digit = 7 -> {{1}}
+    [] digit = 6 -> {{1, 2}}
+    [] digit = 5 -> {Nodes \ {1, 2}}
     [] OTHER -> {Nodes \ {digit}}
 
-BeginView(members) ==
+(* A fenced node starts again at once, with its disk. *)
+BeginView(members, fenced) ==
   /\ Len(views) < Views
   /\ views = <<>> \/ Settled
-  /\ members \in Planned((Outs \div 10 ^ (Views - Len(views) - 1)) % 10)
-  /\ Begin(members, FALSE)
+  /\ members \in Planned(Digit(Outs, Len(views) + 1))
+  /\ Digit(Fences, Len(views) + 1) # (IF fenced THEN 0 ELSE 1)
+  /\ Begin(members, IF fenced THEN Nodes ELSE {}, fenced)
 
 (* The other process of two has ended, and its node is still there. *)
 PeerLeaves(n) ==
@@ -77,7 +84,7 @@ PeerLeaves(n) ==
   /\ replica[n].view > 0
   /\ Members(Present(n)) = Nodes
   /\ replica[3 - n].view = 0 /\ ~replica[3 - n].inStep
-  /\ Begin({n}, TRUE)
+  /\ Begin({n}, Nodes, FALSE)
 
 (* A member takes the newest copy of its view. A node that is left out takes any newer copy while *)
 (* the others go on. The code gets there by the entries that it lacks, or by an image.            *)
@@ -101,7 +108,7 @@ Promise(n) ==
   /\ MayLead(n)
   /\ N!Level(replica[n].copy, N!Newest(Present(n).hellos)) = TRUE
   /\ N!HasTurn(n, Present(n).hellos, Present(n).promised) = TRUE
-  /\ replica' = [replica EXCEPT ![n] = N!Promise(@, Present(n).hellos, Size)]
+  /\ replica' = [replica EXCEPT ![n] = N!Promise(@, Present(n).hellos)]
   /\ disk' = [disk EXCEPT ![n] = replica'[n].copy]
   /\ views' = [views EXCEPT ![replica[n].view].promised = @ \cup {n}]
   /\ UNCHANGED <<writes, faults>>
@@ -110,7 +117,7 @@ Promise(n) ==
 Adopt(n) ==
   /\ In(n, "PROMISED")
   /\ Present(n).promised = Members(Present(n))
-  /\ replica' = [replica EXCEPT ![n] = N!Adopt(@, Members(Present(n)), Size)]
+  /\ replica' = [replica EXCEPT ![n] = N!Adopt(@, Present(n).hellos)]
   /\ disk' = [disk EXCEPT ![n] = replica'[n].copy]
   /\ views' = [views EXCEPT ![replica[n].view].stored[n] = Len(replica[n].copy.log)]
   /\ UNCHANGED <<writes, faults>>
@@ -151,10 +158,9 @@ Acknowledge(n, index) ==
 (* after the read has begun. Logs only grow and no node returns to a view, so it is enough that  *)
 (* ReadsAreFresh holds for the moment of the beginning.                                          *)
 Asked(n) ==
-  {quorum \in SUBSET Members(Present(n)) :
-     /\ n \in quorum
-     /\ Cardinality(quorum) = N!Needed(Members(Present(n)), Size)
-     /\ \A m \in quorum : In(m, "SERVING") /\ replica[m].view = replica[n].view}
+  LET quorums == Present(n).quorums
+  IN {quorum \in IF {n} \in quorums THEN {{n}} ELSE quorums :
+        n \in quorum /\ \A m \in quorum : In(m, "SERVING") /\ replica[m].view = replica[n].view}
 
 ReadIndex(quorum) == N!Greatest({Len(replica[m].copy.log) : m \in quorum})
 
@@ -190,14 +196,6 @@ PutBack(n) ==
   /\ replica[n].view > 0
   /\ Restart(n, [Present(n).hellos[n].copy EXCEPT !.doubtful = TRUE])
 
-Fence(n) ==
-  /\ Size = 2
-  /\ In(n, "GREETING")
-  /\ Members(Present(n)) = {n}
-  /\ ~replica[n].peerOut
-  /\ replica' = [replica EXCEPT ![n].peerOut = TRUE, ![3 - n] = N!Started(disk[3 - n])]
-  /\ UNCHANGED <<disk, views, writes, faults>>
-
 BeginEra(n, next) ==
   /\ eras < Eras
   /\ Len(views) < Views
@@ -221,7 +219,7 @@ Restore(n) ==
   /\ BeginEra(n, N!Restore(replica[n], eras + 1))
 
 Next ==
-  \/ \E members \in SUBSET Nodes : BeginView(members)
+  \/ \E members \in SUBSET Nodes, fenced \in BOOLEAN : BeginView(members, fenced)
   \/ \E n \in Nodes : PeerLeaves(n)
   \/ \E n, m \in Nodes, aside \in BOOLEAN : CatchUp(n, m, aside)
   \/ \E n \in Nodes : Promise(n)
@@ -234,7 +232,6 @@ Next ==
   \/ \E n \in Nodes : Crash(n)
   \/ \E n \in Nodes : LoseJournal(n)
   \/ \E n \in Nodes : PutBack(n)
-  \/ \E n \in Nodes : Fence(n)
   \/ \E n \in Nodes : Consent(n)
   \/ \E n \in Nodes : Restore(n)
 
@@ -269,7 +266,23 @@ LossIsReported ==
 (* All nodes together need no consent while no journal is lost, however a term was interrupted. *)
 NoNeedlessConsent ==
   \A v \in DOMAIN views :
-    (losses = 0 /\ Members(views[v]) = Nodes) => N!MayLead(views[v].hellos, FALSE, Size)
+    (losses = 0 /\ Members(views[v]) = Nodes) => N!MayLead(views[v].hellos)
+
+OneAtATime ==
+  \A n \in Nodes :
+    LET copy == replica[n].copy
+    IN copy.former # {} => Cardinality((copy.voters \ copy.former) \cup (copy.former \ copy.voters)) = 1
+
+(* All listed nodes have served. Then half of them goes on after it has fenced the others. *)
+FailsOver ==
+  \A v \in DOMAIN views \ {1} :
+    LET all == Members(views[v - 1])
+        hellos == views[v].hellos
+        log == Base(v).log
+    IN (/\ all = 1..Digit(Lists, v - 1) /\ log # <<>> /\ log[Len(log)] = v - 1
+        /\ DOMAIN hellos \subseteq all /\ 2 * Cardinality(DOMAIN hellos) = Cardinality(all)
+        /\ \A m \in DOMAIN hellos : hellos[m].inStep /\ all \subseteq DOMAIN hellos \cup hellos[m].out)
+       => N!MayLead(hellos)
 
 Works(n) ==
   \/ Promise(n) \/ Adopt(n) \/ Accept(n) \/ Flush(n)

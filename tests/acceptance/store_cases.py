@@ -5,7 +5,9 @@
 """
 import argparse
 import json
+import os
 import shutil
+import signal
 import sys
 import tempfile
 import threading
@@ -139,7 +141,26 @@ def condition(nodes: StoreNodes) -> None:
                'systole_store_replica_lag_entries{node="n2"}', "systole_store_replica_bytes")
     status = json.loads(nodes.must("systole store status --output-as=json"))["result"]["status"]
     expect(status["contents"]["maxBytes"] == 8 << 20, status)
+    expect(status["members"] == ["n1", "n2"], status)
+    nodes.must("systole store status", "Members: n1, n2")
     nodes.must("systole store accept", "needs no consent")
+
+
+def drain(nodes: StoreNodes) -> None:
+    """The node with the only current copy is drained once the other replica is back."""
+    journal, = (nodes.folder / "n2").glob("**/coordination/journal")
+    journal.unlink()
+    journal.mkdir()  # the next process cannot open it
+    os.kill(nodes.store_pid("n2"), signal.SIGKILL)
+    nodes.wait("the end of the replica", 60,
+               lambda: "OUT" in nodes.run("systole store status", "n1")[1])
+    for option in ("--dry-run", "--timeout 3"):
+        nodes.must(f"systole node drain n1 {option}", "has not caught up", status=107)
+    nodes.must("systole node drain n2 --dry-run", "can be drained")
+    journal.rmdir()
+    nodes.must("systole node drain n1", "is drained")
+    nodes.must("systole store status", "in, leads, lag", "in, lag")
+    nodes.must("systole node undrain n1")
 
 
 def replica_out(nodes: StoreNodes) -> None:
@@ -161,7 +182,8 @@ def replica_out(nodes: StoreNodes) -> None:
 
 
 CASES: list[Callable[[StoreNodes], None]] = [
-    paged_list, idle_watch, full_store, condition, bad_files, snapshots, backups, replica_out]
+    paged_list, idle_watch, full_store, condition, bad_files, snapshots, backups, drain,
+    replica_out]
 
 
 def main() -> int:

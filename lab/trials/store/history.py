@@ -18,12 +18,27 @@ PAUSES = {"pause": 1, "long pause": 6}
 
 
 class History:
-    def __init__(self) -> None:
+    def __init__(self, nodes: list[str]) -> None:
         self.values: dict[int, str] = {}
         self.newest = self.calls = 0
         self.faults: list[str] = []
         self.running = True
         self.lock = threading.Lock()
+        self.clients = [threading.Thread(target=self.use, args=(node,), daemon=True)
+                        for node in nodes]
+        for client in self.clients:
+            client.start()
+
+    def proceed(self, what: str) -> None:
+        goal = self.newest + 10
+        wait(lambda: self.newest > goal or bool(self.faults), f"writes after {what}")
+        expect(self.faults, [], f"history after {what}")
+
+    def end(self) -> None:
+        self.running = False
+        for client in self.clients:
+            client.join()
+        expect(self.faults, [], "history at the end")
 
     def saw(self, revision: str, value: str, least: int) -> None:
         with self.lock:
@@ -71,18 +86,14 @@ def inject(servers: Servers, kind: str, node: str) -> None:
 
 
 def trial(servers: Servers, count: int) -> None:
-    history, draw = History(), random.Random(count)
-    for node in servers.names:
-        threading.Thread(target=history.use, args=(node,), daemon=True).start()
+    history, draw = History(servers.names), random.Random(count)
     kinds = draw.choices(["kill", "cut", "all", "process", "pause", "long pause", "disk"],
                          [2, 2, 1, 5, 3, 4, 3], k=count)
     for number, kind in enumerate(kinds, 1):
         print(f"  fault {number} of {count}: {kind}", flush=True)
         inject(servers, kind, draw.choice(servers.names))
         wait(lambda: all(map(servers.serves, servers.names)), f"the store after {kind}")
-        goal = history.newest + 10
-        wait(lambda: history.newest > goal, "writes")
-        expect(history.faults, [], f"history after {kind}")
-    history.running = False
+        history.proceed(kind)
+    history.end()
     print(f"  {history.calls} calls are linearizable under",
           ", ".join(f"{kinds.count(kind)} {kind}" for kind in sorted(set(kinds))))

@@ -10,6 +10,7 @@ STATE = f"{DATA}/systole"
 LOG = "/var/log/pacemaker/systole/coordination.log"
 # The store needs 2 s. The rest allows for a machine whose processors carry all nodes.
 PAUSE_SECONDS = 5
+FORMAT = 3  # of the journal
 
 
 class Writer:
@@ -195,20 +196,27 @@ def rejoin(servers: Servers) -> None:
     Client(first).call("kv/deleterange", {"key": text("/big/"), "range_end": text("/big0")})
 
 
+def journal_format(servers: Servers, node: str) -> int:
+    return int(servers.script(node, f"head -n 1 {STATE}/coordination/journal").split()[-1])
+
+
 def upgrade(servers: Servers) -> None:
-    """The nodes run the last release, and change to this build one by one under writes."""
+    """The nodes run a release, and change to this build one by one under writes."""
+    # Replicas that write format 1 share no term with later ones.
+    serving = any if journal_format(servers, servers.names[0]) == 1 else all
     before = put(servers.names[0], "/released", "kept")
     lease = Client(servers.names[0]).call("lease/grant", {"TTL": 900})["ID"]
     with Writer(servers.names[0]) as first, Writer(servers.names[-1]) as last:
         for node in servers.names:
-            expect(servers.script(node, f"head -n 1 {STATE}/coordination/journal"),
-                   "systole store 1\n", f"the journal of the release on {node}")
+            expect(journal_format(servers, node) < FORMAT, True, f"an older journal on {node}")
             lab("stop", node)
             servers.must(node, "touch", f"{DATA}/upgraded")
             lab("start", node)
             servers.wait_until_online()
-            wait(lambda: any(map(servers.serves, servers.names)), f"the store after {node}")
+            wait(lambda: serving(map(servers.serves, servers.names)), f"the store after {node}")
+            expect(journal_format(servers, node), FORMAT, f"the journal on {node}")
         servers.wait_until_serving()
+        wait(lambda: servers.members(servers.names[0]) == servers.names, "the members")
         first.proceed()
         last.proceed()
     for writer in (first, last):

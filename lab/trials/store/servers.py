@@ -75,6 +75,13 @@ class Servers(Cluster):
     def serves(self, node: str, port: int = SYSTOLE) -> bool:
         return "error" not in Client(node, port).call("kv/range", {"key": text("any")})
 
+    def members(self, node: str) -> list[str]:
+        """The members of the store as a replica has them; none during a change."""
+        status = self.ask(node, "coordination", "<store-status/>")
+        if status is None or status.get("changing") == "true":
+            return []
+        return [member.attrib["node"] for member in status.findall("member")]
+
     def wait_until_serving(self) -> None:
         wait(lambda: all(map(self.serves, self.names)), "the store")
         self.wait_until_online()

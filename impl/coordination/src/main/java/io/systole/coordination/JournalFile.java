@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * One file of journal format 2, open for writing: a line that names the format, the seal, and
+ * One file of journal format 3, open for writing: a line that names the format, the seal, and
  * {@link Frames}. The first frames are the parts of an image, and the others hold records.
  *
  * <p>The seal is a length and its checksum. It is set after the file was forced to the disk up to
  * that length. So a fault before it is damage, and a fault after it is a write that never ended.
  */
 final class JournalFile implements AutoCloseable {
-  static final ByteString FORMAT = ByteString.copyFromUtf8("systole store 2\n");
+  static final ByteString FORMAT = ByteString.copyFromUtf8("systole store 3\n");
   static final int SEAL_BYTES = Long.BYTES + Integer.BYTES;
 
   /** An image is forced in such steps, so that other writes never wait for much of it. */

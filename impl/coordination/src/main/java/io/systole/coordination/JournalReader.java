@@ -24,6 +24,9 @@ final class JournalReader {
   /** Its frames hold lists of records, the first of them a whole image. It has no seal. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
+  /** It is laid out like format 3. Its writers do not count by the voters of a position. */
+  private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
+
   private final Path file;
   private final CountingInputStream in;
   private Optional<Copy> copy = Optional.empty();
@@ -54,11 +57,11 @@ final class JournalReader {
     ByteString format = ByteString.copyFrom(in.readNBytes(FORMAT_1.size()));
     boolean current = format.equals(JournalFile.FORMAT);
     try {
-      if (current) {
-        readFormat2();
+      if (current || format.equals(FORMAT_2)) {
+        readSealed();
       } else if (format.equals(FORMAT_1)) {
         readFormat1();
-      } else if (format.toStringUtf8().matches(NAME + "[3-9]\n")) {
+      } else if (format.toStringUtf8().matches(NAME + "[4-9]\n")) {
         throw new IOException(file + " has a newer format; install the version that wrote it");
       }
     } catch (InvalidProtocolBufferException e) {
@@ -67,7 +70,7 @@ final class JournalReader {
     return new Contents(copy.orElseThrow(this::damaged), length, commands, current);
   }
 
-  private void readFormat2() throws IOException {
+  private void readSealed() throws IOException {
     long sealed =
         JournalFile.sealed(in.readNBytes(JournalFile.SEAL_BYTES)).orElseThrow(this::damaged);
     Copy start = new Copy(Position.getDefaultInstance(), readImage());

@@ -4,10 +4,13 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.systole.coordination.replica.Hellos;
 import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.Quorum;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.replica.TermPlan;
 import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.wire.ReplicaWire.Heartbeat;
 import io.systole.coordination.wire.ReplicaWire.Position;
@@ -40,7 +43,7 @@ record Outlook(
     return isQuorate()
             && !waits
             && ready.keySet().stream().findFirst().equals(Optional.of(machine.self()))
-            && !roster.isSettled(ready)
+            && (!roster.isSettled(ready) || isChangeDue(ready))
             && mayLead(ready)
         ? Optional.of(ready.keySet())
         : Optional.empty();
@@ -81,13 +84,7 @@ record Outlook(
           "The store's process on "
               + names(silent())
               + " does not answer. The store goes on when that process answers or has ended.";
-      case NEEDS_CONSENT ->
-          machine.nodes() == 2 && state.inStep() && roster.peers().isEmpty()
-              ? "The other node is lost, and the store goes on when it is fenced. If that fails,"
-                  + " switch it off and run 'stonith_admin --confirm'. Without fencing, "
-                  + CONSENT
-                  + "."
-              : doubts();
+      case NEEDS_CONSENT -> awaitsFencing() ? fencing() : doubts();
     };
   }
 
@@ -107,9 +104,10 @@ record Outlook(
   }
 
   boolean isDispensable() {
-    int others = roster.answering(now).size();
+    Set<NodeName> voters = Roster.hellos(reachable()).voters();
+    Set<NodeName> others = roster.answering(now).keySet();
     return state.round().filter(round -> round.members().size() > 1).isPresent()
-        && (machine.nodes() == 2 ? others == 1 : 2 * others > machine.nodes());
+        && (Quorum.majority(voters).isMetBy(others) || (voters.size() == 2 && missing().isEmpty()));
   }
 
   /** The heartbeats of all replicas that answer, with this one. */
@@ -151,13 +149,50 @@ record Outlook(
         beat.getBytes());
   }
 
+  /** Whether the present term has ended its change of the voters, and the next would make one. */
+  private boolean isChangeDue(Map<NodeName, Heartbeat> ready) {
+    Position at = state.copy().position();
+    return at.getFormerCount() == 0
+        && ready.values().stream().allMatch(beat -> beat.getServing() && roster.knowsLatest(beat))
+        && !TermPlan.of(Roster.hellos(ready)).appliedTo(at).equals(at);
+  }
+
+  /** The voters whose replicas do not answer, with those from before a change that is under way. */
+  private Set<NodeName> missing() {
+    Hellos hellos = Roster.hellos(reachable());
+    return Sets.difference(
+        Sets.union(hellos.voters(), Positions.nodes(hellos.newest().getFormerList())),
+        hellos.nodes());
+  }
+
+  private boolean awaitsFencing() {
+    ImmutableList<String> missing = Positions.names(missing());
+    return mayLead(
+        Maps.transformValues(
+            reachable(),
+            beat ->
+                beat.toBuilder().setHello(beat.getHello().toBuilder().addAllOut(missing)).build()));
+  }
+
+  private String fencing() {
+    return (Roster.hellos(reachable()).voters().size() == 2
+            ? "The other node is lost, and the store goes on when it is fenced. If that fails,"
+                + " switch it off"
+            : "The store goes on when these members are fenced: "
+                + names(missing())
+                + ". If that fails, switch them off")
+        + " and run 'stonith_admin --confirm'. Without fencing, "
+        + CONSENT
+        + ".";
+  }
+
   private String doubts() {
     Hellos hellos = Roster.hellos(reachable());
-    int missing = machine.nodes() - hellos.byNode().size();
+
     if (hellos.areBlank()) {
       return "No replica in reach has a copy, and a missing one may have. A new store begins when"
           + " all "
-          + machine.nodes()
+          + hellos.voters().size()
           + " nodes run it. To begin with an empty store now, "
           + CONSENT
           + ".";
@@ -169,7 +204,7 @@ record Outlook(
         + (lost.isEmpty()
             ? ""
             : " The journal of " + names(lost) + " is lost, damaged or outdated.")
-        + (missing <= 0
+        + (missing().isEmpty()
             ? " To go on, restore a snapshot, or "
             : " A replica that is missing may have gone on. Start it, or finish the upgrade of its"
                 + " node. If it cannot return, ")
@@ -190,8 +225,8 @@ record Outlook(
     return state.view().filter(View::quorate).isPresent();
   }
 
-  private boolean mayLead(Map<NodeName, Heartbeat> beats) {
-    return Roster.hellos(beats).mayLead(machine.nodes(), state.outlivesPeer());
+  private static boolean mayLead(Map<NodeName, Heartbeat> beats) {
+    return Roster.hellos(beats).mayLead();
   }
 
   private Set<NodeName> silent() {

@@ -1,5 +1,6 @@
 package io.systole.coordination;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
@@ -10,11 +11,13 @@ import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.Heartbeat;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.ReplicaWire.Round;
 import io.systole.coordination.wire.ReplicaWire.Supply;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
@@ -40,7 +43,7 @@ final class Replication {
   private final CopySource source = new CopySource();
   private final CatchUp catchUp = new CatchUp();
   private final Deque<ReplicaMessage> ownMessages = new ArrayDeque<>();
-  private ReplicaState state = ReplicaState.of(Copy.EMPTY);
+  private ReplicaState state;
   private Optional<StoreEffect.Save> unsaved = Optional.empty();
   private Optional<ReplicaMessage> withheld = Optional.empty();
   private Optional<Duration> nearAt = Optional.empty();
@@ -71,8 +74,9 @@ final class Replication {
     void probed(Probe probe);
   }
 
-  Replication(StoreReplica machine, StoreServer.World world, Listener listener) {
+  Replication(StoreReplica machine, Listing listing, StoreServer.World world, Listener listener) {
     this.machine = machine;
+    this.state = ReplicaState.of(Copy.EMPTY, listing);
     this.world = world;
     this.listener = listener;
     this.roster = new Roster(machine.self());
@@ -87,7 +91,7 @@ final class Replication {
   }
 
   void reset(Copy copy) {
-    state = ReplicaState.of(copy);
+    state = ReplicaState.of(copy, state.listing());
     roster.clear();
     source.restart(copy.position());
     catchUp.stop();
@@ -183,6 +187,16 @@ final class Replication {
     return accepted;
   }
 
+  /** Any entry ends a change of the voters. So the leader of a new term adds one without effect. */
+  void endChange() {
+    if (state.copy().position().getFormerCount() > 0
+        && state.round().filter(round -> round.leader().equals(machine.self())).isPresent()) {
+      step(
+          new StoreEvent.Requested(
+              ImmutableList.of(StoreCommand.newBuilder().setForget(0).build())));
+    }
+  }
+
   /** Begins a round or a request for records, if one is due. */
   void review() {
     fetch();
@@ -211,7 +225,10 @@ final class Replication {
     roundOf(message)
         .ifPresent(round -> {
           boolean few =
-              round.isOpen() && machine.nodes() == 3 && !round.leader().equals(machine.self());
+              round.isOpen()
+                  && round.quorum().needed() == 2
+                  && round.quorum().counted().containsAll(round.members())
+                  && !round.leader().equals(machine.self());
           withheld = Optional.of(message).filter(_ -> few);
           (few ? ImmutableSet.of(round.leader(), machine.self()) : round.members())
               .forEach(to -> send(to, message));
@@ -308,7 +325,7 @@ final class Replication {
         state
             .round()
             .filter(round -> round.phase() == ViewRound.Phase.GREETING && round.isGreeted())
-            .filter(round -> !round.hellos().mayLead(machine.nodes(), state.outlivesPeer()))
+            .filter(round -> !round.hellos().mayLead())
             .isPresent();
     return Heartbeat.newBuilder()
         .setView(roster.view())

@@ -186,7 +186,7 @@ final class Roster {
         .setView(view)
         .setNumber(latest.getNumber() + 1)
         .setMark(mark)
-        .addAllMembers(members.stream().map(NodeName::value).toList())
+        .addAllMembers(Positions.names(members))
         .build();
   }
 
@@ -194,7 +194,7 @@ final class Roster {
     return new Hellos(TreePMap.from(Maps.transformValues(beats, Heartbeat::getHello)));
   }
 
-  private boolean knowsLatest(Heartbeat beat) {
+  boolean knowsLatest(Heartbeat beat) {
     return ORDER.compare(beat.getHello().getRound(), latest) == 0;
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.coordination;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
@@ -9,12 +10,16 @@ import java.util.Optional;
  *
  * @param waiting why this replica answers no requests; empty while it serves
  * @param leader the node that numbers the entries; empty while this replica waits
+ * @param members the nodes whose replicas count for a majority; none until a term records them
+ * @param changing whether the last change of the members is unfinished
  * @param replicas this one and those of the other nodes that are up, by name
  * @param warnings sentences about faults that do not stop the store, each with its remedy
  */
 public record StoreCondition(
     Optional<Waiting> waiting,
     Optional<NodeName> leader,
+    ImmutableSortedSet<NodeName> members,
+    boolean changing,
     ImmutableList<Replica> replicas,
     ImmutableList<String> warnings) {
   /** Why a replica does not serve. */

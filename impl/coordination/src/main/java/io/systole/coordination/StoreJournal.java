@@ -70,7 +70,7 @@ public final class StoreJournal implements AutoCloseable {
   }
 
   /**
-   * Reads a journal and continues it. It makes a missing one, migrates one of format 1, and removes
+   * Reads a journal and continues it. It makes a missing one, migrates an older format, and removes
    * a torn end.
    *
    * @throws Damaged and leaves the file as it is

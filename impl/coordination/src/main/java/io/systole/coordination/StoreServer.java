@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
@@ -15,6 +16,7 @@ import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
@@ -96,10 +98,10 @@ public final class StoreServer {
     ImmutableList<String> warnings();
   }
 
-  public StoreServer(StoreReplica machine, World world) {
+  public StoreServer(StoreReplica machine, Listing listing, World world) {
     this.machine = machine;
     this.world = world;
-    this.replication = new Replication(machine, world, new Progress());
+    this.replication = new Replication(machine, listing, world, new Progress());
     this.eras = new Eras(replication, world);
   }
 
@@ -125,6 +127,12 @@ public final class StoreServer {
     judge();
   }
 
+  /** The engine's configuration has changed. */
+  public void listed(Listing listing) {
+    replication.step(new StoreEvent.NodesListed(listing));
+    tick();
+  }
+
   public void delivered(NodeName sender, ReplicaMessage message) {
     replication.delivered(sender, message);
     if (message.hasHeartbeat() && !current) {
@@ -146,12 +154,14 @@ public final class StoreServer {
    * @param age how long ago it began, at most
    */
   public void fenced(NodeName node, Duration age) {
-    Duration joined = joinedAt.get(node);
+    // A voter that this process has never seen has not joined since its own start.
+    boolean voter = state().copy().position().getVotersList().contains(node.value());
+    Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
         && joined.plus(age).compareTo(world.now()) < 0
         && !node.equals(machine.self())) {
       leases.fenced(node, state().copy().store());
-      replication.step(new StoreEvent.PeerFenced());
+      replication.step(new StoreEvent.PeerFenced(node));
       tick();
     }
   }
@@ -228,6 +238,8 @@ public final class StoreServer {
     return new StoreCondition(
         waiting,
         state().round().filter(_ -> waiting.isEmpty()).map(ViewRound::leader),
+        Positions.nodes(state().copy().position().getVotersList()),
+        state().copy().position().getFormerCount() > 0,
         outlook.replicas(),
         world.warnings());
   }
@@ -428,6 +440,7 @@ public final class StoreServer {
     }
     writes.answer(commit.results());
     if (first) {
+      replication.endChange();
       writes.sendAgain();
       eras.served(committed);
     }

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,9 +34,12 @@ class JournalMigrationTest {
 
   @BeforeEach
   void unpack() throws IOException {
-    try (InputStream in =
-        new GZIPInputStream(getClass().getResourceAsStream("journal-ca69ddff.gz"))) {
-      released = in.readAllBytes();
+    released = unpacked("journal-ca69ddff.gz");
+  }
+
+  private byte[] unpacked(String name) throws IOException {
+    try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream(name))) {
+      return in.readAllBytes();
     }
   }
 
@@ -61,6 +65,23 @@ class JournalMigrationTest {
     assertEquals(1_999_213, store.bytes());
     assertEquals(2, opened.copy().position().getTerm());
     assertEquals(198, opened.copy().position().getIndex());
+    assertTrue(ByteString.copyFrom(Files.readAllBytes(file)).startsWith(JournalFile.FORMAT));
+    assertEquals(opened.copy(), StoreJournal.read(file));
+  }
+
+  /** Commit 9cb55544 wrote this journal on a single node. */
+  @Test
+  void format2BecomesFormat3WithoutVoters() throws IOException {
+    Path file = journal(unpacked("journal-9cb55544.gz"));
+    StoreJournal.Opened opened = StoreJournal.open(file);
+    opened.journal().close();
+    assertEquals(
+        List.of("Köln", "node2"),
+        opened.copy().store().keys().values().stream()
+            .map(pair -> pair.getValue().toStringUtf8())
+            .toList());
+    assertTrue(opened.copy().position().getAlone());
+    assertEquals(0, opened.copy().position().getVotersCount());
     assertTrue(ByteString.copyFrom(Files.readAllBytes(file)).startsWith(JournalFile.FORMAT));
     assertEquals(opened.copy(), StoreJournal.read(file));
   }

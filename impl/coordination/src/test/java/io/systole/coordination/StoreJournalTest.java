@@ -114,7 +114,7 @@ class StoreJournalTest {
 
   @Test
   void aNewerFormatIsNoDamage() throws IOException {
-    Files.writeString(file(), "systole store 3\n");
+    Files.writeString(file(), "systole store 4\n");
     assertEquals(
         file() + " has a newer format; install the version that wrote it",
         assertThrows(IOException.class, () -> StoreJournal.open(file())).getMessage());

@@ -2,6 +2,7 @@ package io.systole.refinement.store;
 
 import static io.systole.refinement.graph.Composition.arguments;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
@@ -48,7 +49,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   public ImmutableList<Tla> initial() {
     return known(
         new StoreWorld(
-            TreePMap.from(Maps.toMap(without(0), _ -> ReplicaState.of(Copy.EMPTY))),
+            TreePMap.from(Maps.toMap(without(0), _ -> StoreWorld.started(Copy.EMPTY))),
             TreePMap.from(Maps.toMap(without(0), _ -> Copy.EMPTY)),
             TreePMap.empty(),
             ImmutableList.of(),
@@ -64,12 +65,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   public void moves(ImmutableList<Tla> from, Moves<ImmutableList<Tla>> moves) {
     StoreWorld world = Objects.requireNonNull(worlds.get(from));
     if (hasViewsLeft(world) && (world.views() == 0 || isSettled(world))) {
-      for (List<Integer> members : planned(world.views())) {
-        moves.may(
-            "BeginView",
-            arguments("members", Tla.set(members.stream().map(Tla::of).toList())),
-            known(machines.begin(world, members, false)));
-      }
+      planned(digit("Outs", world)).forEach(members -> beginView(world, members, moves));
     }
     for (int node : without(0)) {
       BiConsumer<String, StoreWorld> may =
@@ -87,6 +83,23 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
         ofAdministrator(world, node, may);
         machines.acknowledged(world, node).ifPresent(index -> answers.accept("Acknowledge", index));
         machines.readIndexes(world, node).forEach(index -> answers.accept("Read", index));
+      }
+    }
+  }
+
+  private void beginView(StoreWorld world, List<Integer> members, Moves<ImmutableList<Tla>> moves) {
+    for (boolean fenced : List.of(false, true)) {
+      if (digit("Fences", world) != (fenced ? 0 : 1)) {
+        StoreMoves.Absence absence =
+            fenced ? StoreMoves.Absence.FENCED : StoreMoves.Absence.UNKNOWN;
+        moves.may(
+            "BeginView",
+            arguments(
+                "members",
+                Tla.set(members.stream().map(Tla::of).toList()),
+                "fenced",
+                Tla.of(fenced)),
+            known(machines.begin(world, members, absence, digit("Lists", world))));
       }
     }
   }
@@ -156,15 +169,9 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
     int peer = 3 - node;
     boolean ended = world.viewOf(peer) == 0 && !world.replica(peer).inStep();
     if (round.members().size() == 2 && ended && hasViewsLeft(world)) {
-      may.accept("PeerLeaves", machines.begin(world, List.of(node), true));
-    }
-    if (round.members().size() == 1
-        && round.phase() == ViewRound.Phase.GREETING
-        && !own.peerOut()) {
       may.accept(
-          "Fence",
-          machines.step(
-              world.restarted(peer, world.disk(peer)), node, new StoreEvent.PeerFenced()));
+          "PeerLeaves",
+          machines.begin(world, List.of(node), StoreMoves.Absence.LEFT, digit("Lists", world)));
     }
   }
 
@@ -175,7 +182,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
     ReplicaState own = world.replica(node);
     boolean waits =
         own.round().orElseThrow().phase() == ViewRound.Phase.GREETING
-            && !machines.hellos(world, node).mayLead(size, own.peerOut())
+            && !machines.hellos(world, node).mayLead()
             && isLevel(world, node, node);
     boolean restores =
         own.isServing() && world.isOpen(world.viewOf(node)) && bounds.number("Restores") > 0;
@@ -203,14 +210,24 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   }
 
   private boolean isSettled(StoreWorld world) {
-    return world.views() > 0 && (world.isOpen(1) || bounds.number("Writes") == 0);
+    return world.views() > 0
+        && IntStream.rangeClosed(1, Math.min(world.views(), bounds.number("Calm")))
+            .allMatch(world::isOpen);
   }
 
-  private List<List<Integer>> planned(int views) {
-    int digit = bounds.text("Outs").charAt(views) - '0';
+  /** The digit of a constant for the next view. */
+  private int digit(String constant, StoreWorld world) {
+    return Strings.padStart(bounds.text(constant), bounds.number("Views"), '0')
+            .charAt(world.views())
+        - '0';
+  }
+
+  private List<List<Integer>> planned(int digit) {
     return switch (digit) {
       case 9 -> IntStream.rangeClosed(0, size).mapToObj(this::without).toList();
       case 7 -> List.of(List.of(1));
+      case 6 -> List.of(List.of(1, 2));
+      case 5 -> List.of(without(0).subList(2, size));
       default -> List.of(without(digit));
     };
   }

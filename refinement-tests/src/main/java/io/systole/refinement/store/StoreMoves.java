@@ -1,5 +1,6 @@
 package io.systole.refinement.store;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
@@ -14,6 +15,7 @@ import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.ReplicaWire.Round;
@@ -27,17 +29,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The steps of the machines in a {@link StoreWorld}. Each gets only the messages that one action of
  * the specification needs, and whether it takes the step, the machine decides.
  */
 record StoreMoves(int size) {
+
+  /** How the nodes outside of a view have gone. */
+  enum Absence {
+    UNKNOWN,
+    LEFT,
+    FENCED
+  }
+
   /** A view of the engine, and a round of all its members, who receive each other's hellos. */
-  StoreWorld begin(StoreWorld world, List<Integer> members, boolean left) {
+  StoreWorld begin(StoreWorld world, List<Integer> members, Absence absence, int listed) {
     int number = world.views() + 1;
     // Other nodes in each view, unless the peer's process alone has left.
-    ImmutableSortedSet<NodeName> nodes = names(left ? List.of(1, 2) : members);
+    ImmutableSortedSet<NodeName> nodes = names(absence == Absence.LEFT ? List.of(1, 2) : members);
     View view = new View(new ViewId(number, name(1)), nodes, names(members), 1, true);
     Round round =
         Round.newBuilder()
@@ -45,9 +56,26 @@ record StoreMoves(int size) {
             .setMark(number)
             .addAllMembers(members.stream().map(member -> name(member).value()).toList())
             .build();
+    Listing listing =
+        Listing.newBuilder()
+            .addAllNodes(IntStream.rangeClosed(1, listed).mapToObj(n -> name(n).value()).toList())
+            .setExpected(listed)
+            .build();
+    List<Integer> fenced =
+        IntStream.rangeClosed(1, size)
+            .boxed()
+            .filter(node -> absence == Absence.FENCED && !members.contains(node))
+            .toList();
     StoreWorld next = world;
+    for (int node : fenced) {
+      next = next.restarted(node, next.disk(node));
+    }
     for (int member : members) {
+      next = step(next, member, new StoreEvent.NodesListed(listing));
       next = step(next, member, new StoreEvent.ViewChanged(view));
+      for (int node : fenced) {
+        next = step(next, member, new StoreEvent.PeerFenced(name(node)));
+      }
       next = step(next, member, new StoreEvent.RoundBegun(round));
     }
     return next;
@@ -61,6 +89,7 @@ record StoreMoves(int size) {
         new ViewRound(
             round.call(),
             round.phase(),
+            round.quorum(),
             hellos(world, node),
             round.promised(),
             round.stored(),
@@ -69,7 +98,8 @@ record StoreMoves(int size) {
     return new ReplicaState(
         state.copy(),
         state.inStep(),
-        state.peerOut(),
+        state.out(),
+        state.listing(),
         state.view(),
         Optional.of(all),
         state.carried());
@@ -99,7 +129,8 @@ record StoreMoves(int size) {
     Copy copy = ((StoreEffect.Save) step.effects().get(saved)).copy();
     ReplicaState old = world.replica(node);
     return Step.to(
-        new ReplicaState(copy, old.inStep(), old.peerOut(), old.view(), old.round(), old.carried()),
+        new ReplicaState(
+            copy, old.inStep(), old.out(), old.listing(), old.view(), old.round(), old.carried()),
         step.effects().subList(0, saved + 1));
   }
 
@@ -133,20 +164,27 @@ record StoreMoves(int size) {
     return Optional.of(index).filter(_ -> index >= hellos(world, node).newest().getIndex());
   }
 
-  /** The indexes that a read can get, by the member that replies first. */
+  /** The indexes that a read can get, in any order of the replies. */
   Set<Long> readIndexes(StoreWorld world, int node) {
     Probe probe = Probe.newBuilder().setNumber(1).build();
     Step<ReplicaState, StoreEffect> asked =
         machine(node).step(confirmed(world, node), new StoreEvent.Probed(probe));
     List<StoreEffect> effects = new ArrayList<>(asked.effects());
+    List<StoreEvent> replies = new ArrayList<>();
     for (StoreEffect.Send sent : Iterables.filter(asked.effects(), StoreEffect.Send.class)) {
       for (int other = 1; other <= size; other++) {
         StoreEvent event = new StoreEvent.Delivered(name(node), sent.message());
         for (StoreEffect effect : machine(other).step(world.replica(other), event).effects()) {
-          StoreEvent reply =
-              new StoreEvent.Delivered(name(other), ((StoreEffect.Send) effect).message());
-          effects.addAll(machine(node).step(asked.state(), reply).effects());
+          replies.add(new StoreEvent.Delivered(name(other), ((StoreEffect.Send) effect).message()));
         }
+      }
+    }
+    for (List<StoreEvent> order : Collections2.permutations(replies)) {
+      ReplicaState state = asked.state();
+      for (StoreEvent reply : order) {
+        Step<ReplicaState, StoreEffect> step = machine(node).step(state, reply);
+        state = step.state();
+        effects.addAll(step.effects());
       }
     }
     Set<Long> indexes = new TreeSet<>();
@@ -190,7 +228,7 @@ record StoreMoves(int size) {
   }
 
   private StoreReplica machine(int node) {
-    return new StoreReplica(name(node), size, Long.MAX_VALUE);
+    return new StoreReplica(name(node), Long.MAX_VALUE);
   }
 
   private static ImmutableSortedSet<NodeName> names(List<Integer> nodes) {

@@ -2,10 +2,13 @@ package io.systole.refinement.store;
 
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
 import io.systole.conformance.tla.Tla;
 import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Hellos;
 import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.TermPlan;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.ReplicaWire.Hello;
 import io.systole.coordination.wire.ReplicaWire.Position;
@@ -24,9 +27,9 @@ final class StoreVariables {
   private record StoredCopy(Position position, List<Long> log) {}
 
   private record Replica(
-      StoredCopy copy, boolean inStep, boolean peerOut, int view, String phase) {}
+      StoredCopy copy, boolean inStep, List<String> out, int view, String phase) {}
 
-  private record Greeting(StoredCopy copy, boolean inStep) {}
+  private record Greeting(StoredCopy copy, Hello hello) {}
 
   /** The messages of one view, without their order. */
   private record Round(
@@ -64,7 +67,7 @@ final class StoreVariables {
     return new Replica(
         copy(state.copy()),
         state.inStep(),
-        state.peerOut(),
+        Positions.names(state.out()),
         world.viewOf(node),
         state.round().map(round -> round.phase().name()).orElse("GREETING"));
   }
@@ -81,9 +84,7 @@ final class StoreVariables {
       if (one.message().hasHello()) {
         Hello hello = one.message().getHello();
         hellos.put(
-            one.by(),
-            new Greeting(
-                copy(new Copy(hello.getPosition(), one.copy().store())), hello.getInStep()));
+            one.by(), new Greeting(copy(new Copy(hello.getPosition(), one.copy().store())), hello));
         stored.putIfAbsent(one.by(), -1L);
         newest = Positions.isNewer(hello.getPosition(), newest.position()) ? one.copy() : newest;
       } else if (one.message().hasStored()) {
@@ -111,7 +112,7 @@ final class StoreVariables {
     return Tla.record(
         "copy", tla(replica.copy()),
         "inStep", Tla.of(replica.inStep()),
-        "peerOut", Tla.of(replica.peerOut()),
+        "out", nodes(replica.out()),
         "view", Tla.of(replica.view()),
         "phase", Tla.of(replica.phase()));
   }
@@ -119,35 +120,71 @@ final class StoreVariables {
   private static Tla tla(Round round) {
     Map<Tla, Tla> hellos = new HashMap<>();
     Map<Tla, Tla> stored = new HashMap<>();
-    round
-        .hellos()
-        .forEach((node, hello) ->
-            hellos.put(
-                Tla.of(node),
-                Tla.record("copy", tla(hello.copy()), "inStep", Tla.of(hello.inStep()))));
+    Hellos all = Hellos.NONE;
+    for (Map.Entry<Integer, Greeting> one : round.hellos().entrySet()) {
+      Hello hello = one.getValue().hello();
+      all = all.plus(StoreMoves.name(one.getKey()), hello);
+      hellos.put(
+          Tla.of(one.getKey()),
+          Tla.record(
+              "copy",
+              tla(one.getValue().copy()),
+              "inStep",
+              Tla.of(hello.getInStep()),
+              "out",
+              nodes(hello.getOutList()),
+              "listed",
+              nodes(hello.getListing().getNodesList())));
+    }
+    List<Tla> quorums =
+        Sets.powerSet(all.nodes()).stream()
+            .filter(TermPlan.of(all).quorum()::isMetBy)
+            .map(quorum -> nodes(Positions.names(quorum)))
+            .toList();
     round.stored().forEach((node, index) -> stored.put(Tla.of(node), Tla.of(index)));
     return Tla.record(
-        "hellos", Tla.function(hellos),
-        "stored", Tla.function(stored),
-        "promised", Tla.set(round.promised().stream().map(Tla::of).toList()),
-        "log", numbers(round.log()));
+        "hellos",
+        Tla.function(hellos),
+        "stored",
+        Tla.function(stored),
+        "quorums",
+        Tla.set(quorums),
+        "promised",
+        Tla.set(round.promised().stream().map(Tla::of).toList()),
+        "log",
+        numbers(round.log()));
   }
 
   private static Tla tla(StoredCopy copy) {
     Position at = copy.position();
     return Tla.record(
-        "promised", Tla.of(at.getPromised()),
-        "alone", Tla.of(at.getAlone()),
-        "doubtful", Tla.of(at.getDoubtful()),
-        "era", Tla.of(at.getEra()),
-        "restored", Tla.of(at.getRestored()),
+        "promised",
+        Tla.of(at.getPromised()),
+        "alone",
+        Tla.of(at.getAlone()),
+        "doubtful",
+        Tla.of(at.getDoubtful()),
+        "voters",
+        nodes(at.getVotersList()),
+        "former",
+        nodes(at.getFormerList()),
+        "era",
+        Tla.of(at.getEra()),
+        "restored",
+        Tla.of(at.getRestored()),
         "holder",
-            Tla.of(at.getHolder().isEmpty() ? 0 : StoreMoves.number(new NodeName(at.getHolder()))),
-        "term", Tla.of(at.getTerm()),
-        "log", numbers(copy.log()));
+        Tla.of(at.getHolder().isEmpty() ? 0 : StoreMoves.number(new NodeName(at.getHolder()))),
+        "term",
+        Tla.of(at.getTerm()),
+        "log",
+        numbers(copy.log()));
   }
 
   private static Tla numbers(List<Long> numbers) {
     return Tla.tuple(numbers.stream().map(Tla::of).toList());
+  }
+
+  private static Tla nodes(List<String> names) {
+    return Tla.set(Positions.nodes(names).stream().map(StoreMoves::number).map(Tla::of).toList());
   }
 }

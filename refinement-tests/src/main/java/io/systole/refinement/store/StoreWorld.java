@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.Step;
 import java.util.List;
@@ -32,6 +33,11 @@ record StoreWorld(
 
   /** The counts of the faults so far. */
   record Faults(int crashes, int losses, int eras) {}
+
+  /** Each view brings its list of nodes. */
+  static ReplicaState started(Copy disk) {
+    return ReplicaState.of(disk, Listing.getDefaultInstance());
+  }
 
   ReplicaState replica(int node) {
     return Objects.requireNonNull(replicas.get(node));
@@ -99,7 +105,7 @@ record StoreWorld(
 
   StoreWorld restarted(int node, Copy disk) {
     return new StoreWorld(
-        replicas.plus(node, ReplicaState.of(disk)),
+        replicas.plus(node, started(disk)),
         disks.plus(node, disk),
         unsaved.minus(node),
         sent,

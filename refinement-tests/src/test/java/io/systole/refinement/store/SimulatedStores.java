@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
@@ -16,9 +17,12 @@ import io.systole.cluster.inprocess.InProcessOptions;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.Listing;
+import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -34,6 +38,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -57,20 +62,74 @@ final class SimulatedStores {
   /** Is asked for each message, and chooses further ones that are lost. */
   Predicate<ReplicaMessage> loses = _ -> false;
 
+  /** Receives the position of each write. */
+  Consumer<Position> saved = _ -> {};
+
   int imageParts;
   int largestMessage;
   private final Set<NodeName> hungDisks = new TreeSet<>();
   private final Random random;
-  private Optional<NodeName> cutOff = Optional.empty();
+  private final Map<NodeName, Listing> listings = new TreeMap<>();
+  private final Engine kind;
+  private ImmutableSet<NodeName> cutOff = ImmutableSet.of();
+
+  /** The nodes that the cluster is meant to have. The other machines are not started. */
+  ImmutableSet<NodeName> listed = ImmutableSet.of();
+
+  /** The parts to which the engine gives quorum. */
+  private enum Engine {
+    MAJORITY,
+    ANY_PART,
+    /** Any part, and its configuration has {@code last_man_standing}. */
+    SHRINKING
+  }
 
   SimulatedStores(long seed, int size) {
+    this(seed, size, size, Engine.MAJORITY);
+  }
+
+  private SimulatedStores(long seed, int machines, int size, Engine kind) {
+    this.kind = kind;
     random = new Random(seed);
     network =
         new InProcessNetwork(
             InProcessOptions.of(
-                seed, size == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(size)),
-            IntStream.rangeClosed(1, size).mapToObj(i -> new NodeName("n" + i)).toList());
+                seed, machines == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(machines)),
+            IntStream.rangeClosed(1, machines).mapToObj(StoreMoves::name).toList());
+    list(network.names().headSet(StoreMoves.name(size), true));
     heal();
+  }
+
+  /** Five machines, of which the first {@code size} serve. Every part has quorum. */
+  static SimulatedStores changing(long seed, int size, boolean shrinks) {
+    SimulatedStores stores =
+        new SimulatedStores(seed, 5, size, shrinks ? Engine.SHRINKING : Engine.ANY_PART);
+    stores.run(Duration.ofSeconds(5));
+    return stores;
+  }
+
+  /** Changes the engine's configuration on all machines. */
+  void list(Set<NodeName> nodes) {
+    listed = ImmutableSet.copyOf(nodes);
+    network.names().forEach(machine -> list(machine, nodes));
+  }
+
+  /** Changes it on one machine, which always lists itself. */
+  void list(NodeName machine, Set<NodeName> nodes) {
+    ImmutableList<String> names = Positions.names(Sets.union(nodes, Set.of(machine)));
+    listings.put(
+        machine,
+        Listing.newBuilder()
+            .addAllNodes(names)
+            .setExpected(names.size())
+            .setShrinks(kind == Engine.SHRINKING)
+            .build());
+    Optional.ofNullable(running.get(machine))
+        .ifPresent(one -> one.after(Duration.ZERO, () -> one.server.listed(listing(machine))));
+  }
+
+  Listing listing(NodeName machine) {
+    return Objects.requireNonNull(listings.get(machine));
   }
 
   /**
@@ -78,16 +137,18 @@ final class SimulatedStores {
    */
   void heal() {
     network.heal();
-    cutOff = Optional.empty();
-    for (NodeName node : network.names()) {
-      if (!network.isUp(node)) {
-        network.start(node);
-      }
-      if (network.isPaused(node)) {
-        network.resume(node);
-      }
-      start(node);
+    cutOff = ImmutableSet.of();
+    network.names().stream()
+        .filter(node -> listed.contains(node) || network.isUp(node))
+        .forEach(this::boot);
+  }
+
+  void boot(NodeName node) {
+    if (!network.isUp(node)) {
+      network.start(node);
     }
+    network.resume(node);
+    start(node);
   }
 
   /** Ends the lasting faults: paused processes and hung disks. */
@@ -101,8 +162,12 @@ final class SimulatedStores {
   }
 
   void cut(NodeName node) {
-    cutOff = Optional.of(node);
-    network.partition(List.of(Set.of(node), Sets.difference(network.names(), Set.of(node))));
+    cut(Set.of(node));
+  }
+
+  void cut(Set<NodeName> part) {
+    cutOff = ImmutableSet.copyOf(part);
+    network.partition(List.of(part, Sets.difference(network.names(), part)));
   }
 
   void hangDisk(NodeName node) {
@@ -153,7 +218,7 @@ final class SimulatedStores {
 
     Replica(NodeName node) {
       this.node = node;
-      server = new StoreServer(new StoreReplica(node, network.names().size(), 1 << 30), this);
+      server = new StoreServer(new StoreReplica(node, 1 << 30), listing(node), this);
       calls = new StoreCalls(server, "test", "", ByteString.EMPTY, true);
       server.reset(disks.getOrDefault(node, Copy.EMPTY));
       engine = network.engine(node, "store");
@@ -223,7 +288,7 @@ final class SimulatedStores {
       Replica receiver = running.get(to);
       if (receiver == null
           || loses.test(message)
-          || cutOff.filter(one -> one.equals(to) || one.equals(node)).isPresent()
+          || cutOff.contains(to) != cutOff.contains(node)
           || random.nextInt(10_000) < unreliability) {
         return;
       }
@@ -255,6 +320,7 @@ final class SimulatedStores {
           first.isWhole()
               ? first.copy()
               : disks.getOrDefault(node, Copy.EMPTY).after(first.record(), (_, _) -> {}));
+      saved.accept(first.copy().position());
       server.saved(first);
     }
 
@@ -270,7 +336,10 @@ final class SimulatedStores {
 
     @Override
     public void viewChanged(View view) {
-      handle(() -> server.viewChanged(view));
+      boolean quorate = view.quorate() || kind != Engine.MAJORITY;
+      handle(() ->
+          server.viewChanged(
+              new View(view.id(), view.nodes(), view.members(), view.quorum(), quorate)));
     }
 
     @Override

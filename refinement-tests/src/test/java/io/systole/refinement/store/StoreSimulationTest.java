@@ -3,9 +3,12 @@ package io.systole.refinement.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Positions;
 import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreException;
@@ -13,7 +16,9 @@ import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseResponse;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
+import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
 import io.systole.refinement.spec.Sampling;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,9 +28,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of the store under faults. {@code -Dsystole.store.seeds=N} runs more seeds. */
 class StoreSimulationTest {
@@ -40,6 +49,10 @@ class StoreSimulationTest {
   private static final class Observations {
     final Map<Long, ByteString> values = new TreeMap<>();
     final List<String> faults = new ArrayList<>();
+
+    /** The terms that have changed the members. */
+    final Set<Long> changes = new TreeSet<>();
+
     long newest;
     long writes;
 
@@ -60,6 +73,17 @@ class StoreSimulationTest {
                           before));
     }
 
+    void saved(Position at) {
+      if (at.getFormerCount() > 0) {
+        changes.add(at.getTerm());
+        if (Sets.symmetricDifference(Set.copyOf(at.getFormerList()), Set.copyOf(at.getVotersList()))
+                .size()
+            != 1) {
+          faults.add(at.getFormerList() + " became " + at.getVotersList());
+        }
+      }
+    }
+
     void saw(long revision, ByteString value, long least) {
       if (revision < least || !values.computeIfAbsent(revision, _ -> value).equals(value)) {
         faults.add(value.toStringUtf8() + " at " + revision + ", after " + least);
@@ -68,29 +92,39 @@ class StoreSimulationTest {
     }
   }
 
-  @Test
-  void historiesAreLinearizable() throws StoreException {
+  @ParameterizedTest(name = "members change: {0}")
+  @ValueSource(booleans = {false, true})
+  void historiesAreLinearizable(boolean changing) throws StoreException {
     int seeds =
         Integer.getInteger(
             "systole.store.seeds", Boolean.getBoolean("systole.nightly") ? 1000 : 150);
     long revisions = 0;
+    long changes = 0;
     int runs = Sampling.atLeast(seeds, "systole.store.seeds");
     Sampling.report(runs, seeds, "histories of StoreSimulationTest");
     for (int number : Sampling.rotated(seeds).subList(0, runs)) {
       int seed = number + 1;
-      Observations seen = run(seed);
+      Observations seen = run(seed, changing);
+      changes += seen.changes.size();
       assertEquals(List.of(), seen.faults, "seed " + seed);
       revisions += seen.values.size();
     }
     assertTrue(revisions > 20L * runs, revisions + " revisions were seen");
+    assertTrue(!changing || changes > 2L * runs, changes + " changes of the members were seen");
+    System.out.println(
+        runs + " histories, " + revisions + " revisions, " + changes + " changes of the members");
   }
 
-  private static Observations run(int seed) throws StoreException {
+  private static Observations run(int seed, boolean changing) throws StoreException {
     Random random = new Random(seed * 7919L);
-    SimulatedStores stores = new SimulatedStores(seed, List.of(2, 3, 5).get(seed % 3));
+    SimulatedStores stores =
+        changing
+            ? SimulatedStores.changing(seed, 1 + seed % 5, seed % 3 == 0)
+            : new SimulatedStores(seed, List.of(2, 3, 5).get(seed % 3));
     stores.unreliability = seed % 2 == 0 ? 0 : 30;
     Faults faults = new Faults(stores, random, seed % 4 < 2 ? 0 : 2);
     Observations seen = new Observations();
+    stores.saved = seen::saved;
     for (int step = 0; step < 400; step++) {
       NodeName node =
           stores.network.names().asList().get(random.nextInt(stores.network.names().size()));
@@ -102,8 +136,19 @@ class StoreSimulationTest {
       }
       stores.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 40 : 600)));
       faults.draw(node);
+      if (changing) {
+        faults.drawChange(node);
+      }
     }
+    recover(stores, faults, seen, seed);
+    return seen;
+  }
+
+  /** All machines return, also the removed ones. They must agree on the keys and the members. */
+  private static void recover(SimulatedStores stores, Faults faults, Observations seen, int seed) {
     stores.unreliability = 0;
+    stores.list(stores.listed);
+    stores.network.names().forEach(stores::boot);
     for (int round = 0; round < 2; round++) {
       stores.cure();
       stores.heal();
@@ -118,6 +163,7 @@ class StoreSimulationTest {
       CompletableFuture<Applied> read = replica.server.read(false);
       stores.run(Duration.ofMillis(300));
       assertEquals(Future.State.SUCCESS, read.state(), "seed " + seed);
+      assertEquals(stores.listed, replica.server.condition().members(), "seed " + seed);
       Store last = read.resultNow().store();
       assertTrue(last.revision() >= seen.newest, "seed " + seed);
       assertEquals(stores.replica(FIRST).server.committed().keys(), last.keys(), "seed " + seed);
@@ -126,25 +172,25 @@ class StoreSimulationTest {
           .forEach(
               (revision, change) -> seen.saw(revision, change.getEvents(0).getKv().getValue(), 0));
     }
-    if (faults.losses == 0) {
+    if (faults.losses == 0 && seen.changes.isEmpty()) {
       assertNoCopyHasDiverged(stores, seed);
     }
     assertEquals(
         seen.values.size(),
         Set.copyOf(seen.values.values()).size(),
         "a write was done twice, seed " + seed);
-    return seen;
   }
 
   /**
    * A node that was alone may fetch a term of its own that it had not saved. It cannot tell that
    * from a disk that was put back, and so sets its copy aside. The store must have all of that
-   * copy.
+   * copy. That holds only with fixed members: a node that has missed a change of all of them keeps
+   * a copy which may end with unacknowledged writes.
    */
   private static void assertNoCopyHasDiverged(SimulatedStores stores, int seed) {
     var history = stores.replica(FIRST).server.committed().history().kept();
     for (Store aside : stores.setAside.values()) {
-      assertEquals(2, stores.network.names().size(), "seed " + seed);
+      assertEquals(2, stores.listed.size(), "seed " + seed);
       assertEquals(history.headMap(aside.revision(), true), aside.history().kept(), "seed " + seed);
     }
   }
@@ -185,11 +231,66 @@ class StoreSimulationTest {
       }
     }
 
+    /** A list reaches the machines late or never, and a removed node may stay up or return. */
+    void drawChange(NodeName node) {
+      switch (random.nextInt(100)) {
+        case 0, 1, 2, 3 ->
+            relist(Sets.symmetricDifference(stores.listed, Set.of(node)).immutableCopy());
+        case 4 -> relist(someNodes());
+        case 5, 6, 7 -> stores.list(stores.listed);
+        case 8 -> stores.boot(node);
+        case 9, 10 -> stores.cut(someNodes());
+        case 11, 12, 13 -> fenceAbsent(node);
+        case 14, 15, 16, 17 -> stores.heal();
+        default -> {}
+      }
+    }
+
+    private void relist(ImmutableSet<NodeName> nodes) {
+      if (hasJournal(nodes)) {
+        stores.listed = nodes;
+        Sets.union(someNodes(), someNodes()).forEach(machine -> stores.list(machine, nodes));
+      }
+    }
+
+    /** The fenced nodes return at once, while the network stays parted. */
+    private void fenceAbsent(NodeName by) {
+      Set<NodeName> near =
+          Optional.ofNullable(stores.running.get(by))
+              .flatMap(one -> one.server.state().view())
+              .map(View::nodes)
+              .orElse(stores.network.names());
+      Set<NodeName> absent = Sets.difference(stores.listed, near);
+      absent.forEach(node -> stores.fence(node, Duration.ofMillis(random.nextInt(500))));
+      absent.forEach(stores::boot);
+    }
+
+    private ImmutableSet<NodeName> someNodes() {
+      return stores.network.names().stream()
+          .filter(_ -> random.nextBoolean())
+          .collect(ImmutableSet.toImmutableSet());
+    }
+
+    /** Listed nodes without any journal begin a new store. */
+    private boolean hasJournal(Set<NodeName> nodes) {
+      return nodes.stream()
+          .anyMatch(node -> stores.disks.getOrDefault(node, Copy.EMPTY).position().getTerm() > 0);
+    }
+
+    private boolean eachListHasAJournalBeside(NodeName node) {
+      return Stream.concat(
+              Stream.of(stores.listed),
+              stores.network.names().stream()
+                  .map(machine -> Positions.nodes(stores.listing(machine).getNodesList())))
+          .allMatch(nodes -> hasJournal(Sets.difference(nodes, Set.of(node))));
+    }
+
     /** A store that has lost all disks looks new, so only the first loss takes the mark too. */
     private void loseJournal(NodeName node) {
       if (losses < maxLosses) {
         stores.kill(node);
-        boolean wholeDisk = losses++ == 0 && random.nextBoolean();
+        boolean wholeDisk =
+            losses++ == 0 && random.nextBoolean() && eachListHasAJournalBeside(node);
         stores.disks.put(
             node, wholeDisk ? Copy.EMPTY : backups.getOrDefault(node, Copy.EMPTY).inDoubt());
       }

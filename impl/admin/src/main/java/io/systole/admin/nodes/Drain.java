@@ -10,6 +10,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.store.ReplicaWaits;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
@@ -133,6 +134,13 @@ public record Drain(Session session, String node, Duration limit) {
     return target -> {
       if (drained && target.access().isLive()) {
         requireSafe(force, shown);
+        if (session.configuration().coordination().isPresent()) {
+          target.call(() -> {
+            awaitReplicas(force);
+            // Another node may have gone meanwhile.
+            requireSafe(force, _ -> {});
+          });
+        }
       }
       String name = NodeActions.set(node, NodeActions.STANDBY, drained).perform(target);
       target.call(() -> awaitMoves(target.cib(), drained, force));
@@ -161,6 +169,16 @@ public record Drain(Session session, String node, Duration limit) {
           String.join(", ", troubled) + " did not move as planned",
           "See: systole why " + troubled.getFirst());
     }
+  }
+
+  /** Waits until the store for applications can do without the node. */
+  public void awaitReplicas(boolean force) throws AdminException {
+    List<String> online =
+        Services.present(session.clusterCib()).nodes().stream()
+            .filter(Node::online)
+            .map(Node::name)
+            .toList();
+    new ReplicaWaits(session, limit).untilSpared(node, online, force);
   }
 
   /** Waits until the cluster is idle and the node is as wanted. */

@@ -11,6 +11,7 @@ import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Shell;
+import io.systole.admin.store.ReplicaWaits;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -250,6 +251,7 @@ public final class NodeAddition {
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());
+    new ReplicaWaits(session, request.limit()).untilMember(name, true);
     Element cib = session.clusterCib();
     Element free =
         CibFragments.merged(

@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.store.ReplicaWaits;
 import io.systole.cib.NodeState;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
@@ -212,15 +213,18 @@ public final class NodeRemoval {
   }
 
   private void stop(NodeInstallation installation, boolean online) throws AdminException {
+    Drain drain = new Drain(session, installation.wanted().node(), request.limit());
+    if (online) {
+      drain.awaitReplicas(false);
+    }
     installation.stop();
     if (online) {
-      ClusterState _ =
-          new Drain(session, installation.wanted().node(), request.limit())
-              .await(node -> !node.online() && !node.unclean());
+      ClusterState _ = drain.await(node -> !node.online() && !node.unclean());
     }
   }
 
   private void forget(String name) throws AdminException {
+    new ReplicaWaits(session, request.limit()).untilMember(name, false);
     List<NodeReferences.Entry> entries = NodeReferences.of(session.clusterCib(), name).deleted();
     checkDown(entries.stream().map(NodeReferences.Entry::element).toList(), name);
     if (!entries.isEmpty()) {

@@ -62,6 +62,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
     boolean returns = is(node, DRAINED) || !node.standby();
     steps.progress().accept(node.name() + ": draining");
     ClusterState _ = drain.await(state -> state.online() || is(state, DRAINED));
+    drain.awaitReplicas(force);
     drain.requireSafe(force, _ -> {});
     if (returns) {
       note(drain, DRAINED);

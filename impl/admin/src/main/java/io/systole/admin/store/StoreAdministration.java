@@ -1,6 +1,5 @@
 package io.systole.admin.store;
 
-import com.google.common.base.Stopwatch;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
@@ -16,14 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.concurrent.locks.LockSupport;
 
 /** The actions of an administrator on the store for applications. */
 public record StoreAdministration(Session session) {
   /** A store of the greatest size reaches all replicas within this time. */
   private static final Duration LONGEST_CHANGE = Duration.ofMinutes(30);
-
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
   public StoreStatus status() throws AdminException {
     try (ClusterClient client = client()) {
@@ -74,11 +70,7 @@ public record StoreAdministration(Session session) {
 
   /** Waits for a replica that has just started, until it serves or waits for consent. */
   public void awaitStart(Duration limit) throws AdminException {
-    Stopwatch watch = Stopwatch.createStarted();
-    // No event announces the socket of a daemon, or the start of a term.
-    while (!hasStarted() && watch.elapsed().compareTo(limit) < 0) {
-      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
-    }
+    new ReplicaWaits(session, limit).untilStarted();
   }
 
   /** The settings of a node that has a store. */
@@ -89,18 +81,6 @@ public record StoreAdministration(Session session) {
                 Kind.CONFIGURATION,
                 "this node has no store for applications",
                 "Add <coordination/> to systole.xml on all nodes, and restart them."));
-  }
-
-  private boolean hasStarted() throws AdminException {
-    try {
-      StoreStatus status = status();
-      return status.waiting().isEmpty() || status.waitsFor("needs-consent");
-    } catch (AdminException e) {
-      if (e.kind() != Kind.UNAVAILABLE && e.kind() != Kind.TIMEOUT) {
-        throw e;
-      }
-      return false;
-    }
   }
 
   private ClusterClient client() throws AdminException {

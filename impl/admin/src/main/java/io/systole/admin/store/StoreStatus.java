@@ -3,6 +3,7 @@ package io.systole.admin.store;
 import com.google.common.base.Ascii;
 import com.google.common.base.Enums;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
  * The store for applications, as the replica of this node sees it.
  *
  * @param waiting why this replica answers no requests; empty while it serves
+ * @param members the nodes whose replicas count for a majority; none until a term records them
+ * @param changing whether the last change of the members is unfinished
  * @param replicas one for each node of the cluster
  * @param warnings faults that do not stop the store, each with its remedy
  */
@@ -24,6 +27,8 @@ public record StoreStatus(
     Optional<Waiting> waiting,
     Optional<String> leader,
     Contents contents,
+    ImmutableList<String> members,
+    boolean changing,
     ImmutableList<Replica> replicas,
     ImmutableList<String> warnings) {
   /** From this part of the limit on, the status warns. */
@@ -88,9 +93,14 @@ public record StoreStatus(
    *
    * @param configuredBytes the limit of a store that has not got one yet
    */
-  public static StoreStatus read(Element store, List<String> members, long configuredBytes) {
+  public static StoreStatus read(Element store, List<String> listed, long configuredBytes) {
     Map<String, Replica> replicas = new TreeMap<>();
-    members.forEach(node -> replicas.put(node, new Replica(node, Standing.OFFLINE, 0, 0, 0, 0, 0)));
+    ImmutableList<String> members =
+        store.children("member").stream()
+            .map(one -> one.attribute("node", ""))
+            .collect(ImmutableList.toImmutableList());
+    Iterables.concat(listed, members)
+        .forEach(node -> replicas.put(node, new Replica(node, Standing.OFFLINE, 0, 0, 0, 0, 0)));
     store.children("replica").stream()
         .map(StoreStatus::replica)
         .forEach(one -> replicas.put(one.node, one));
@@ -117,6 +127,8 @@ public record StoreStatus(
             .map(why -> new Waiting(why.attribute("reason", ""), why.attribute("text", ""))),
         store.attribute("leader"),
         contents,
+        members,
+        store.attribute("changing", "").equals("true"),
         ImmutableList.copyOf(replicas.values()),
         warnings.build());
   }

@@ -30,7 +30,9 @@ public record Copy(Position position, Store store) {
       results.accept(command, applied);
       next = applied.store();
     }
-    return new Copy(position.toBuilder().setIndex(record.getEntry().getIndex()).build(), next);
+    // An entry shows that all members have the term. Spec: StoreNode!Accept.
+    return new Copy(
+        position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
   }
 
   /** This copy, where the replica may have had a newer one. Spec: {@code Store!PutBack}. */

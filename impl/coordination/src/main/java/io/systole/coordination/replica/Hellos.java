@@ -1,12 +1,20 @@
 package io.systole.coordination.replica;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.systole.coordination.wire.ReplicaWire.Hello;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.kernel.NodeName;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
 /** The positions of some replicas, and the conclusions that each of them draws alike. */
@@ -30,28 +38,46 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
     return Collections.max(byNode.values(), BETTER).getPosition();
   }
 
+  public Set<NodeName> nodes() {
+    return byNode.keySet();
+  }
+
+  /**
+   * The voters of the newest copy. Without any, as many listed nodes count as the engine expects.
+   * Spec: {@code StoreNode!Voters}.
+   */
+  public ImmutableSortedSet<NodeName> voters() {
+    if (newest().getVotersCount() > 0) {
+      return Positions.nodes(newest().getVotersList());
+    }
+    TreeSet<NodeName> listed = new TreeSet<>();
+    int unexpected = Integer.MAX_VALUE;
+    for (Hello hello : Iterables.filter(byNode.values(), Hello::hasListing)) {
+      Listing own = hello.getListing();
+      listed.addAll(Positions.nodes(own.getNodesList()));
+      unexpected = Math.clamp((long) own.getNodesCount() - own.getExpected(), 0, unexpected);
+    }
+    return ImmutableSortedSet.copyOf(
+        Iterables.concat(
+            Sets.intersection(listed, nodes()),
+            Iterables.skip(Sets.difference(listed, nodes()), unexpected)));
+  }
+
   /**
    * Whether the newest copy has all that its era has acknowledged. Spec: {@code StoreNode!MayLead}.
-   *
-   * @param nodes how many the cluster has
-   * @param peerOut whether the other replica of two has lost its memory
    */
-  public boolean mayLead(int nodes, boolean peerOut) {
+  public boolean mayLead() {
     if (byNode.isEmpty()) {
       return false;
     }
-    if (byNode.size() >= nodes && areBlank()) {
+    if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    Map<NodeName, Hello> intact =
-        Maps.filterValues(byNode, hello -> Positions.isIntact(hello.getPosition()));
     // A node that went on alone is the holder, even if it has been renamed.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
-    boolean peerStood = nodes == 2 && (peerOut || byNode.size() == 2);
-    return (holder.isEmpty() || intact.containsKey(new NodeName(holder)))
-        && (2 * intact.size() > nodes
-            || intact.values().stream()
-                .anyMatch(one -> one.getPosition().getAlone() || (peerStood && one.getInStep())));
+    return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
+        && (lone().isPresent()
+            || (suffice(voters()) && suffice(Positions.nodes(newest().getFormerList()))));
   }
 
   /** Whether no replica knows of a term, or has lost one. */
@@ -69,5 +95,38 @@ public record Hellos(TreePMap<NodeName, Hello> byNode) {
             .mapToLong(at -> Math.max(at.getPromised(), at.getTerm()))
             .max()
             .orElseThrow();
+  }
+
+  /** The replica that may go on without a majority. Spec: {@code StoreNode!Lone}. */
+  Optional<NodeName> lone() {
+    long era = newest().getEra();
+    return Maps.filterValues(
+            intact(),
+            hello -> hello.getPosition().getAlone() && hello.getPosition().getEra() == era)
+        .keySet()
+        .stream()
+        .findFirst();
+  }
+
+  /** Whether none is of the release 9cb55544, which counts by the nodes of its start. */
+  boolean allKnowVoters() {
+    return byNode.values().stream().allMatch(Hello::hasListing);
+  }
+
+  /**
+   * Half of the voters stands in for all if the other half cannot have gone on without it. Spec:
+   * {@code StoreNode!Suffice}.
+   */
+  private boolean suffice(Set<NodeName> voters) {
+    Map<NodeName, Hello> counted = Maps.filterKeys(intact(), voters::contains);
+    ImmutableList<String> absent = Positions.names(Sets.difference(voters, nodes()));
+    return Quorum.majority(voters).isMetBy(counted.keySet())
+        || (2 * counted.size() == voters.size()
+            && counted.values().stream()
+                .allMatch(hello -> hello.getInStep() && hello.getOutList().containsAll(absent)));
+  }
+
+  private Map<NodeName, Hello> intact() {
+    return Maps.filterValues(byNode, hello -> Positions.isIntact(hello.getPosition()));
   }
 }

@@ -1,7 +1,14 @@
 package io.systole.coordination.replica;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
 import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 
 /** The order of copies. */
 public final class Positions {
@@ -28,6 +35,14 @@ public final class Positions {
     return position.getPromised() > 0 && !position.getDoubtful();
   }
 
+  public static ImmutableSortedSet<NodeName> nodes(List<String> names) {
+    return ImmutableSortedSet.copyOf(Lists.transform(names, NodeName::new));
+  }
+
+  public static ImmutableList<String> names(Collection<NodeName> nodes) {
+    return nodes.stream().map(NodeName::value).collect(ImmutableList.toImmutableList());
+  }
+
   /** The position of a replica that has taken another's copy. Spec: {@code StoreNode!CatchUp}. */
   static Position taken(Position own, Position other) {
     return other.toBuilder()
@@ -39,11 +54,17 @@ public final class Positions {
 
   /**
    * Whether the own copy may have acknowledged writes that a newer one lacks. Within an era that
-   * needs a disk that was put back together with its mark. Spec: {@code StoreNode!Displaces}.
+   * needs a disk that was put back together with its mark, or a node that brings another cluster's
+   * store. Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {
       return own.getTerm() > 0 && (!other.getRestored() || own.getTerm() > other.getTerm());
+    }
+    if (own.getVotersCount() > 0
+        && other.getVotersCount() > 0
+        && Collections.disjoint(own.getVotersList(), other.getVotersList())) {
+      return true;
     }
     return own.getTerm() == other.getTerm()
         ? own.getMark() != other.getMark()

@@ -12,16 +12,18 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /** Finds the index that a read has to wait for. Spec: {@code Store!Read}. */
-record ReadProbes(NodeName self, int nodes) {
+record ReadProbes(NodeName self) {
   /** A new probe goes to a quorum only. All members take a renewal, and the leader has to reply. */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, ViewRound round, Probe probe) {
     Optional<ViewRound.Reading> repeated =
         round.reading().filter(open -> open.probe().getNumber() == probe.getNumber());
     boolean all = repeated.isPresent() || probe.getLeasesCount() > 0;
+    Quorum quorum = round.quorum();
+    int others = quorum.needed() - (quorum.counted().contains(self) ? 1 : 0);
     ImmutableSet<NodeName> asked =
         round.members().stream()
-            .filter(member -> !member.equals(self))
-            .limit(all ? round.members().size() : round.needed(nodes) - 1)
+            .filter(member -> !member.equals(self) && (all || quorum.counted().contains(member)))
+            .limit(all ? round.members().size() : others)
             .collect(ImmutableSet.toImmutableSet());
     Step<ReplicaState, StoreEffect> own =
         replied(
@@ -50,7 +52,7 @@ record ReadProbes(NodeName self, int nodes) {
     }
     Probe probe = open.get().probe();
     TreePMap<NodeName, Long> replies = open.get().replies().plus(sender, reply.getIndex());
-    if (replies.size() < round.needed(nodes)
+    if (!round.quorum().isMetBy(replies.keySet())
         || (probe.getLeasesCount() > 0 && !replies.containsKey(round.leader()))) {
       return Step.to(state.with(round.reading(Optional.of(new ViewRound.Reading(probe, replies)))));
     }

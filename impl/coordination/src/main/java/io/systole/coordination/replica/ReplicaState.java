@@ -1,18 +1,24 @@
 package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.systole.coordination.store.Applied;
 import io.systole.coordination.wire.ReplicaWire.Hello;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Round;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import java.util.Optional;
+import java.util.Set;
 import org.pcollections.TreePMap;
 
 /**
  * All that a replica knows.
  *
  * @param inStep whether this process has been in a term
- * @param peerOut whether the other replica of two has lost its memory since it was last a member
+ * @param out the replicas that have lost their memory since they were last in the view
+ * @param listing the nodes in the engine's configuration
  * @param view of the engine
  * @param round what has happened in the present round
  * @param carried the results of this node's commands that are in the copy and wait for a term
@@ -20,13 +26,20 @@ import org.pcollections.TreePMap;
 public record ReplicaState(
     Copy copy,
     boolean inStep,
-    boolean peerOut,
+    ImmutableSortedSet<NodeName> out,
+    Listing listing,
     Optional<View> view,
     Optional<ViewRound> round,
     TreePMap<Long, Applied> carried) {
-  public static ReplicaState of(Copy copy) {
+  public static ReplicaState of(Copy copy, Listing listing) {
     return new ReplicaState(
-        copy, false, false, Optional.empty(), Optional.empty(), TreePMap.empty());
+        copy,
+        false,
+        ImmutableSortedSet.of(),
+        listing,
+        Optional.empty(),
+        Optional.empty(),
+        TreePMap.empty());
   }
 
   public boolean isServing() {
@@ -34,16 +47,18 @@ public record ReplicaState(
   }
 
   /**
-   * Whether the peer is out, and the engine has confirmed that this replica is still in the group.
-   * Otherwise the peer may have seen it leave, and gone on.
+   * A replica counts as out only in a view without it. That view confirms that this one is still in
+   * the group; otherwise the other may have seen it leave, and gone on. Spec: {@code
+   * StoreNode!Hello}.
    */
-  public boolean outlivesPeer() {
-    return peerOut && view.filter(present -> present.members().size() == 1).isPresent();
-  }
-
-  /** Spec: {@code StoreNode!Hello}. */
   public Hello hello(Round of) {
-    return Hello.newBuilder().setRound(of).setPosition(copy.position()).setInStep(inStep).build();
+    return Hello.newBuilder()
+        .setRound(of)
+        .setPosition(copy.position())
+        .setInStep(inStep)
+        .addAllOut(Positions.names(Sets.difference(out, view.map(View::members).orElse(out))))
+        .setListing(listing)
+        .build();
   }
 
   /** Spec: {@code StoreNode!StandAside}. */
@@ -53,19 +68,24 @@ public record ReplicaState(
         round.map(present -> present.uncommitted().values()).orElse(ImmutableList.of())) {
       results = results.plusAll(open.results());
     }
-    return new ReplicaState(copy, inStep, peerOut, view, Optional.empty(), results);
+    return new ReplicaState(copy, inStep, out, listing, view, Optional.empty(), results);
   }
 
   ReplicaState with(ViewRound now) {
     boolean serving = now.phase() == ViewRound.Phase.SERVING;
-    return new ReplicaState(copy, inStep || serving, peerOut, view, Optional.of(now), carried);
+    return new ReplicaState(copy, inStep || serving, out, listing, view, Optional.of(now), carried);
   }
 
   ReplicaState with(Copy next, TreePMap<Long, Applied> results) {
-    return new ReplicaState(next, inStep, peerOut, view, round, results);
+    return new ReplicaState(next, inStep, out, listing, view, round, results);
   }
 
-  ReplicaState with(Optional<View> next, boolean out) {
-    return new ReplicaState(copy, inStep, out, next, round, carried);
+  ReplicaState with(Optional<View> next, Set<NodeName> ended) {
+    return new ReplicaState(
+        copy, inStep, ImmutableSortedSet.copyOf(ended), listing, next, round, carried);
+  }
+
+  ReplicaState with(Listing next) {
+    return new ReplicaState(copy, inStep, out, next, view, round, carried);
   }
 }

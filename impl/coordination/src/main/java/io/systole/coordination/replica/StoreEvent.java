@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.Jump;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.ReplicaWire.Round;
@@ -31,8 +32,11 @@ public sealed interface StoreEvent {
   /** Clients of this node want to read, or to renew leases. A repeated probe asks all members. */
   record Probed(Probe probe) implements StoreEvent {}
 
-  /** The other node of two was fenced since its replica has last joined. */
-  record PeerFenced() implements StoreEvent {}
+  /** Another node was fenced since its replica has last joined. */
+  record PeerFenced(NodeName node) implements StoreEvent {}
+
+  /** The engine's configuration has changed. The voters follow it in later terms. */
+  record NodesListed(Listing listing) implements StoreEvent {}
 
   /** Another replica has sent the records that followed this one's position. */
   record RecordsFetched(ImmutableList<JournalRecord> records) implements StoreEvent {}

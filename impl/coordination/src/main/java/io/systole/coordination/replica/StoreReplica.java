@@ -2,11 +2,13 @@ package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
-import com.google.common.primitives.Longs;
+import com.google.common.collect.Sets;
 import io.systole.coordination.wire.EtcdWire.NoFields;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
@@ -16,8 +18,8 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.pcollections.TreePMap;
 
@@ -26,10 +28,9 @@ import org.pcollections.TreePMap;
  * their positions, take the newest copy, and promise the term. Then the first member numbers the
  * commands. An entry counts when a quorum has it on its disks. Any choice of rounds is safe.
  *
- * @param nodes how many the cluster has
  * @param maxBytes the limit of the store while this node leads
  */
-public record StoreReplica(NodeName self, int nodes, long maxBytes)
+public record StoreReplica(NodeName self, long maxBytes)
     implements Machine<ReplicaState, StoreEvent, StoreEffect> {
   @Override
   public Step<ReplicaState, StoreEffect> step(ReplicaState state, StoreEvent event) {
@@ -37,14 +38,16 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
       case StoreEvent.ViewChanged(View view) -> changeView(state, view);
       case StoreEvent.RoundBegun(Round round) -> beginRound(state, round);
       case StoreEvent.LeftOut() -> Step.to(state.withoutRound());
-      case StoreEvent.PeerFenced() -> advance(state.with(state.view(), true));
+      case StoreEvent.PeerFenced(NodeName node) ->
+          Step.to(state.with(state.view(), Sets.union(state.out(), ImmutableSet.of(node))));
+      case StoreEvent.NodesListed(Listing listing) -> Step.to(state.with(listing));
       case StoreEvent.Requested(var commands) ->
           whenOpen(
               state,
               round ->
                   propose(state, round, LogEntry.newBuilder().addAllCommands(commands).build()));
       case StoreEvent.Probed(Probe probe) ->
-          whenOpen(state, round -> new ReadProbes(self, nodes).begin(state, round, probe));
+          whenOpen(state, round -> new ReadProbes(self).begin(state, round, probe));
       case StoreEvent.RecordsFetched(var records) ->
           andAdvance(CopyChanges.records(self, state, records));
       case StoreEvent.ImageFetched(Copy copy) -> andAdvance(CopyChanges.image(state, copy));
@@ -61,13 +64,14 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
 
   /** A process that leaves the group while its node stays has ended, and with it its memory. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
-    boolean left =
+    Set<NodeName> before =
         state
             .view()
-            .filter(old -> old.members().size() == 2 && old.nodes().equals(view.nodes()))
-            .isPresent();
-    boolean peerOut = view.members().size() == 1 && (state.peerOut() || left);
-    return Step.to(state.withoutRound().with(Optional.of(view), peerOut));
+            .filter(old -> old.nodes().equals(view.nodes()))
+            .map(View::members)
+            .orElse(ImmutableSortedSet.of());
+    Set<NodeName> out = Sets.difference(Sets.union(state.out(), before), view.members());
+    return Step.to(state.withoutRound().with(Optional.of(view), out));
   }
 
   /** Spec: {@code Store!BeginView}. */
@@ -105,7 +109,7 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
                       sender,
                       round.message().setReply(ReadProbes.reply(state, message.getProbe()))))
               : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
-      case REPLY -> new ReadProbes(self, nodes).replied(state, round, sender, message.getReply());
+      case REPLY -> new ReadProbes(self).replied(state, round, sender, message.getReply());
       case HEARTBEAT, FETCH, SUPPLY, KIND_NOT_SET -> Step.refuse(state, StoreRefusal.OUT_OF_TURN);
     };
   }
@@ -136,7 +140,7 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
   private boolean mayPromise(ReplicaState state, ViewRound round) {
     Hellos hellos = round.hellos();
     boolean last = hellos.source().equals(self) && hellos.newest().getAlone();
-    return hellos.mayLead(nodes, state.outlivesPeer())
+    return hellos.mayLead()
         && Positions.areLevel(state.copy().position(), hellos.newest())
         && (!last || round.promised().size() == round.members().size() - 1);
   }
@@ -144,16 +148,17 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
   /** Spec: {@code Store!Promise}. */
   private Step<ReplicaState, StoreEffect> promise(ReplicaState state, ViewRound round) {
     Position own = state.copy().position();
-    int count = round.members().size();
+    boolean staysAlone =
+        own.getAlone() && !own.getDoubtful() && !TermPlan.of(round.hellos()).hasMajorities();
     Position position =
         own.toBuilder()
             .setPromised(round.hellos().term())
             .setDoubtful(false)
-            .setAlone(count == 1 || (own.getAlone() && 2 * count <= nodes))
+            .setAlone(round.members().size() == 1 || staysAlone)
             .build();
     Copy copy = new Copy(position, state.copy().store());
     return Step.to(
-        state.with(copy, state.carried()).with(round.in(ViewRound.Phase.PROMISED)),
+        state.with(copy, state.carried()).with(round.promising()),
         copy.save(
             Checkpoint.newBuilder(),
             round.message().setPromised(NoFields.getDefaultInstance()).build()));
@@ -162,16 +167,12 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
   /** Spec: {@code Store!Adopt}. */
   private Step<ReplicaState, StoreEffect> adopt(ReplicaState state, ViewRound round) {
     Position own = state.copy().position();
+    TermPlan plan = TermPlan.of(round.hellos());
     Position.Builder position =
-        own.toBuilder().setTerm(own.getPromised()).setMark(round.call().mark());
-    if (round.members().size() == 1) {
-      position.setHolder(self.value());
-    } else if (2 * round.members().size() > nodes) {
-      position.clearHolder();
-    }
+        plan.appliedTo(own).toBuilder().setTerm(own.getPromised()).setMark(round.call().mark());
     return save(
         state,
-        round.in(ViewRound.Phase.SERVING),
+        round.serving(plan.quorum()),
         JournalRecord.newBuilder()
             .setCheckpoint(Checkpoint.newBuilder().setPosition(position))
             .build());
@@ -229,9 +230,7 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
     if (!round.isOpen()) {
       return Step.to(state.with(round));
     }
-    long[] stored = Longs.toArray(round.stored().values());
-    Arrays.sort(stored);
-    long index = stored[stored.length - round.needed(nodes)];
+    long index = round.quorum().reached(round.stored());
     return Step.to(
         state.with(round.awaiting(round.uncommitted().tailMap(index, false))),
         round.uncommitted().headMap(index, true).values());

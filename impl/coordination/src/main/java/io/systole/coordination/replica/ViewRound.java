@@ -1,7 +1,6 @@
 package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Lists;
 import io.systole.coordination.wire.ReplicaWire.Hello;
 import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
@@ -14,6 +13,7 @@ import org.pcollections.TreePSet;
 /**
  * One round, as a member has seen it so far. The specification calls it a view.
  *
+ * @param quorum commits entries and confirms reads, once this member serves
  * @param hellos where each member stood when the round began
  * @param stored the index up to which each member has the round's term on its disk
  * @param uncommitted by index
@@ -21,6 +21,7 @@ import org.pcollections.TreePSet;
 public record ViewRound(
     Call call,
     Phase phase,
+    Quorum quorum,
     Hellos hellos,
     TreePSet<NodeName> promised,
     TreePMap<NodeName, Long> stored,
@@ -40,11 +41,11 @@ public record ViewRound(
   public record Reading(Probe probe, TreePMap<NodeName, Long> replies) {}
 
   static ViewRound of(Round round) {
+    ImmutableSortedSet<NodeName> members = Positions.nodes(round.getMembersList());
     return new ViewRound(
-        new Call(
-            round.getMark(),
-            ImmutableSortedSet.copyOf(Lists.transform(round.getMembersList(), NodeName::new))),
+        new Call(round.getMark(), members),
         Phase.GREETING,
+        Quorum.all(members),
         Hellos.NONE,
         TreePSet.empty(),
         TreePMap.empty(),
@@ -71,39 +72,41 @@ public record ViewRound(
     return stored.size() == members().size();
   }
 
-  /** The size of a quorum. Spec: {@code StoreNode!Needed}. */
-  int needed(int nodes) {
-    return Math.min(nodes / 2 + 1, members().size());
-  }
-
   ReplicaMessage.Builder message() {
     return ReplicaMessage.newBuilder().setRound(call.mark());
   }
 
-  ViewRound in(Phase next) {
-    return new ViewRound(call, next, hellos, promised, stored, uncommitted, reading);
+  ViewRound promising() {
+    return new ViewRound(
+        call, Phase.PROMISED, quorum, hellos, promised, stored, uncommitted, reading);
+  }
+
+  ViewRound serving(Quorum ofTerm) {
+    return new ViewRound(
+        call, Phase.SERVING, ofTerm, hellos, promised, stored, uncommitted, reading);
   }
 
   ViewRound greeted(NodeName by, Hello hello) {
     return new ViewRound(
-        call, phase, hellos.plus(by, hello), promised, stored, uncommitted, reading);
+        call, phase, quorum, hellos.plus(by, hello), promised, stored, uncommitted, reading);
   }
 
   ViewRound promisedBy(NodeName member) {
-    return new ViewRound(call, phase, hellos, promised.plus(member), stored, uncommitted, reading);
+    return new ViewRound(
+        call, phase, quorum, hellos, promised.plus(member), stored, uncommitted, reading);
   }
 
   ViewRound storedBy(NodeName member, long index) {
     TreePMap<NodeName, Long> next =
         stored.plus(member, Math.max(index, stored.getOrDefault(member, index)));
-    return new ViewRound(call, phase, hellos, promised, next, uncommitted, reading);
+    return new ViewRound(call, phase, quorum, hellos, promised, next, uncommitted, reading);
   }
 
   ViewRound awaiting(TreePMap<Long, StoreEffect.Commit> commits) {
-    return new ViewRound(call, phase, hellos, promised, stored, commits, reading);
+    return new ViewRound(call, phase, quorum, hellos, promised, stored, commits, reading);
   }
 
   ViewRound reading(Optional<Reading> next) {
-    return new ViewRound(call, phase, hellos, promised, stored, uncommitted, next);
+    return new ViewRound(call, phase, quorum, hellos, promised, stored, uncommitted, next);
   }
 }

@@ -9,6 +9,7 @@ import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -46,7 +47,11 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private final Deque<StoreEffect.Save> unsaved = new ArrayDeque<>();
-  private final StoreServer store = new StoreServer(new StoreReplica(NODE, 1, 2 << 20), this);
+  private final StoreServer store =
+      new StoreServer(
+          new StoreReplica(NODE, 2 << 20),
+          Listing.newBuilder().addNodes(NODE.value()).build(),
+          this);
   private final InetSocketAddress address;
   private final EtcdServer server;
   private Duration now = Duration.ZERO;

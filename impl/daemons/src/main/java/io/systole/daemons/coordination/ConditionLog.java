@@ -1,6 +1,7 @@
 package io.systole.daemons.coordination;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.coordination.StoreCondition;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
@@ -15,6 +16,7 @@ final class ConditionLog {
 
   private final Logger log;
   private ImmutableList<String> warnings = ImmutableList.of();
+  private ImmutableSortedSet<NodeName> members = ImmutableSortedSet.of();
   private String logged = "";
   private String present = "";
   private Duration since = Duration.ZERO;
@@ -26,11 +28,15 @@ final class ConditionLog {
   void report(StoreCondition condition, Duration now) {
     condition.warnings().stream().filter(one -> !warnings.contains(one)).forEach(log::warning);
     warnings = condition.warnings();
+    if (!condition.members().isEmpty() && !condition.members().equals(members)) {
+      members = condition.members();
+      log.info("the store has the members " + members);
+    }
     String line =
         condition
             .waiting()
             .map(waiting -> "the store waits. " + waiting.text())
-            .orElseGet(() -> "the store serves with the replicas " + members(condition));
+            .orElseGet(() -> "the store serves with the replicas " + serving(condition));
     if (!line.equals(present)) {
       present = line;
       since = now;
@@ -45,7 +51,7 @@ final class ConditionLog {
     }
   }
 
-  private static List<NodeName> members(StoreCondition condition) {
+  private static List<NodeName> serving(StoreCondition condition) {
     return condition.replicas().stream()
         .filter(replica -> replica.standing() == StoreCondition.Standing.IN)
         .map(StoreCondition.Replica::node)

@@ -1,17 +1,21 @@
 package io.systole.daemons.coordination;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import io.systole.cluster.EngineListener;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.node.config.CoordinationSettings;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.protocol.watchdog.Voting;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,13 +61,23 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
     this.context = context;
     this.server =
         new StoreServer(
-            new StoreReplica(
-                context.node(),
-                context.configuration().engine().expectedVotes(),
-                settings.maxBytes()),
-            this);
+            new StoreReplica(context.node(), settings.maxBytes()), listed(context), this);
     this.network = new ReplicaNetwork(context, settings.peerPort(), server::delivered);
     this.log = new ConditionLog(context.log());
+    context.onEngineChange(() -> server.listed(listed(context)));
+  }
+
+  private static Listing listed(RoleContext context) {
+    NodeConfiguration.Engine engine = context.configuration().engine();
+    Voting voting = engine.quorum().voting();
+    return Listing.newBuilder()
+        .addAllNodes(Lists.transform(engine.members(), member -> member.node().value()))
+        .setExpected(engine.expectedVotes())
+        .setShrinks(
+            voting.options().contains(Voting.Option.LAST_MAN_STANDING)
+                || voting.options().contains(Voting.Option.ALLOW_DOWNSCALE)
+                || voting.device().filter(device -> device.votes() > 1).isPresent())
+        .build();
   }
 
   StoreServer server() {
@@ -142,7 +156,7 @@ final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk
 
   @Override
   public void viewChanged(View view) {
-    context.log().info("the store has the members " + view.members());
+    context.log().info("the replicas in reach are " + view.members());
     network.viewChanged(view);
     server.viewChanged(view);
   }

@@ -48,6 +48,8 @@ final class StoreReports {
               .attribute("bytes", one.bytes())
               .build());
     }
+    condition.members().forEach(node -> status.child(Element.of("member", "node", node.value())));
+    status.attribute("changing", Boolean.toString(condition.changing()));
     condition.warnings().forEach(text -> status.child(Element.of("warning", "text", text)));
     return status.build();
   }

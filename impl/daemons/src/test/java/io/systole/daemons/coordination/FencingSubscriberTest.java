@@ -9,6 +9,7 @@ import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
+import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.daemons.controller.PlayedDaemon;
@@ -43,7 +44,11 @@ class FencingSubscriberTest implements StoreServer.World {
   private static final Duration BEFORE_THE_JOIN = Duration.ofHours(2);
 
   private final LocalBus bus = new LocalBus();
-  private final StoreServer server = new StoreServer(new StoreReplica(SELF, 1, 1 << 20), this);
+  private final StoreServer server =
+      new StoreServer(
+          new StoreReplica(SELF, 1 << 20),
+          Listing.newBuilder().addNodes(SELF.value()).build(),
+          this);
   private final CompletableFuture<Set<Long>> leasesAtTheEnd = new CompletableFuture<>();
   private Duration now = Duration.ZERO;
   private BareContext context;

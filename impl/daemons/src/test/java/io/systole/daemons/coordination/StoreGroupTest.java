@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.coordination.SnapshotFile;
 import io.systole.coordination.StoreCondition;
+import io.systole.coordination.StoreServer;
 import io.systole.daemons.local.LocalBus;
+import io.systole.daemons.runtime.ManualNode;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two real replicas with their files and connections. One goes on when the other's disk fails. */
@@ -188,5 +191,27 @@ class StoreGroupTest {
 
   private static Path nextJournal(StoreNode node) {
     return node.journal().resolveSibling("journal.new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "auto_tie_breaker: 1, false",
+    "last_man_standing: 1, true",
+    "allow_downscale: 1, true",
+    "device {;model: net;votes: 1;}, false",
+    "device {;model: net;}, true"
+  })
+  void theReplicaFollowsTheFileOfCorosync(String quorum, boolean shrinks, @TempDir Path own)
+      throws Exception {
+    Path conf = Files.writeString(own.resolve("corosync.conf"), ManualNode.nodelist(1, 1));
+    ManualNode node = new ManualNode(own, ManualNode.COROSYNC + "<coordination/>");
+    StoreServer server =
+        new StoreGroup(node, node.configuration().coordination().orElseThrow()).server();
+    Files.writeString(
+        conf, "quorum {\n" + quorum.replace(';', '\n') + "\n}\n" + ManualNode.nodelist(1, 3));
+    node.rereadEngine();
+    node.driver().settle();
+    assertEquals(List.of("n1", "n2", "n3"), server.state().listing().getNodesList());
+    assertEquals(shrinks, server.state().listing().getShrinks());
   }
 }

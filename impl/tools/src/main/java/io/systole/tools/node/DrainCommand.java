@@ -15,6 +15,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.time.Instant;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -70,6 +71,7 @@ record DrainCommand(boolean drains) implements Command {
             });
     if (dry) {
       Element _ = Changes.onCopy(context, context.cib().query(""), action);
+      new Drain(context, node, Duration.ZERO).awaitReplicas(false);
       context.terminal().line(node + " can be drained and taken down");
     } else {
       var _ = Changes.apply(context, action, Instant.now(), _ -> {});

@@ -37,6 +37,7 @@ public final class StoreStatusCommand implements ReadingCommand<StoreReport> {
   public void print(Context context, CommandLine line, StoreReport report) {
     StoreText text = new StoreText(context.terminal());
     text.lines(report.status()).forEach(context.terminal()::line);
+    text.members(report.status()).forEach(context.terminal()::line);
     report.usage().ifPresent(usage -> text.lines(usage).forEach(context.terminal()::line));
   }
 

@@ -39,6 +39,17 @@ public record StoreText(Terminal terminal) {
     return lines;
   }
 
+  List<String> members(StoreStatus status) {
+    return status.members().isEmpty()
+        ? List.of()
+        : List.of(
+            "",
+            terminal.bold("Members")
+                + ": "
+                + PlainText.line(String.join(", ", status.members()))
+                + (status.changing() ? " (a change is under way)" : ""));
+  }
+
   List<String> lines(StoreUsage usage) {
     List<String> lines = new ArrayList<>();
     if (!usage.applications().isEmpty()) {

@@ -1,0 +1,136 @@
+package io.systole.admin.store;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.Comparators;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * Lets work on a node wait for the replicas of the store. Without a store nothing waits.
+ *
+ * @param limit of each wait
+ */
+public record ReplicaWaits(Session session, Duration limit) {
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
+
+  /** A longer wait is announced. */
+  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  /**
+   * Waits until the replicas of the other online nodes take every write.
+   *
+   * @param force whether the end of the time is only a warning
+   */
+  public void untilSpared(String node, List<String> online, boolean force) throws AdminException {
+    List<String> others = online.stream().filter(one -> !NodeName.same(one, node)).toList();
+    boolean own = NodeName.same(node, session.configuration().node().value());
+    String awaited = "the store's replicas beside " + node + " to catch up";
+    if (await(awaited, status -> status.map(known -> !isBehind(known, others)).orElse(own))) {
+      return;
+    }
+    String problem = "the store may need " + node + ", because another replica has not caught up";
+    if (!force) {
+      throw new AdminException(Kind.UNSAFE, problem, "See: systole store status");
+    }
+    session.caller().notices().accept(problem);
+  }
+
+  /** Waits until the store has added or removed a member, and warns if it has not. */
+  public void untilMember(String node, boolean member) throws AdminException {
+    String change = (member ? "add " : "remove ") + node;
+
+    if (!await(
+        "the store to " + change,
+        status -> status.filter(known -> hasChanged(known, node, member)).isPresent())) {
+      session
+          .caller()
+          .notices()
+          .accept("the store has yet to " + change + "; see: systole store status");
+    }
+  }
+
+  /** Waits for a replica that has just started, until it serves or waits for consent. */
+  void untilStarted() throws AdminException {
+    var _ =
+        poll(
+            limit,
+            status ->
+                status
+                    .filter(known -> known.waiting().isEmpty() || known.waitsFor("needs-consent"))
+                    .isPresent());
+  }
+
+  /** No time helps a store that waits for an administrator. */
+  static boolean isBehind(StoreStatus status, List<String> nodes) {
+    if (status.waitsFor("needs-consent") || status.waitsFor("no-quorum")) {
+      return false;
+    }
+    return (status.changing() && status.waiting().isEmpty())
+        || status.replicas().stream()
+            .filter(one -> nodes.stream().anyMatch(node -> NodeName.same(node, one.node())))
+            .map(StoreStatus.Replica::standing)
+            .anyMatch(one -> one != StoreStatus.Standing.IN && one != StoreStatus.Standing.OFFLINE);
+  }
+
+  /** A store that an older version still serves has no members to change. */
+  static boolean hasChanged(StoreStatus status, String node, boolean member) {
+    return status.members().isEmpty()
+        || (!status.changing() && status.members().contains(node) == member);
+  }
+
+  /** Returns whether the work may go on. A store that waits for consent ends the wait at once. */
+  private boolean await(String awaited, Predicate<Optional<StoreStatus>> done)
+      throws AdminException {
+    if (session.configuration().coordination().isEmpty()) {
+      return true;
+    }
+    Predicate<Optional<StoreStatus>> over =
+        done.or(status -> status.filter(known -> known.waitsFor("needs-consent")).isPresent());
+    try {
+      Optional<StoreStatus> last = poll(Comparators.min(QUIET, limit), over);
+      if (!over.test(last) && limit.compareTo(QUIET) > 0) {
+        session.caller().notices().accept("waiting for " + awaited);
+        last = poll(limit.minus(QUIET), over);
+      }
+      return done.test(last);
+    } catch (AdminException refused) {
+      // A replica of the release ca69ddff has no status, and still has to be updated.
+      session.caller().notices().accept("not waiting for " + awaited + ": " + refused.getMessage());
+      return true;
+    }
+  }
+
+  /** Returns the last status. No event announces the socket of a daemon, or the start of a term. */
+  private Optional<StoreStatus> poll(Duration longest, Predicate<Optional<StoreStatus>> done)
+      throws AdminException {
+    Stopwatch watch = Stopwatch.createStarted();
+    Optional<StoreStatus> status = status();
+    while (!done.test(status) && watch.elapsed().compareTo(longest) < 0) {
+      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+      status = status();
+    }
+    return status;
+  }
+
+  /** Empty while this node's replica does not answer. */
+  private Optional<StoreStatus> status() throws AdminException {
+    try {
+      return Optional.of(new StoreAdministration(session).status());
+    } catch (AdminException e) {
+      if (e.kind() != Kind.UNAVAILABLE
+          && e.kind() != Kind.TIMEOUT
+          && e.kind() != Kind.DISCONNECTED) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.systole.coordination.replica;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The voters of the term that follows some hellos. A term adds or removes one voter. Until an entry
+ * follows that change, a later term needs both the former voters and the new ones.
+ *
+ * @param voters Spec: {@code StoreNode!NextVoters}
+ * @param former empty if no change is under way. Spec: {@code StoreNode!NextFormer}
+ */
+public record TermPlan(
+    Hellos hellos, ImmutableSortedSet<NodeName> voters, ImmutableSortedSet<NodeName> former) {
+
+  public static TermPlan of(Hellos hellos) {
+    ImmutableSortedSet<NodeName> voters = hellos.voters();
+    Position newest = hellos.newest();
+    boolean mayChange =
+        newest.getVotersCount() > 0 && newest.getFormerCount() == 0 && hellos.allKnowVoters();
+    return (mayChange ? changed(hellos) : Optional.<ImmutableSortedSet<NodeName>>empty())
+        .map(next -> new TermPlan(hellos, next, voters))
+        .orElseGet(() -> new TermPlan(hellos, voters, Positions.nodes(newest.getFormerList())));
+  }
+
+  /** The position with the voters and the holder of this term. */
+  public Position appliedTo(Position own) {
+    Position.Builder next = own.toBuilder().setHolder(holder());
+    if (hellos.allKnowVoters()) {
+      next.clearVoters().addAllVoters(Positions.names(voters));
+      next.clearFormer().addAllFormer(Positions.names(former));
+    }
+    return next.build();
+  }
+
+  /** Spec: {@code StoreNode!HasMajorities}. */
+  boolean hasMajorities() {
+    return isMajorityOf(voters, hellos) && (former.isEmpty() || isMajorityOf(former, hellos));
+  }
+
+  /** Spec: {@code StoreNode!Quorums}. */
+  public Quorum quorum() {
+    return holder().isEmpty() && isMajorityOf(voters, hellos)
+        ? Quorum.majority(voters)
+        : Quorum.all(hellos.nodes());
+  }
+
+  /** Spec: {@code StoreNode!NextHolder}. */
+  private String holder() {
+    if (hellos.nodes().size() == 1) {
+      return hellos.source().value();
+    }
+    return hasMajorities()
+        ? ""
+        : hellos.lone().map(NodeName::value).orElse(hellos.newest().getHolder());
+  }
+
+  /** An absent voter goes first, and one that is present last. That keeps the most in reach. */
+  private static Optional<ImmutableSortedSet<NodeName>> changed(Hellos hellos) {
+    ImmutableSortedSet<NodeName> voters = hellos.voters();
+    Set<NodeName> here = hellos.nodes();
+    boolean lone = hellos.lone().isPresent();
+    // Half of the voters drops the others, so that it outlasts its own restart.
+    boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
+    return Streams.concat(
+            Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
+            Sets.difference(here, voters).stream().filter(node -> isWanted(node, hellos)),
+            Sets.intersection(voters, here).stream().filter(node -> !isWanted(node, hellos)))
+        .map(node ->
+            ImmutableSortedSet.copyOf(Sets.symmetricDifference(voters, ImmutableSet.of(node))))
+        .filter(next -> !next.isEmpty() && (lone || isMajorityOf(next, hellos)))
+        .findFirst();
+  }
+
+  /**
+   * Whether all replicas list the node. Where the engine's quorum shrinks with the nodes, a replica
+   * that has ended counts as not listed, down to two voters.
+   */
+  private static boolean isWanted(NodeName node, Hellos hellos) {
+    boolean spare = hellos.voters().size() > 2;
+    return hellos.byNode().values().stream()
+        .allMatch(hello ->
+            hello.getListing().getNodesList().contains(node.value())
+                && !(spare
+                    && hello.getListing().getShrinks()
+                    && hello.getOutList().contains(node.value())));
+  }
+
+  private static boolean isMajorityOf(Set<NodeName> voters, Hellos hellos) {
+    return Quorum.majority(voters).isMetBy(hellos.nodes());
+  }
+}
