@@ -169,6 +169,15 @@ final class PacemakerCibTest {
   }
 
   @Test
+  void aSecondMoveMakesTwoChangesOfAFileAsPacemakerDoes() throws IOException {
+    assertEquals(0, run("cibadmin -C -o nodes -X \"<node id='2' uname='n2'/>\""), this::said);
+    assertEquals(0, run("crm_resource --move -r d --node n1"), this::said);
+    assertTrue(Files.readString(file).contains(" epoch=\"7\""));
+    assertEquals(0, run("crm_resource --move -r d --node n2"), this::said);
+    assertTrue(Files.readString(file).contains(" epoch=\"9\""));
+  }
+
+  @Test
   void aTicketIsShownAndRevoked() throws IOException {
     assertEquals(105, run("crm_ticket -t site -G granted"), this::said);
     assertEquals(64, run("crm_ticket -t site"), this::said);

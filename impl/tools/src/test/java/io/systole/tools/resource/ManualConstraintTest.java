@@ -26,13 +26,13 @@ final class ManualConstraintTest {
   }
 
   @Test
-  void inAFileByTwoChangesAsPacemakerDoes(@TempDir Path folder) throws Exception {
+  void inAFileByOneChange(@TempDir Path folder) throws Exception {
     FileCommands cluster = new FileCommands(folder);
     Element before =
         Xml.parse(cluster.run("resource create web Dummy", "resource move web node1", "cib query"));
     Element after = Xml.parse(cluster.run("resource move web node2", "cib query"));
     assertEquals(List.of("node2"), places(after));
-    assertEquals(epoch(before) + 2, epoch(after));
+    assertEquals(epoch(before) + 1, epoch(after));
   }
 
   @Test
