@@ -216,20 +216,39 @@ final class Outages {
   private void allReturn() {
     cluster.story().told("OUTAGE all nodes return");
     cluster.network().heal();
-    run.power().keepOff(Sets.difference(cluster.network().names(), votes.listed()));
-    absent().forEach(node -> run.power().restore(run.node(node.value())));
-    // A fencing that has begun may still hit a node that is back.
-    run.runFor(SETTLING.plus(site.fencingTakes()));
-    checks.await(
-        "a fencing is pending",
-        () ->
-            absent().isEmpty()
-                && run.nodes().values().stream()
-                    .flatMap(node -> node.state(Role.FENCER, FencingState.class).stream())
-                    .allMatch(fencer -> fencer.history().pending(_ -> true).isEmpty()));
+    switchAllOn();
+    if (isFencingPending()) {
+      endFencingLoop();
+    }
+    checks.await("a fencing is pending", () -> absent().isEmpty() && !isFencingPending());
     checks.nothingIsLost(votes.listed());
     checks.carriesOn(votes.listed());
     run.runFor(SETTLING);
+  }
+
+  /** A fencing that has begun may still hit a node that is back. */
+  private void switchAllOn() {
+    run.power().keepOff(Sets.difference(cluster.network().names(), votes.listed()));
+    absent().forEach(node -> run.power().restore(run.node(node.value())));
+    run.runFor(SETTLING.plus(site.fencingTakes()));
+  }
+
+  /**
+   * A node that joins before its switch acts is fenced without end, as limits.md says. This is the
+   * remedy of the manual.
+   */
+  private void endFencingLoop() {
+    cluster.story().told("OUTAGE the administrator keeps fenced nodes off");
+    run.power().keepOff(cluster.network().names());
+    run.runFor(SETTLING.plus(site.fencingTakes().multipliedBy(2)));
+    checks.await("a fencing of an absent node is pending", () -> !isFencingPending());
+    switchAllOn();
+  }
+
+  private boolean isFencingPending() {
+    return run.nodes().values().stream()
+        .flatMap(node -> node.state(Role.FENCER, FencingState.class).stream())
+        .anyMatch(fencer -> !fencer.history().pending(_ -> true).isEmpty());
   }
 
   private void replaceRunningBy(Set<NodeName> nodes) {
