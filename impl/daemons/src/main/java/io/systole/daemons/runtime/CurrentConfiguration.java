@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -26,12 +27,13 @@ public final class CurrentConfiguration implements AutoCloseable {
   /** The file is also read at this interval, since the kernel does not report every change. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** A writer has this time to finish the file. */
+  /** A writer counts as finished after this time without an event. */
   private static final Duration WRITING = Duration.ofMillis(50);
 
   private static final Logger LOG = Logger.getLogger(CurrentConfiguration.class.getName());
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
   private volatile NodeConfiguration current;
   private volatile Optional<Thread> follower = Optional.empty();
 
@@ -66,6 +68,7 @@ public final class CurrentConfiguration implements AutoCloseable {
 
   @Override
   public void close() {
+    closed.countDown();
     follower.ifPresent(Thread::interrupt);
   }
 
@@ -83,8 +86,7 @@ public final class CurrentConfiguration implements AutoCloseable {
   private void watch(Path file) {
     try {
       followEvents(file);
-      while (true) {
-        Thread.sleep(INTERVAL);
+      while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
         reread();
       }
     } catch (InterruptedException e) {
@@ -105,10 +107,11 @@ public final class CurrentConfiguration implements AutoCloseable {
                   StandardWatchEventKinds.ENTRY_MODIFY);
       while (true) {
         reread();
-        if (events.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS) != null) {
-          Thread.sleep(WRITING);
+        WatchKey written = events.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        for (long left = INTERVAL.dividedBy(WRITING); written != null; left--) {
           var _ = folder.pollEvents();
           boolean _ = folder.reset();
+          written = left == 0 ? null : events.poll(WRITING.toMillis(), TimeUnit.MILLISECONDS);
         }
       }
     } catch (IOException e) {
