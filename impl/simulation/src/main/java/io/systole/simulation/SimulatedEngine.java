@@ -2,7 +2,6 @@ package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.admin.rehearse.Group;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -37,19 +38,23 @@ public final class ShortCib {
             .replace("]", "</primitive>");
     return Xml.parse(
         SampleCluster.changed(
-            """
-            <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'
-              have-quorum='1' dc-uuid='n1'>
-            <configuration><crm_config><cluster_property_set id='o'><!--option-->
-            <nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set>
-              </crm_config>
-            <nodes><node id='n1' uname='n1'><instance_attributes id='i'><!--n1-->
-              </instance_attributes></node>
-            <node id='n2' uname='n2'/></nodes><resources>%s</resources><constraints>
-              <!--constraint--></constraints>
-            </configuration><status>%s%s</status></cib>
-            """
-                .formatted(expanded, state("n1", history), state("n2", history)),
+            String.format(
+                Locale.ROOT,
+                """
+                <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'
+                  have-quorum='1' dc-uuid='n1'>
+                <configuration><crm_config><cluster_property_set id='o'><!--option-->
+                <nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set>
+                  </crm_config>
+                <nodes><node id='n1' uname='n1'><instance_attributes id='i'><!--n1-->
+                  </instance_attributes></node>
+                <node id='n2' uname='n2'/></nodes><resources>%s</resources><constraints>
+                  <!--constraint--></constraints>
+                </configuration><status>%s%s</status></cib>
+                """,
+                expanded,
+                state("n1", history),
+                state("n2", history)),
             changes));
   }
 
@@ -59,22 +64,27 @@ public final class ShortCib {
             .matcher(history)
             .results()
             .map(one ->
-                """
-                <lrm_resource id='%1$s'%2$s><lrm_rsc_op id='%1$s_last_0' operation='%3$s'
-                  call-id='1' rc-code='%4$s' op-status='0'
-                  interval='0' transition-key='1:1:0:x'
-                    op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'/></lrm_resource>
-                """
-                    .formatted(
-                        one.group(1),
-                        AGENT,
-                        requireNonNullElse(one.group(2), "start"),
-                        requireNonNullElse(one.group(3), "0")))
+                String.format(
+                    Locale.ROOT,
+                    """
+                    <lrm_resource id='%1$s'%2$s><lrm_rsc_op id='%1$s_last_0' operation='%3$s'
+                      call-id='1' rc-code='%4$s' op-status='0'
+                      interval='0' transition-key='1:1:0:x'
+                        op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'/></lrm_resource>
+                    """,
+                    one.group(1),
+                    AGENT,
+                    requireNonNullElse(one.group(2), "start"),
+                    requireNonNullElse(one.group(3), "0")))
             .collect(Collectors.joining());
-    return """
-    <node_state id='%1$s' uname='%1$s' in_ccm='true' crmd='online' join='member' expected='member'>
-    <lrm id='%1$s'><lrm_resources>%2$s</lrm_resources></lrm></node_state>
-    """
-        .formatted(node, entries);
+    return String.format(
+        Locale.ROOT,
+        """
+        <node_state id='%1$s' uname='%1$s' in_ccm='true' crmd='online' join='member'
+          expected='member'>
+        <lrm id='%1$s'><lrm_resources>%2$s</lrm_resources></lrm></node_state>
+        """,
+        node,
+        entries);
   }
 }
