@@ -10,7 +10,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Confirmation;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;

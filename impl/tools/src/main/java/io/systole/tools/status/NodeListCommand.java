@@ -6,7 +6,6 @@ import io.systole.admin.status.NodeList;
 import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

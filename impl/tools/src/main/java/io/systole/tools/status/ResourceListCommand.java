@@ -8,7 +8,6 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import java.util.stream.Collectors;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

@@ -6,7 +6,6 @@ import io.systole.admin.status.ResourceDefinition;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.xml.Xml;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 

@@ -18,7 +18,6 @@ import io.systole.tools.cib.CibCommands;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.util.Optional;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;

@@ -12,7 +12,6 @@ import io.systole.tools.ReadingCommand;
 import io.systole.tools.simulate.CibSource;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
