@@ -95,6 +95,9 @@ final class ActionForm {
             });
         Pairs.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
+      } else if (!asks() && !field.isArgument() && visit.value(name).isEmpty()) {
+        // A link leaves out the default that its form then sends.
+        field.choices().stream().findFirst().ifPresent(standard -> values.put(name, standard));
       } else {
         values.putAll(
             name,
