@@ -362,7 +362,8 @@ class ConsoleBrowserTest {
   @Order(10)
   void namesAndOutputWithMarkupStayText() throws Exception {
     Page page = saved(SavedClusters.failing());
-    assertThat(page.locator("h1")).containsText("db is down: its start failed");
+    // A failed start counts as active until its stop.
+    assertThat(page.locator("h1")).containsText("db is active too often: on alpha, <script>");
     assertThat(page.locator(".node h2").first()).hasText(SavedClusters.MARKUP);
     Chromium.inspect(page, "failing");
     page.locator(".node h2 a").first().click();
