@@ -96,7 +96,7 @@ public final class ClusterEdits {
 
   private ClusterEdits() {}
 
-  /** The meaning of a value of the field {@code scope}. */
+  /** Parses a value of the field {@code scope}. */
   public static SetOptions.Scope scope(String choice) {
     return switch (choice) {
       case "resource-defaults" -> SetOptions.Scope.RESOURCE_DEFAULTS;

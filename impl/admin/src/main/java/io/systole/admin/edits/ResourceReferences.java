@@ -96,7 +96,7 @@ final class ResourceReferences {
     SharedParts.keep(draft);
   }
 
-  /** Removes all that names a part of an element which the draft no longer has. */
+  /** Removes the references to those parts of {@code former} that the draft lacks. */
   static void removeVanished(Draft draft, Element former) throws AdminException {
     remove(
         draft,

@@ -53,7 +53,7 @@ public final class ActionType {
     return described.fields();
   }
 
-  /** Whether it needs the field {@link #CONFIRM}. */
+  /** Whether the client has to send the node's name in the field {@link #CONFIRM}. */
   public boolean needsConfirmation() {
     return described.equals(ControlActions.FENCE);
   }

@@ -90,7 +90,7 @@ public final class CurrentConfiguration implements AutoCloseable {
         reread();
       }
     } catch (InterruptedException e) {
-      LOG.fine(file + " is no longer watched");
+      LOG.fine("the watch of " + file + " ends");
     }
   }
 
