@@ -217,9 +217,7 @@ final class Outages {
     cluster.story().told("OUTAGE all nodes return");
     cluster.network().heal();
     switchAllOn();
-    if (isFencingPending()) {
-      endFencingLoop();
-    }
+
     checks.await("a fencing is pending", () -> absent().isEmpty() && !isFencingPending());
     checks.nothingIsLost(votes.listed());
     checks.carriesOn(votes.listed());
@@ -231,18 +229,6 @@ final class Outages {
     run.power().keepOff(Sets.difference(cluster.network().names(), votes.listed()));
     absent().forEach(node -> run.power().restore(run.node(node.value())));
     run.runFor(SETTLING.plus(site.fencingTakes()));
-  }
-
-  /**
-   * A node that joins before its switch acts is fenced without end, as limits.md says. This is the
-   * remedy of the manual.
-   */
-  private void endFencingLoop() {
-    cluster.story().told("OUTAGE the administrator keeps fenced nodes off");
-    run.power().keepOff(cluster.network().names());
-    run.runFor(SETTLING.plus(site.fencingTakes().multipliedBy(2)));
-    checks.await("a fencing of an absent node is pending", () -> !isFencingPending());
-    switchAllOn();
   }
 
   private boolean isFencingPending() {

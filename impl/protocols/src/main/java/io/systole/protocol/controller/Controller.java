@@ -6,6 +6,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.ComposedMachine;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.election.Election;
@@ -21,7 +22,6 @@ import io.systole.protocol.join.JoinTimer;
 import io.systole.protocol.operations.Ledger;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.transition.Transition;
-import java.util.Iterator;
 import java.util.Optional;
 
 /**
@@ -167,7 +167,10 @@ public final class Controller
       MissingControllers.confirmed(step, sender);
     }
     Optional<Epoch> missed = missedRound(step, sender, message);
-    step.stepJoin(new JoinEvent.MessageDelivered(sender, message));
+    step.stepJoin(
+        message instanceof JoinMessage.JoinRequest request && step.bars(sender)
+            ? new JoinEvent.RequestDeclined(sender, request, Admission.REASON)
+            : new JoinEvent.MessageDelivered(sender, message));
     missed.ifPresent(round -> step.stepJoin(new JoinEvent.RoundWanted(round)));
     if (message instanceof JoinMessage.JoinAck ack) {
       LeadershipRules.acknowledged(step, ack, said.keepers());
@@ -251,7 +254,8 @@ public final class Controller
         round.ifPresent(epoch -> step.stepJoin(new JoinEvent.SynchroniseFailed(epoch)));
       }
       case SCHEDULER -> SchedulerRequests.lost(step);
-      case EXECUTOR, FENCER, ATTRIBUTES -> {}
+      case FENCER -> step.changeAdmission(old -> old.abandoned(old.awaited().keySet()));
+      case EXECUTOR, ATTRIBUTES -> {}
     }
   }
 
@@ -305,6 +309,7 @@ public final class Controller
   private static void settle(StepContext step) {
     EarlyFencing.settle(step);
     remember(step);
+    JoinEffectHandler.admitReleased(step);
     VoteHandover.settle(step);
     // This may open an epoch, which the election receives like any other.
     LeadershipRules.beginAnew(step);
@@ -329,16 +334,12 @@ public final class Controller
     if (offer.isEmpty() || view.isEmpty()) {
       return;
     }
-    NodeTracker presence = step.state().nodes();
-    Iterator<NodeName> members = view.get().members().iterator();
-    boolean known =
-        members.hasNext()
-            && presence.lastMember().getOrDefault(members.next(), 0L) >= offer.get().number();
-    if (!known) {
-      RestlessNodes.present(step, view.get().members());
-      presence = step.state().nodes();
-      step.set(
-          step.state().withNodes(presence.members(offer.get().number(), view.get().members())));
+    long epoch = offer.get().number();
+    if (step.state().nodes().lastMember().getOrDefault(step.self(), 0L) < epoch) {
+      ImmutableSortedSet<NodeName> admitted =
+          SortedCollections.only(view.get().members(), node -> !step.bars(node));
+      RestlessNodes.present(step, admitted);
+      step.set(step.state().withNodes(step.state().nodes().members(epoch, admitted)));
     }
   }
 }

@@ -154,6 +154,8 @@ final class DcLifecycle {
       edits.addAll(NodeListing.withoutOtherStates(cib, node, id));
       if (confirmed.contains(node)) {
         edits.add(NodeStates.member(id, node));
+      } else if (step.bars(node) && step.state().nodes().isFenced(node)) {
+        edits.addAll(NodeStates.fenced(id, node));
       } else {
         edits.add(NodeStates.leftBehind(id, node));
         // The scheduler does not fence a node that is shutting down, and this one takes no orders.

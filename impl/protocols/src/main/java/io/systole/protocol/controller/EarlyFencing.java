@@ -37,7 +37,10 @@ public record EarlyFencing(
       step.set(
           step.state()
               .withEarlyFencing(new EarlyFencing(round.get().number(), request, Optional.empty())));
-      request.ifPresent(fence -> step.emit(new ControllerEffect.FenceEarly(fence)));
+      request.ifPresent(fence -> {
+        step.changeAdmission(old -> old.requested(fence.target(), fence.epoch().number()));
+        step.emit(new ControllerEffect.FenceEarly(fence));
+      });
     }
   }
 
@@ -60,6 +63,7 @@ public record EarlyFencing(
 
   /** The fencer knows of another fencing of the node, so the plan decides. */
   static void declined(StepContext step, ControllerEvent.EarlyFencingDeclined declined) {
+    step.changeAdmission(old -> old.answered(declined.target(), declined.epoch().number()));
     if (declined.epoch().number() == of(step).epoch) {
       release(step);
       FencingEffectHandler.askAgain(step, declined.target()::equals);

@@ -16,6 +16,7 @@ import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -97,6 +98,7 @@ final class FencingEffectHandler {
   /** The fencer has not answered. The next plan asks it again. */
   static void overdue(StepContext step, NodeName target) {
     forget(step, target);
+    step.changeAdmission(old -> old.abandoned(List.of(target)));
     SchedulerRequests.due(step, "the fencing of " + target + " did not end in time");
   }
 
@@ -160,8 +162,12 @@ final class FencingEffectHandler {
 
   private static void ask(StepContext step, NodeName target, PlannedFencing fencing) {
     GraphAction action = fencing.action();
-    if (!step.state().daemons().has(Service.FENCER)) {
+    // A barred node has a request that counts.
+    if (!step.state().daemons().has(Service.FENCER) || step.bars(target)) {
       return;
+    }
+    if (action.fences()) {
+      step.changeAdmission(old -> old.requested(target, step.state().seen().number()));
     }
     String planned =
         action
@@ -191,12 +197,17 @@ final class FencingEffectHandler {
     NodeName target = ended.target();
     long asOf = ended.epoch().number();
     boolean down = ended.succeeded() && !ended.action().equals(ON);
+    if (!ended.action().equals(ON)) {
+      step.changeAdmission(old -> old.answered(target, asOf));
+    }
     if (down && !step.state().nodes().counts(target, asOf)) {
+      step.changeAdmission(old -> old.overtakenBy(target));
       step.refuse(ControllerRefusal.STALE_FENCING);
       return;
     }
     if (down) {
       succeeded(step, target, asOf);
+      JoinEffectHandler.admitReleased(step);
       LeadershipRules.beginAnew(step);
     } else if (!ended.succeeded() && !isDown(step, target)) {
       step.set(step.state().withNodes(step.state().nodes().fencingFailed(target)));

@@ -1,6 +1,8 @@
 package io.systole.protocol.controller;
 
 import io.systole.kernel.Epoch;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.View;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.join.JoinEvent;
@@ -18,17 +20,31 @@ final class JoinEffectHandler {
       case JoinEffect.Synchronise synchronise -> synchronise(step, synchronise);
       case JoinEffect.WriteHistory write -> MemberOperations.askHistory(step, write.epoch());
       case JoinEffect.CompleteJoin complete -> DcLifecycle.begin(step, complete);
-      case JoinEffect.CallElection _ -> {
-        DcLifecycle.stop(step);
-        step.stepElection(new ElectionEvent.ElectionCalled());
-      }
+      case JoinEffect.CallElection _ -> callElection(step);
       case JoinEffect.StartTimer start -> step.startTimer(kind(start.timer()));
       case JoinEffect.CancelTimer cancel -> step.cancel(kind(cancel.timer()));
     }
   }
 
+  /**
+   * Lets a barred node in. The fencing may just have reset it, and a round must not count it as a
+   * member then. An election needs its vote, or a view without it.
+   */
+  static void admitReleased(StepContext step) {
+    if (step.state().dc().isPresent() && step.state().nodes().admission().anyReleased()) {
+      callElection(step);
+    }
+  }
+
+  private static void callElection(StepContext step) {
+    DcLifecycle.stop(step);
+    step.stepElection(new ElectionEvent.ElectionCalled());
+  }
+
   private static void openEpoch(StepContext step, Epoch epoch) {
     DcLifecycle.stop(step);
+    View view = step.state().join().view().orElseThrow();
+    step.changeAdmission(old -> old.opened(SortedCollections.without(view.members(), step.self())));
     step.emit(new ControllerEffect.AnnounceEpoch(epoch));
   }
 

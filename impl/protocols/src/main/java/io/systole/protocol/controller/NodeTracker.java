@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param fencingFailures how often in a row each node could not be fenced
  * @param recent how often the cluster has fenced each node lately, until that node has taken part
  *     in a round
+ * @param admission of nodes that return during their fencing
  */
 public record NodeTracker(
     long since,
@@ -30,7 +31,8 @@ public record NodeTracker(
     ImmutableSortedSet<NodeName> awaited,
     ImmutableSortedSet<NodeName> givenUp,
     ImmutableSortedMap<NodeName, Integer> fencingFailures,
-    ImmutableSortedMap<NodeName, Integer> recent) {
+    ImmutableSortedMap<NodeName, Integer> recent,
+    Admission admission) {
 
   /** Nothing is remembered. */
   public static final NodeTracker NONE =
@@ -41,7 +43,8 @@ public record NodeTracker(
           ImmutableSortedSet.of(),
           ImmutableSortedSet.of(),
           ImmutableSortedMap.of(),
-          ImmutableSortedMap.of());
+          ImmutableSortedMap.of(),
+          Admission.OPEN);
 
   /** Whether a success of a fencing that was asked for in the epoch {@code asOf} counts now. */
   public boolean counts(NodeName node, long asOf) {
@@ -69,7 +72,8 @@ public record NodeTracker(
         awaited,
         givenUp,
         ImmutableSortedMap.copyOf(failures),
-        recent);
+        recent,
+        admission.abandoned(members));
   }
 
   /** Whether the node's controller was missed, and has not confirmed a join since. */
@@ -80,7 +84,8 @@ public record NodeTracker(
   NodeTracker awaiting(NodeName node) {
     ImmutableSortedSet<NodeName> nodes =
         ImmutableSortedSet.<NodeName>naturalOrder().addAll(awaited).add(node).build();
-    return new NodeTracker(since, lastMember, fencings, nodes, givenUp, fencingFailures, recent);
+    return new NodeTracker(
+        since, lastMember, fencings, nodes, givenUp, fencingFailures, recent, admission);
   }
 
   NodeTracker givingUp(NodeName node) {
@@ -92,7 +97,8 @@ public record NodeTracker(
         ImmutableSortedSet.copyOf(Sets.difference(awaited, one)),
         ImmutableSortedSet.copyOf(Sets.union(givenUp, one)),
         fencingFailures,
-        recent);
+        recent,
+        admission);
   }
 
   /** Only {@code missing} nodes can still be awaited or given up. */
@@ -104,14 +110,22 @@ public record NodeTracker(
         SortedCollections.only(awaited, missing),
         SortedCollections.only(givenUp, missing),
         fencingFailures,
-        recent);
+        recent,
+        admission);
   }
 
   NodeTracker fencingFailed(NodeName node) {
     TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);
     failures.merge(node, 1, Integer::sum);
     return new NodeTracker(
-        since, lastMember, fencings, awaited, givenUp, ImmutableSortedMap.copyOf(failures), recent);
+        since,
+        lastMember,
+        fencings,
+        awaited,
+        givenUp,
+        ImmutableSortedMap.copyOf(failures),
+        recent,
+        admission);
   }
 
   /** A fencing of the node that was asked for in the epoch {@code asOf} has succeeded. */
@@ -127,11 +141,18 @@ public record NodeTracker(
         awaited,
         givenUp,
         ImmutableSortedMap.copyOf(failures),
-        recent);
+        recent,
+        admission);
   }
 
   NodeTracker fencedLately(ImmutableSortedMap<NodeName, Integer> counts) {
-    return new NodeTracker(since, lastMember, fencings, awaited, givenUp, fencingFailures, counts);
+    return new NodeTracker(
+        since, lastMember, fencings, awaited, givenUp, fencingFailures, counts, admission);
+  }
+
+  NodeTracker with(Admission next) {
+    return new NodeTracker(
+        since, lastMember, fencings, awaited, givenUp, fencingFailures, recent, next);
   }
 
   NodeTracker withoutFailures(NodeName node) {
@@ -142,6 +163,7 @@ public record NodeTracker(
         awaited,
         givenUp,
         SortedCollections.without(fencingFailures, node),
-        recent);
+        recent,
+        admission);
   }
 }

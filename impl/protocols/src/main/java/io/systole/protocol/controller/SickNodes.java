@@ -106,7 +106,7 @@ final class SickNodes {
       return own.orElse(written);
     }
     if (view.members().contains(node)) {
-      return "its controller did not complete the join";
+      return step.bars(node) ? Admission.REASON : "its controller did not complete the join";
     }
     return presence.isMissing(node) ? "its controller is missing" : "";
   }

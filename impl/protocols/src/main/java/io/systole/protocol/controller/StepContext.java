@@ -146,6 +146,15 @@ final class StepContext {
     state.dc().ifPresent(dc -> state = state.withDc(change.apply(dc)));
   }
 
+  void changeAdmission(UnaryOperator<Admission> change) {
+    state = state.withNodes(state.nodes().with(change.apply(state.nodes().admission())));
+  }
+
+  /** Whether this node leads a round that leaves the other node out. */
+  boolean bars(NodeName node) {
+    return state.join().round().isPresent() && state.nodes().admission().barred().contains(node);
+  }
+
   LedgerState ledger() {
     return state.dc().map(DcState::ledger).orElse(LedgerState.CLOSED);
   }

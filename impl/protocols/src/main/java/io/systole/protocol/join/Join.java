@@ -5,6 +5,7 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import java.util.Optional;
 
 /**
  * The join sequence: before the DC decides anything, all members have one CIB and have reported
@@ -48,6 +49,8 @@ public final class Join implements Machine<JoinState, JoinEvent, JoinEffect> {
       case JoinEvent.CibLost _ -> member.cibLost(state);
       case JoinEvent.MessageDelivered delivered ->
           messageDelivered(state, delivered.sender(), delivered.message());
+      case JoinEvent.RequestDeclined(var sender, var request, String reason) ->
+          coordinator.requested(state, sender, request, Optional.of(reason));
       case JoinEvent.Synchronised synchronised ->
           coordinator.synchronised(state, synchronised.epoch());
       case JoinEvent.SynchroniseFailed failed ->

@@ -78,6 +78,23 @@ final class JoinCoordinator {
   /** Spec: Join!ReceiveRequest. */
   Step<JoinState, JoinEffect> requested(
       JoinState state, NodeName sender, JoinMessage.JoinRequest request) {
+    Optional<String> objection =
+        request.version() == constants.version()
+            ? Optional.empty()
+            : Optional.of(
+                "controllers speak version "
+                    + constants.version()
+                    + " here, and this one speaks "
+                    + request.version());
+    return requested(state, sender, request, objection);
+  }
+
+  /** Spec: Join!ReceiveRequest, where another version stands for any objection. */
+  Step<JoinState, JoinEffect> requested(
+      JoinState state,
+      NodeName sender,
+      JoinMessage.JoinRequest request,
+      Optional<String> objection) {
     if (state.round().isEmpty()) {
       return Step.refuse(state, JoinRefusal.NOT_DC);
     }
@@ -88,15 +105,10 @@ final class JoinCoordinator {
     if (round.phase(sender) != JoinPhase.WELCOMED) {
       return Step.refuse(state, JoinRefusal.NOT_WELCOMED);
     }
-    if (request.version() != constants.version()) {
-      String reason =
-          "controllers speak version "
-              + constants.version()
-              + " here, and this one speaks "
-              + request.version();
+    if (objection.isPresent()) {
       return integrate(
           state.leading(round.move(sender, JoinPhase.NONE)),
-          new JoinEffect.Say(new JoinMessage.JoinNack(round.epoch(), sender, reason)));
+          new JoinEffect.Say(new JoinMessage.JoinNack(round.epoch(), sender, objection.get())));
     }
     return integrate(state.leading(round.integrate(sender, request.cib())));
   }

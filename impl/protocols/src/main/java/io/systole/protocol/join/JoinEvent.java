@@ -29,6 +29,10 @@ public sealed interface JoinEvent {
   /** A message arrived in agreed order, maybe one's own. */
   record MessageDelivered(NodeName sender, JoinMessage message) implements JoinEvent {}
 
+  /** A request arrived from a node that the DC leaves out of its round. */
+  record RequestDeclined(NodeName sender, JoinMessage.JoinRequest request, String reason)
+      implements JoinEvent {}
+
   /** All replicas have the CIB that was chosen in the round {@code epoch}. */
   record Synchronised(Epoch epoch) implements JoinEvent {}
 

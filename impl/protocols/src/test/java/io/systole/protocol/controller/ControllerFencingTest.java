@@ -112,12 +112,9 @@ class ControllerFencingTest {
     cluster.crash(2);
     cluster.restartController(2, 2);
     assertEquals("member", state(cluster.cib.root(), 2, "expected"));
-    Optional<Refusal> refusal =
-        cluster
-            .at(1)
-            .happen(
-                new ControllerEvent.FenceEnded(new Epoch(2, node(1)), node(2), "off", true, ""));
-    assertEquals(Optional.of(ControllerRefusal.STALE_FENCING), refusal);
+    cluster.happen(
+        1, new ControllerEvent.FenceEnded(new Epoch(2, node(1)), node(2), "off", true, ""));
+    assertFalse(cluster.at(1).state().nodes().isFenced(node(2)));
     assertEquals("member", state(cluster.cib.root(), 2, "expected"));
   }
 
