@@ -175,12 +175,17 @@ ReceiveRequestOutcome(self, s, from, m) ==
   ELSE IF Phase(The(s.round), from) # "WELCOMED" THEN "NOT_WELCOMED"
   ELSE "Taken"
 
+(* The DC leaves the sender out of its round: for its version, or during its fencing. *)
+RequestDeclined(self, s, from, m) ==
+  Guarded(ReceiveRequestOutcome(self, s, from, m), s,
+    Integrate(self, s, Move(The(s.round), {from}, "NONE"), <<Say(Nack(The(s.round).epoch, from))>>))
+
 ReceiveRequest(self, s, from, m, version) ==
   LET round == The(s.round)
       held == [n \in DOMAIN round.held \cup {from} |-> IF n = from THEN m.held ELSE round.held[n]]
   IN Guarded(ReceiveRequestOutcome(self, s, from, m), s,
        IF m.version # version
-       THEN Integrate(self, s, Move(round, {from}, "NONE"), <<Say(Nack(round.epoch, from))>>)
+       THEN RequestDeclined(self, s, from, m)
        ELSE Integrate(self, s, Move([round EXCEPT !.held = held], {from}, "INTEGRATED"), <<>>))
 
 (* ReceiveConfirm, at the DC *)
@@ -382,6 +387,7 @@ Step(self, s, event, version) ==
     [] event.type = "CibTold" -> CibTold(self, s, event.held, version)
     [] event.type = "CibLost" -> CibLost(self, s)
     [] event.type = "MessageDelivered" -> Receive(self, s, event.from, event.message, version)
+    [] event.type = "RequestDeclined" -> RequestDeclined(self, s, event.from, event.message)
     [] event.type = "Synchronised" -> Synchronised(self, s, event.epoch)
     [] event.type = "SynchroniseFailed" -> SynchroniseFailed(self, s, event.epoch)
     [] event.type = "HistoryWritten" -> SendConfirm(self, s, event.epoch)

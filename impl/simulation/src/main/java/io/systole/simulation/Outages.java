@@ -217,7 +217,6 @@ final class Outages {
     cluster.story().told("OUTAGE all nodes return");
     cluster.network().heal();
     switchAllOn();
-
     checks.await("a fencing is pending", () -> absent().isEmpty() && !isFencingPending());
     checks.nothingIsLost(votes.listed());
     checks.carriesOn(votes.listed());

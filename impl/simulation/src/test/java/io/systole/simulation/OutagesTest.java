@@ -11,9 +11,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A sample of {@code ci/simulate survivors}, with each kind of quorum. */
 class OutagesTest {
 
+  /** In this schedule nodes boot and join before their fencing acts. */
+  private static final long EARLY_RETURN = 19;
+
   static LongStream seeds() {
-    return LongStream.range(
-        0, Site.Quorum.values().length * (Boolean.getBoolean("systole.all") ? 20L : 1L));
+    long count = Site.Quorum.values().length * (Boolean.getBoolean("systole.all") ? 20L : 1L);
+    return LongStream.concat(LongStream.range(0, count), LongStream.of(EARLY_RETURN)).distinct();
   }
 
   @ParameterizedTest

@@ -86,10 +86,7 @@ public record JoinBinding(Names names) implements Binding<JoinState, JoinEvent, 
       case JoinEvent.MessageDelivered(NodeName sender, JoinMessage message) ->
           Tla.record("type", type, "from", names.node(sender), "message", message(message));
       case JoinEvent.RequestDeclined(NodeName sender, JoinMessage.JoinRequest request, _) ->
-          // The specification declines a request for its version. No controller has the version 0.
-          event(
-              new JoinEvent.MessageDelivered(
-                  sender, new JoinMessage.JoinRequest(request.epoch(), request.cib(), 0)));
+          Tla.record("type", type, "from", names.node(sender), "message", message(request));
       case JoinEvent.Synchronised(Epoch epoch) ->
           Tla.record("type", type, "epoch", names.epoch(epoch));
       case JoinEvent.SynchroniseFailed(Epoch epoch) ->

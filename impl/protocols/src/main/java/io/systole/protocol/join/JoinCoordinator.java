@@ -89,7 +89,7 @@ final class JoinCoordinator {
     return requested(state, sender, request, objection);
   }
 
-  /** Spec: Join!ReceiveRequest, where another version stands for any objection. */
+  /** With an objection, this is {@code RequestDeclined} of the specification. */
   Step<JoinState, JoinEffect> requested(
       JoinState state,
       NodeName sender,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The node n2 returns while its fencing is under way. */
 class AdmissionTest {
 
-  private final TestCluster cluster = running();
+  private TestCluster cluster = running();
   private long boots = 1;
 
   @BeforeEach
@@ -46,14 +46,62 @@ class AdmissionTest {
     assertNoFurtherFencing();
   }
 
-  @Test
-  void theFencingOfABarredNodeCountsAlsoBeforeTheEngineMissesIt() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theFencingOfABarredNodeCountsAlsoBeforeTheEngineMissesIt(boolean twoNodes) {
+    if (twoNodes) {
+      TestCluster pair = new TestCluster(2);
+      pair.scheduler = cluster.scheduler;
+      cluster = pair.start(1, 2);
+    }
     Epoch request = barred();
     cluster.paused.add(node(2));
     end(request, true);
     cluster.crash(2);
     assertEquals("down", state(cluster.cib.root(), 2, "expected"));
     assertNoFurtherFencing();
+  }
+
+  @Test
+  void anEarlyRequestBarsItToo() {
+    cluster = EarlyFencingTest.with("batch-limit", "0");
+    cluster.scheduler = _ -> TestGraphs.graph();
+    end(barred(), true);
+    assertTrue(isMember());
+  }
+
+  @Test
+  void aJoinUnderAnotherDcMakesTheFencingWorthless() {
+    Epoch request = barred();
+    cluster
+        .nodes
+        .values()
+        .forEach(each -> each.happen(new ControllerEvent.EpochSeen(new Epoch(50, node(3)))));
+    cluster.formView();
+    assertEquals(node(3), cluster.dc().name);
+    end(request, true);
+    assertFalse(cluster.at(1).state().nodes().isFenced(node(2)));
+  }
+
+  @Test
+  void anAbsentNodeIsFencedAnewInEachRound() {
+    barred();
+    cluster.crash(2);
+    cluster.story.clear();
+    cluster.formView();
+    assertTrue(cluster.story.toString().contains("has n2 fenced"), cluster.story::toString);
+  }
+
+  @Test
+  void theEndOfAnUnfencingDoesNotLetItIn() {
+    cluster.happen(1, new ControllerEvent.FenceEnded(barred(), node(2), "on", true, ""));
+    assertFalse(isMember());
+  }
+
+  @Test
+  void itJoinsWhenTheFencerDeclinesTheRequest() {
+    cluster.happen(1, new ControllerEvent.EarlyFencingDeclined(barred(), node(2)));
+    assertTrue(isMember());
   }
 
   @Test
@@ -64,6 +112,7 @@ class AdmissionTest {
     cluster.formView();
     assertFalse(isMember());
     assertEquals("down", state(cluster.cib.root(), 2, "expected"));
+    assertEquals("down", state(cluster.cib.root(), 2, "join"));
     end(second, true);
     assertTrue(isMember());
     assertNoFurtherFencing();

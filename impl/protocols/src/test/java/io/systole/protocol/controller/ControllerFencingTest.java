@@ -112,8 +112,10 @@ class ControllerFencingTest {
     cluster.crash(2);
     cluster.restartController(2, 2);
     assertEquals("member", state(cluster.cib.root(), 2, "expected"));
-    cluster.happen(
-        1, new ControllerEvent.FenceEnded(new Epoch(2, node(1)), node(2), "off", true, ""));
+    var late = new ControllerEvent.FenceEnded(new Epoch(2, node(1)), node(2), "off", true, "");
+    // The first such result is noted for the node's admission, so that step is no refusal.
+    cluster.happen(1, late);
+    assertEquals(Optional.of(ControllerRefusal.STALE_FENCING), cluster.at(1).happen(late));
     assertFalse(cluster.at(1).state().nodes().isFenced(node(2)));
     assertEquals("member", state(cluster.cib.root(), 2, "expected"));
   }

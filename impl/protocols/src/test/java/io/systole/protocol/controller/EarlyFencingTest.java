@@ -82,7 +82,7 @@ class EarlyFencingTest {
     return cluster.story.stream().filter(line -> line.equals(FENCE) || line.equals(PLAN)).toList();
   }
 
-  private static TestCluster with(String option, String value) {
+  static TestCluster with(String option, String value) {
     TestCluster cluster = WebService.running();
     Element options =
         Element.of("cluster_property_set", "id", "set")
