@@ -15,6 +15,8 @@ final class Eras {
   /** The other replicas have to fetch and write a restored store within this time. */
   static final Duration LIMIT = Duration.ofMinutes(10);
 
+  private static final int SPREAD = 1 << 20;
+
   private static final String UNFINISHED =
       " The change is on this node, and takes effect when its replica serves again.";
 
@@ -43,8 +45,10 @@ final class Eras {
             .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
             .setEpochMillis(millis)
             .build();
-    // Of two eras that begin without knowledge of each other the later one wins.
-    long era = Math.max(Roster.hellos(beats).newest().getEra() + 1, millis);
+    // Of two eras that begin without knowledge of each other the later one wins, if the clocks are
+    // right. If they are behind, chance keeps the two apart.
+    long next = Roster.hellos(beats).newest().getEra() + 1 + Math.floorMod(world.draw(), SPREAD);
+    long era = Math.max(next, millis);
     CompletableFuture<Long> revision = new CompletableFuture<>();
     begun = Optional.of(new Begun(world.now(), revision));
     replication.step(new StoreEvent.EraBegun(era, jump, outlook.reason().isPresent(), contents));

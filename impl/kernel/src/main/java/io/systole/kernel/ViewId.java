@@ -9,7 +9,7 @@ import java.util.Optional;
  * Names a view. Two views that differ in anything have different ids, on whichever side of a
  * partition they arose.
  *
- * @param number grows from view to view on each node, within an era
+ * @param number grows from view to view within an era, as long as a process stays in its group
  * @param creator the node that formed the view, which distinguishes the sides of a partition
  * @param era how often the number has passed the range of a {@code long}. Only Corosync's ring
  *     sequence, which has 64 bits itself, gets so far

@@ -16,16 +16,6 @@ import java.util.stream.Collectors;
 /** Injects faults until it is stopped, and then repairs them all. */
 final class Chaos {
 
-  /** How far clocks are set: by what a time server mends, a wrong time zone, a wrong date. */
-  private static final ImmutableList<Duration> CLOCK_STEPS =
-      ImmutableList.of(
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(-5),
-          Duration.ofHours(1),
-          Duration.ofHours(-1),
-          Duration.ofDays(1),
-          Duration.ofDays(-1));
-
   /** The shapes of a network partition. */
   private enum Parting {
     /** Any from any others. */
@@ -96,7 +86,6 @@ final class Chaos {
     cluster.network().heal();
     for (SimNode node : nodes.values()) {
       node.disk().fill(false);
-      node.setClock(Duration.ZERO);
       if (node.isUp()) {
         resume(node);
       }
@@ -237,10 +226,8 @@ final class Chaos {
   }
 
   private void stepClock(SimNode node, Draws own) {
-    Duration step = CLOCK_STEPS.get(own.below(CLOCK_STEPS.size()));
-    cluster.story().told("the clock of " + node.name() + " is set by " + step);
-    node.setClock(step);
-    later(own.seconds(5, 60), () -> node.setClock(Duration.ZERO));
+    node.clock().jump(own);
+    cluster.story().told("the clock of " + node.name() + " is set to " + node.clock());
   }
 
   private void awhile(Consumer<Boolean> condition, Draws own) {

@@ -29,16 +29,8 @@ record Cluster(
     SortedMap<NodeName, RemoteNode> remotes,
     Map<InetSocketAddress, SimulatedDatagrams> datagrams) {
 
-  /** 2026-01-01, from which virtual time counts. */
-  private static final long EPOCH_MILLIS = 1_767_225_600_000L;
-
   /** The draws of a concern. */
   Draws draws(RandomStream concern) {
     return chances.of(concern);
-  }
-
-  /** The right time, in milliseconds since 1970. */
-  long clockMillis() {
-    return EPOCH_MILLIS + network.time().now().toMillis();
   }
 }

@@ -62,7 +62,7 @@ final class Daemon implements RoleContext, Platform {
     this.node = node;
     this.cluster = node.cluster();
     this.kind = kind;
-    this.incarnation = node.nextNumber();
+    this.incarnation = node.nextIncarnation();
     this.identity = identity;
     this.program = program;
     this.process = cluster.network().engine(node.name(), kind.word());
@@ -236,7 +236,12 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public long nowMillis() {
-    return node.clockMillis();
+    return node.clock().millis();
+  }
+
+  @Override
+  public Duration elapsed() {
+    return cluster.network().time().now();
   }
 
   @Override

@@ -15,5 +15,7 @@ enum RandomStream {
   /** The requests of administrators. */
   CLIENTS,
   /** Which fault stays, and where. */
-  SICKNESS
+  SICKNESS,
+  /** The time of day at which each node starts. */
+  CLOCKS
 }

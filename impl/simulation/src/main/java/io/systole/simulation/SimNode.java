@@ -49,12 +49,12 @@ final class SimNode implements Machine {
   private final Map<String, Agent> marked = new TreeMap<>();
   private final Map<CibVersion, Epoch> acknowledgements = new TreeMap<>();
   private final Set<Role> withoutEpochs = EnumSet.noneOf(Role.class);
+  private final SimulatedClock clock;
   private final Health health = new Health();
   private final Optional<SimulatedWatchdog> watchdog;
   private Optional<NodeManager> manager = Optional.empty();
   private Handovers handovers = new Handovers();
   private SharedGroups shared = new SharedGroups();
-  private Duration clockStep = Duration.ZERO;
   private Duration diskDelay = Duration.ZERO;
   private Duration socketDelay = Duration.ZERO;
   private Runnable installed = () -> {};
@@ -71,6 +71,8 @@ final class SimNode implements Machine {
     this.cluster = cluster;
     this.name = name;
     this.power = power;
+    this.clock = new SimulatedClock(cluster);
+    clock.jump(cluster.draws(RandomStream.CLOCKS));
     this.disk = new SimulatedDisk(RUN, cluster.draws(RandomStream.DISKS), health);
     int size = cluster.network().names().size();
     this.configuration =
@@ -207,14 +209,13 @@ final class SimNode implements Machine {
     return acknowledgements;
   }
 
-  /** The time that this node's daemons read, in milliseconds since 1970. */
-  long clockMillis() {
-    return cluster.clockMillis() + clockStep.toMillis();
+  SimulatedClock clock() {
+    return clock;
   }
 
-  /** Sets the clock {@code step} away from the right time. Timers are not moved by that. */
-  void setClock(Duration step) {
-    clockStep = step;
+  /** The incarnations of real processes are random. These differ, and have no order either. */
+  long nextIncarnation() {
+    return (nextNumber() * 40_503 % 65_536 + 1) * 1000;
   }
 
   /** From now on a write takes up to {@code most} longer. */

@@ -29,6 +29,7 @@ final class SlowStorm {
           FaultKind.DAEMON_KILL,
           FaultKind.CORE_KILL,
           FaultKind.RESOURCE_FAILURE,
+          FaultKind.CLOCK_STEP,
           FaultKind.CONFIGURATION_CHANGE);
 
   private final long seed;

@@ -25,12 +25,12 @@ import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -48,9 +48,6 @@ final class Membership implements ClusterEngine.Group {
 
   private static final Duration RETRY = Duration.ofMillis(20);
   private static final Duration ANSWER_OVERDUE = Duration.ofSeconds(1);
-
-  /** The first of January 2025, UTC. */
-  private static final Instant QUARTER_CENTURY = Instant.ofEpochSecond(1_735_689_600);
 
   private final CorosyncEngine engine;
   private final String group;
@@ -127,7 +124,7 @@ final class Membership implements ClusterEngine.Group {
       enter(now);
     } else if (isAsking()) {
       wakeAt = now + ANSWER_OVERDUE.toNanos();
-      step(new RingGroupEvent.AnswerOverdue(hundredths()));
+      step(new RingGroupEvent.AnswerOverdue(drawBase()));
     }
   }
 
@@ -291,15 +288,14 @@ final class Membership implements ClusterEngine.Group {
             engine.self(),
             engine.pid(),
             new RingGroup(),
-            RingGroupState.initial(self, hundredths(), System.nanoTime()),
+            RingGroupState.initial(self, drawBase(), System.nanoTime()),
             RingGroupInvariants.ALL,
             Trace.NONE);
     engine.quorum().ifPresent(this::heard);
   }
 
-  /** Hundredths of a second of this century's second quarter; a ring has room for 87 years. */
-  private static long hundredths() {
-    return Duration.between(QUARTER_CENTURY, Instant.now()).toMillis() / 10;
+  private static long drawBase() {
+    return ThreadLocalRandom.current().nextLong(RingGroupState.BASES);
   }
 
   private GroupProcess process(Cpg.Address address) throws CorosyncException {

@@ -23,7 +23,7 @@ import java.util.TreeSet;
  *
  * <p>If all that were there leave before they answer, nobody knows, and those that have asked see
  * it: they receive each other's questions and no answer. After a while the least of them answers
- * itself, and counts from that time on.
+ * itself, and counts from a new base.
  */
 final class JoiningMember {
 

@@ -33,7 +33,7 @@ public sealed interface RingGroupEvent {
   /**
    * Nobody has answered for long.
    *
-   * @param base the time of day, as in {@link RingGroupState#base}
+   * @param base as in {@link RingGroupState#base}
    */
   record AnswerOverdue(long base) implements RingGroupEvent {}
 }

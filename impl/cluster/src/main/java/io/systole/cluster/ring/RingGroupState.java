@@ -38,6 +38,9 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
+  /** The upper half of a ring's numbers is left for counting. */
+  public static final long BASES = RingViews.VIEWS_A_RING / 2;
+
   /** Whether a process has the state that was agreed before it joined. */
   public sealed interface Standing {
 
@@ -62,8 +65,8 @@ public record RingGroupState(
   /**
    * Before the engine lets the process in.
    *
-   * @param base greater than what a former process of the group can have counted to: hundredths of
-   *     a second do
+   * @param base a random number below {@link #BASES}, so that the views differ from those that a
+   *     former process of the group has counted in the same ring
    * @param nonce that no former process of this id asked with
    */
   public static RingGroupState initial(GroupProcess self, long base, long nonce) {

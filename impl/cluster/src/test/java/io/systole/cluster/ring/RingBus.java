@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class RingBus {
   private final List<RingMessage> words = new ArrayList<>();
   private @Nullable Ring ring;
   private long sequence = 4;
-  private long clock = 1000;
+  private final Random bases = new Random(0);
   private long pids = 100;
 
   /** Boots a node, on which no process runs and which is in no ring yet. */
@@ -110,10 +111,13 @@ final class RingBus {
   void settle() {
     for (int round = 0; round < 4; round++) {
       drain();
-      clock += 10;
-      nodes.values().forEach(node -> node.hear(new RingGroupEvent.AnswerOverdue(clock)));
+      nodes.values().forEach(node -> node.hear(new RingGroupEvent.AnswerOverdue(base())));
     }
     drain();
+  }
+
+  private long base() {
+    return bases.nextLong(RingGroupState.BASES);
   }
 
   private void drain() {
@@ -133,7 +137,6 @@ final class RingBus {
   /** Does something at random. */
   void random(Random random, List<String> names) {
     Node node = node(names.get(random.nextInt(names.size())));
-    clock += 10;
     switch (random.nextInt(12)) {
       case 0, 1, 2 -> node.start();
       case 3 -> node.stop();
@@ -150,7 +153,7 @@ final class RingBus {
       }
       case 5 -> node.hearQuorum(new QuorumState(random.nextBoolean(), 1 + random.nextInt(3)));
       case 6 -> node.say(random.nextInt(100));
-      case 7 -> node.hear(new RingGroupEvent.AnswerOverdue(clock));
+      case 7 -> node.hear(new RingGroupEvent.AnswerOverdue(base()));
       default -> {
         for (int i = random.nextInt(6); i > 0 && !queue.isEmpty(); i--) {
           queue.remove().run();
@@ -184,6 +187,9 @@ final class RingBus {
     private boolean paused;
     private boolean answers;
 
+    /** For each process, how many views the node had before it. */
+    private final List<Integer> starts = new ArrayList<>();
+
     Node(String name) {
       this.name = new NodeName(name);
     }
@@ -194,13 +200,14 @@ final class RingBus {
         return;
       }
       GroupProcess process = new GroupProcess(name, ++pids);
-      state = RingGroupState.initial(process, clock, pids * 1000);
+      starts.add(told.size());
+      state = RingGroupState.initial(process, base(), pids * 1000);
       queue.add(() -> {
         RingGroupState before = state;
         if (ring != null && before != null && ring.nodes().contains(name) && isAlive(process)) {
           // The time of its place in the order is what counts.
           state =
-              RingGroupState.initial(process, clock, process.pid() * 1000)
+              RingGroupState.initial(process, base(), process.pid() * 1000)
                   .draft()
                   .waiting(before.waiting())
                   .build();
@@ -265,6 +272,14 @@ final class RingBus {
 
     ImmutableList<View> views() {
       return ImmutableList.copyOf(told);
+    }
+
+    /** The views of each process that the node has had. */
+    List<List<View>> viewsByProcess() {
+      return IntStream.range(0, starts.size())
+          .mapToObj(i ->
+              told.subList(starts.get(i), i + 1 < starts.size() ? starts.get(i + 1) : told.size()))
+          .toList();
     }
 
     View view() {

@@ -134,7 +134,9 @@ final class RingGroupTest {
     assertEquals(bus.node("b").view(), bus.node("c").view());
   }
 
-  /** Whatever comes and goes: views are the same, grow, and differ in their names. */
+  /**
+   * Whatever comes and goes: views are the same, grow in each process, and differ in their names.
+   */
   @Property(tries = 400)
   void allAgree(@ForAll long seed) {
     Random random = new Random(seed);
@@ -150,8 +152,12 @@ final class RingGroupTest {
     for (String name : names) {
       Node node = some.node(name);
       assertEquals(last, node.view(), () -> "seed " + seed + ", node " + name);
-      List<ViewId> ids = node.views().stream().map(View::id).toList();
-      assertEquals(ids.stream().sorted().distinct().toList(), ids, () -> "seed " + seed);
+      List<ViewId> all = node.views().stream().map(View::id).toList();
+      assertEquals(all.stream().distinct().toList(), all, () -> "seed " + seed);
+      for (List<View> views : node.viewsByProcess()) {
+        List<ViewId> ids = views.stream().map(View::id).toList();
+        assertEquals(ids.stream().sorted().toList(), ids, () -> "seed " + seed);
+      }
     }
     TreeMap<ViewId, View> known = new TreeMap<>();
     for (View view : some.allViews()) {

@@ -365,6 +365,6 @@ final class ExecutorShell {
   private long onGrid(long delayMillis) {
     long grid = Math.clamp(delayMillis / GRID_POINTS_PER_INTERVAL, 1, MAX_GRID_MILLIS);
     return LongMath.saturatedAdd(
-        delayMillis, Math.floorMod(-context.platform().nowMillis() - delayMillis, grid));
+        delayMillis, Math.floorMod(-context.platform().elapsed().toMillis() - delayMillis, grid));
   }
 }

@@ -167,7 +167,7 @@ final class RemoteNodes {
 
   /** The wait for a silent node is part of the time in which its failure was not noticed. */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
-    long begun = context.platform().nowMillis();
+    Duration before = context.platform().elapsed();
     return answer.thenApply(one ->
         new AgentResult(
             one.status(),
@@ -175,7 +175,7 @@ final class RemoteNodes {
             one.reason(),
             one.output(),
             one.errors(),
-            Duration.ofMillis(Math.max(0, context.platform().nowMillis() - begun))));
+            context.platform().elapsed().minus(before)));
   }
 
   private CompletableFuture<AgentResult> handOver(String name) {

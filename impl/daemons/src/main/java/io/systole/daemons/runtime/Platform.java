@@ -7,6 +7,7 @@ import io.systole.kernel.Trace;
 import io.systole.node.disk.Disk;
 import io.systole.node.journal.EventJournal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -16,8 +17,11 @@ import java.util.function.Consumer;
  */
 public interface Platform {
 
-  /** The time of day in milliseconds since 1970. It may jump. */
+  /** The time of day in milliseconds since 1970. It may be wrong, and may jump. */
   long nowMillis();
+
+  /** The time since a fixed moment of this boot. It never jumps. */
+  Duration elapsed();
 
   /** A random number from 0 to {@code bound}, which is excluded. */
   long draw(long bound);

@@ -33,7 +33,7 @@ public interface RoleContext {
   /** Names the program that runs: two builds that differ in anything have different ids. */
   String build();
 
-  /** Differs between any two runs of this role on this node, and grows. */
+  /** Differs between any two runs of this role on this node. It has no order. */
   long incarnation();
 
   /** The folder of the image that runs, with {@code agents} in it; none in a test's JVM. */

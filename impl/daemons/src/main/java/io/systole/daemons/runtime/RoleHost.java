@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -290,13 +291,16 @@ public final class RoleHost implements AutoCloseable {
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
+    /** A number in JSON holds each of them exactly. */
+    private static final long INCARNATIONS = 1L << 48;
+
     Context(String role, Surroundings surroundings, EventLoop loop) {
       this(
           role,
           surroundings,
           loop,
           Logs.of(surroundings.configuration().node().value(), role),
-          System.currentTimeMillis());
+          ThreadLocalRandom.current().nextLong(1, INCARNATIONS));
     }
 
     @Override

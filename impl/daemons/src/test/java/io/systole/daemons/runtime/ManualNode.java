@@ -15,6 +15,7 @@ import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,6 +155,11 @@ public final class ManualNode implements RoleContext, Platform {
   @Override
   public long nowMillis() {
     return driver.nowMillis();
+  }
+
+  @Override
+  public Duration elapsed() {
+    return Duration.ofMillis(driver.nowMillis());
   }
 
   @Override

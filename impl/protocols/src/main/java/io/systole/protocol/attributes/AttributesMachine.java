@@ -151,9 +151,8 @@ public final class AttributesMachine
   }
 
   /**
-   * An incarnation is a time. If the clock was set back, the peers have a greater one of an earlier
-   * process and refuse all changes. So this process takes the next one. Spec:
-   * Attributes!Overtaking.
+   * An incarnation is random. If the peers have a greater one of an earlier process, they refuse
+   * all changes. So this process takes the next one. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
