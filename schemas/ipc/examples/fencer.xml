@@ -6,6 +6,8 @@
   <reply id="2" status="ok"><fenced id="17@node1" target="node2" action="reboot" status="ok" client-node="node1" client="my-script" started="1767225600" reason="" executor="node3" finished="1767225603"/></reply>
   <request id="4"><fence-history/></request>
   <reply id="4" status="ok"><fence-operations><fenced id="18@node1" target="node2" action="off" status="pending" client-node="node1" client="controller" started="1767225700" epoch="4" coordinator="node1"/></fence-operations></reply>
+  <request id="50"><valid-fencings/></request>
+  <reply id="50" status="ok"><fencing-ages><fencing-age target="node2" action="reboot" began-millis="8200" ended-millis="5100" returned="false"/></fencing-ages></reply>
   <request id="5"><subscribe/></request>
   <reply id="5" status="ok"><subscribed/></reply>
   <request id="6"><register-devices><device id="spare" agent="fence_apc"><param name="ip" value="192.0.2.21"/></device><level target="node2" index="2" devices="spare"/></register-devices></request>

@@ -255,6 +255,18 @@ public final class ClusterClient implements AutoCloseable {
     return request("fencer", Element.of("fence-history"));
   }
 
+  /** Returns the fencings that still count. A fencer of an older release reports none. */
+  public Element fencingAges() throws AdminException {
+    try {
+      return client("fencer").request(Element.of("valid-fencings"));
+    } catch (IpcException e) {
+      if (e.error().code().equals("unknown-request")) {
+        return Element.of("fencing-ages");
+      }
+      throw failed("fencer", e);
+    }
+  }
+
   /** The transient attributes of all nodes. */
   public Element attributes() throws AdminException {
     return request("attributes", Element.of("attributes"));

@@ -57,6 +57,7 @@ public final class RequestRules {
               .put("fence", RequestRule.one(Senders.WRITERS, RequestRules::target))
               .put("clear-fence-history", RequestRule.one(Senders.WRITERS, RequestRules::target))
               .put("fence-history", RequestRule.one(Senders.FILTERED, RequestRules::target))
+              .put("valid-fencings", RequestRule.one(Senders.FILTERED, RequestRules::target))
               .put("fence-devices", RequestRule.one(Senders.FILTERED, RequestRules::known))
               .put("subscribe", STATUS_READERS)
               .buildOrThrow(),

@@ -27,28 +27,50 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
   @Override
   public void connected() {
     fencer.request(Element.of("subscribe"), this);
-    fencer.request(Element.of("fence-history"), this);
   }
 
+  /** The dates in the event are those of another node's clock, so the fencer is asked instead. */
   @Override
   public void event(Element fenced) {
-    if (fenced.attribute("status", "").equals("ok")
-        && !fenced.attribute("action", "").equals("on")) {
-      // The times are those of the node that asked, in whole seconds. A clock that is behind ours
-      // makes the fencing look older, which is safe.
-      long end = Math.max(System.currentTimeMillis() / 1000, seconds(fenced, "finished"));
-      server.fenced(
-          new NodeName(fenced.attribute("target", "")),
-          Duration.ofSeconds(end - seconds(fenced, "started") + 1));
+    if (fenced.attribute("status", "").equals("ok")) {
+      askForAges();
     }
   }
 
-  /** A missed fencing counts only if this node's own clock has timed it. */
+  private void askForAges() {
+    fencer.request(Element.of("valid-fencings"), new Answer(context.platform().elapsed()));
+  }
+
+  /** Passes on the fencings of one answer. */
+  private final class Answer implements RoleLink.ReplyHandler {
+    private final Duration asked;
+
+    Answer(Duration asked) {
+      this.asked = asked;
+    }
+
+    @Override
+    public void replied(Element answer) {
+      // The answer may be as old as the question.
+      Duration delay = context.platform().elapsed().minus(asked);
+      for (Element age : answer.children("fencing-age")) {
+        if (!age.attribute("action", "").equals("on")) {
+          server.fenced(
+              new NodeName(age.attribute("target", "")),
+              delay.plusMillis(Long.parseLong(age.attribute("began-millis", ""))));
+        }
+      }
+    }
+
+    @Override
+    public void failed(IpcException reason) {
+      disconnected(reason);
+    }
+  }
+
   @Override
-  public void replied(Element answer) {
-    answer.children("fenced").stream()
-        .filter(fenced -> fenced.attribute("client-node", "").equals(context.node().value()))
-        .forEach(this::event);
+  public void replied(Element subscribed) {
+    askForAges();
   }
 
   @Override
@@ -59,9 +81,5 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
   @Override
   public void disconnected(IpcException reason) {
     context.log().fine("no news of fencings for now: " + reason.error());
-  }
-
-  private static long seconds(Element fenced, String name) {
-    return Long.parseLong(fenced.attribute(name, "0"));
   }
 }

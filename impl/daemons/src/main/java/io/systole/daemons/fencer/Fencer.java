@@ -36,6 +36,7 @@ import io.systole.protocol.fencing.FencingRecord;
 import io.systole.protocol.fencing.FencingRecords;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
+import io.systole.protocol.fencing.FencingWitness;
 import io.systole.protocol.fencing.MissedFencing;
 import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.fencing.SelfFencing;
@@ -69,6 +70,7 @@ final class Fencer {
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
   private MissedFencing missed = MissedFencing.NONE;
+  private FencingWitness witness = FencingWitness.NONE;
 
   /** The last operation that an administrator has confirmed by hand. */
   private Optional<OperationId> confirmed = Optional.empty();
@@ -129,6 +131,10 @@ final class Fencer {
             request.reply(
                 FencerMessages.history(
                     peers.visible(state().historyAsTold()), state().surroundings().epoch()));
+        case "valid-fencings" ->
+            request.reply(
+                FencerMessages.ages(
+                    witness, peers.visible(state().history()), context.platform().elapsed()));
         case "clear-fence-history" -> {
           peers.clear(ClearedHistory.ended(state().historyAsTold(), body.attribute("target", "")));
           request.reply(Element.of("accepted"));
@@ -276,7 +282,15 @@ final class Fencer {
   }
 
   private Step<FencingState, FencingEffect> local(FencingEvent event, String what) {
-    return machine.step(event, new Cause.Local(what));
+    return step(event, new Cause.Local(what));
+  }
+
+  private Step<FencingState, FencingEffect> step(FencingEvent event, Cause cause) {
+    FencingState before = state();
+    Duration now = context.platform().elapsed();
+    Step<FencingState, FencingEffect> step = machine.step(event, cause);
+    witness = witness.after(new FencingWitness.Change(before, event, step.state(), now));
+    return step;
   }
 
   /** Passes the current time to the machine, which dates its records with it. */
@@ -330,7 +344,7 @@ final class Fencer {
         after,
         () -> {
           reportTime();
-          machine.step(new FencingEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
+          step(new FencingEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
         });
   }
 
@@ -385,7 +399,7 @@ final class Fencer {
       if (decoded instanceof FencingMessage.Result result && result.byHand()) {
         confirmed = Optional.of(result.record().id());
       }
-      machine.step(
+      step(
           new FencingEvent.MessageDelivered(sender, decoded), MessageLabels.cause(sender, message));
       if (decoded instanceof FencingMessage.History) {
         missed.found(before, state()).forEach(Fencer.this::publish);

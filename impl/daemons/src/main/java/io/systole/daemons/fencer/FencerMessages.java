@@ -15,6 +15,7 @@ import io.systole.protocol.fencing.FencingHistory;
 import io.systole.protocol.fencing.FencingRecords;
 import io.systole.protocol.fencing.FencingRefusal;
 import io.systole.protocol.fencing.FencingState;
+import io.systole.protocol.fencing.FencingWitness;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Locale;
@@ -93,6 +94,24 @@ final class FencerMessages {
     Element.Builder told = Element.builder("fence-operations");
     epoch.ifPresent(seen -> EpochCodec.write(seen, "epoch", "coordinator", told));
     return told.children(history.records().values().stream().map(FencingRecords::told).toList())
+        .build();
+  }
+
+  /** The fencings that still count, unless they were cleared from the history. */
+  static Element ages(FencingWitness witness, FencingHistory visible, Duration now) {
+    return Element.builder("fencing-ages")
+        .children(
+            witness.valid().values().stream()
+                .filter(one -> visible.record(one.record().id()).isPresent())
+                .map(one ->
+                    Element.builder("fencing-age")
+                        .attribute("target", one.record().aim().target().value())
+                        .attribute("action", one.record().aim().action().word())
+                        .attribute("began-millis", now.minus(one.watch().began()).toMillis())
+                        .attribute("ended-millis", now.minus(one.ended()).toMillis())
+                        .attribute("returned", Boolean.toString(one.watch().returned()))
+                        .build())
+                .toList())
         .build();
   }
 

@@ -21,7 +21,6 @@ import io.systole.kernel.ViewId;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +41,9 @@ class FencingSubscriberTest implements StoreServer.World {
   private static final NodeName SELF = new NodeName("n1");
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration BEFORE_THE_JOIN = Duration.ofHours(2);
+
+  private static final Element SUCCESS =
+      Element.of("fenced", "target", "n2", "action", "reboot", "status", "ok", "started", "1");
 
   private final LocalBus bus = new LocalBus();
   private final StoreServer server =
@@ -85,49 +87,42 @@ class FencingSubscriberTest implements StoreServer.World {
   }
 
   @Test
-  void aConfirmedFencingEndsTheLeasesOfItsTarget() throws Exception {
+  void aConfirmedFencingEndsTheLeasesOfItsTargetWhateverItsDates() throws Exception {
     subscribe();
-    fencer.tell(fenced("n2", MINUTE).with("action", "off").with("client-node", "n3"));
+    report(age("n2", MINUTE).with("action", "off"));
+    assertEquals(Set.of(1L), remainingLeases());
+  }
+
+  @Test
+  void anEngineThatHasReturnedWithoutItsDaemonsHoldsNoLease() throws Exception {
+    subscribe();
+    report(age("n2", MINUTE).with("returned", "true"));
     assertEquals(Set.of(1L), remainingLeases());
   }
 
   @Test
   void noOtherOperationEndsALease() throws Exception {
     subscribe();
-    fencer.tell(fenced("n2", MINUTE).with("status", "failed"));
-    fencer.tell(fenced("n2", MINUTE).with("status", "pending"));
-    fencer.tell(fenced("n2", MINUTE).with("action", "on"));
-    fencer.tell(fenced("n1", MINUTE));
-    fencer.tell(fenced("remote1", MINUTE));
+    fencer.tell(SUCCESS.with("status", "failed"));
+    report();
+    report(age("n2", MINUTE).with("action", "on"), age("n1", MINUTE), age("remote1", MINUTE));
     assertEquals(Set.of(1L, 2L), remainingLeases());
   }
 
   @Test
   void aFencingThatBeganBeforeTheReplicaJoinedEndsNoLease() throws Exception {
     subscribe();
-    fencer.tell(fenced("n2", BEFORE_THE_JOIN));
-    // The clock of the node that asked is a day ahead, and the fencing took two hours.
-    long tomorrow = Instant.now().plus(Duration.ofDays(1)).getEpochSecond();
-    fencer.tell(
-        fenced("n2", MINUTE)
-            .with("started", Long.toString(tomorrow))
-            .with("finished", Long.toString(tomorrow + BEFORE_THE_JOIN.toSeconds())));
+    report(age("n2", BEFORE_THE_JOIN));
     assertEquals(Set.of(1L, 2L), remainingLeases());
   }
 
   @Test
-  void aMissedFencingCountsAfterARestartOfTheFencer() throws Exception {
+  void aMissedFencingCountsAfterANewConnection() throws Exception {
     subscribe();
     fencer.close();
     fencer = new PlayedDaemon(context.socket("fencer"), "fencer");
-    subscribe(fenced("n2", MINUTE));
+    subscribe(age("n2", MINUTE));
     assertEquals(Set.of(1L), remainingLeases());
-  }
-
-  @Test
-  void aMissedFencingThatAnotherClockHasTimedDoesNotCount() throws Exception {
-    subscribe(fenced("n2", MINUTE).with("client-node", "n3"));
-    assertEquals(Set.of(1L, 2L), remainingLeases());
   }
 
   @Override
@@ -173,27 +168,30 @@ class FencingSubscriberTest implements StoreServer.World {
         });
   }
 
-  private void subscribe(Element... history) throws InterruptedException {
+  private void subscribe(Element... ages) throws InterruptedException {
     fencer.answer("subscribe", Element.of("ok"));
+    answer(ages);
+  }
+
+  private void report(Element... ages) throws InterruptedException {
+    fencer.tell(SUCCESS);
+    answer(ages);
+  }
+
+  private void answer(Element... ages) throws InterruptedException {
     fencer.answer(
-        "fence-history",
-        Element.of("fence-operations").withChildren(ImmutableList.copyOf(history)));
+        "valid-fencings", Element.of("fencing-ages").withChildren(ImmutableList.copyOf(ages)));
   }
 
   private Set<Long> remainingLeases() throws Exception {
-    fencer.tell(fenced("n3", MINUTE));
+    report(age("n3", MINUTE));
     return leasesAtTheEnd.get(30, TimeUnit.SECONDS);
   }
 
-  private static Element fenced(String target, Duration ago) {
-    long started = Instant.now().minus(ago).getEpochSecond();
-    return Element.builder("fenced")
-        .attribute("target", target)
-        .attribute("action", "reboot")
-        .attribute("status", "ok")
-        .attribute("client-node", "n1")
-        .attribute("started", started)
-        .attribute("finished", started + 5)
+  private static Element age(String target, Duration began) {
+    return Element.builder("fencing-age")
+        .attributes("target", target, "action", "reboot", "ended-millis", "0", "returned", "false")
+        .attribute("began-millis", began.toMillis())
         .build();
   }
 

@@ -105,6 +105,22 @@ class FencerRoleTest {
   }
 
   @Test
+  void eachFencerReportsTheAgeOfAValidFencingUntilItIsCleared() throws Exception {
+    configure(n2, "<param name='pcmk_host_list' value='victim'/>");
+    n3.ask(Element.of("subscribe"));
+    assertEquals("ok", n1.ask(fence("off")).attribute("status", ""));
+    Element _ = n3.event("fenced");
+    Element age = n3.ask(Element.of("valid-fencings")).children().getFirst();
+    assertEquals("victim", age.attribute("target", ""));
+    assertEquals("false", age.attribute("returned", ""));
+    assertTrue(
+        Long.parseLong(age.attribute("began-millis", ""))
+            > Long.parseLong(age.attribute("ended-millis", "")));
+    n3.ask(Element.of("clear-fence-history"));
+    assertTrue(n3.ask(Element.of("valid-fencings")).children().isEmpty());
+  }
+
+  @Test
   void rebootIsOffWhereTheAgentCannotRebootAndHostsAreAskedFor() throws Exception {
     configure(n3, "");
     Element fenced = n1.ask(fence("reboot"));

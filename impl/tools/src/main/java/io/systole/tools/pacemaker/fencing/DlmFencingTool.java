@@ -10,13 +10,12 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import io.systole.xml.Element;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.commons.cli.CommandLine;
@@ -47,11 +46,17 @@ public final class DlmFencingTool implements PacemakerCommand {
           number("node", node), Optional.of(number("fail_time", time)).filter(at -> at > 0));
     }
 
-    /** Whether the node was turned off or rebooted since it failed. */
-    boolean isMetBy(List<Element> history, String name) {
-      return FencingEvents.lastOff(history, name)
-          .flatMap(fenced -> failTime.filter(failed -> failed <= fenced))
-          .isPresent();
+    /**
+     * Whether the node was turned off or rebooted since it failed. A jump of the clock can only
+     * cause one more fencing, or let one count that is older than the failure but still valid.
+     */
+    boolean isMetBy(ValidFencing fencing, Instant now) {
+      return !fencing.action().equals("on")
+          && failTime
+              .map(failed ->
+                  Duration.ofSeconds(now.getEpochSecond() - failed).plusNanos(now.getNano()))
+              .filter(fencing::endedWithin)
+              .isPresent();
     }
 
     private static Properties read(InputStream input) throws AdminException {
@@ -99,7 +104,9 @@ public final class DlmFencingTool implements PacemakerCommand {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Request request = Request.of(line, System.in);
     String node = nameOf(context, request.node());
-    if (!request.isMetBy(context.cluster().fenceHistory().children(), node)) {
+    if (ValidFencing.of(context, node)
+        .filter(last -> request.isMetBy(last, Instant.now()))
+        .isEmpty()) {
       NodeFencing.fenceAtOnce(
           context, NodeFencing.request(node, "reboot", TIMEOUT).with("client", name()));
     }

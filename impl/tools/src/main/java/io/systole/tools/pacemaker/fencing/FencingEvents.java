@@ -42,14 +42,6 @@ final class FencingEvents {
             .collect(ImmutableList.toImmutableList());
   }
 
-  /** When a node was last turned off or rebooted, in seconds since 1970. */
-  static Optional<Long> lastOff(List<Element> operations, String target) {
-    return operations.stream()
-        .filter(o -> isOff(o) && NodeName.same(o.attribute("target", ""), target))
-        .map(o -> time(o, "finished").getEpochSecond())
-        .max(Long::compare);
-  }
-
   /** The last success. The agent {@code controld} also looks for pending ones in the XML. */
   void showLatest() {
     Stream<Element> pending = operations.stream().filter(o -> output.xml() && isPending(o));

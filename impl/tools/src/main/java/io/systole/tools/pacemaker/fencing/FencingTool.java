@@ -6,7 +6,6 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.agents.FenceDevice;
-import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
@@ -15,7 +14,6 @@ import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -174,13 +172,9 @@ public final class FencingTool implements PacemakerCommand {
 
   private static boolean isDone(Context context, String action, String node, Duration tolerance)
       throws AdminException {
-    long since = Instant.now().minus(tolerance).getEpochSecond();
-    return context.cluster().fenceHistory().children().stream()
-        .anyMatch(o ->
-            o.attribute("status", "").equals("ok")
-                && NodeName.same(o.attribute("target", ""), node)
-                && o.attribute("action", "").equals(action)
-                && Long.parseLong(o.attribute("finished", "0")) >= since);
+    return ValidFencing.of(context, node)
+        .filter(last -> last.action().equals(action) && last.endedWithin(tolerance))
+        .isPresent();
   }
 
   private void confirm(Context context, CommandLine line) throws AdminException {

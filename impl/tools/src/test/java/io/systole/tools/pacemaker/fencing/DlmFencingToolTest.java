@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
 import java.io.ByteArrayInputStream;
-import java.util.List;
+import java.time.Instant;
 import java.util.Optional;
 import org.apache.commons.cli.DefaultParser;
 import org.junit.jupiter.api.Test;
@@ -32,20 +32,27 @@ final class DlmFencingToolTest {
 
   @ParameterizedTest
   @CsvSource({
-    "100, b, reboot, ok, true",
-    "100, B, off, ok, true",
-    "101, b, reboot, ok, false",
-    "0, b, reboot, ok, false",
-    "100, a, reboot, ok, false",
-    "100, b, on, ok, false",
-    "100, b, reboot, failed, false"
+    "100, b, reboot, 20500, false, true",
+    "100, B, off, 0, false, true",
+    "100, b, reboot, 20501, false, false",
+    "3700, b, reboot, 0, false, false",
+    "0, b, reboot, 0, false, false",
+    "100, a, reboot, 0, false, false",
+    "100, b, on, 0, false, false",
+    "100, b, reboot, 0, true, false"
   })
-  void onlyAFencingSinceTheFailureCounts(
-      String failed, String target, String action, String status, boolean met) throws Exception {
-    Element operation =
-        Element.of("fenced", "target", target, "action", action, "status", status)
-            .with("finished", "100");
-    assertEquals(met, request("", "-n", "2", "-t", failed).isMetBy(List.of(operation), "b"));
+  void onlyAFencingSinceTheFailureAndWithoutAReturnCounts(
+      String failed, String target, String action, String age, String returned, boolean met)
+      throws Exception {
+    Element ages =
+        Element.of("fencing-ages")
+            .plus(
+                Element.of("fencing-age", "target", target, "action", action, "ended-millis", age)
+                    .with("returned", returned));
+    DlmFencingTool.Request request = request("", "-n", "2", "-t", failed);
+    Instant now = Instant.ofEpochMilli(120_500);
+    assertEquals(
+        met, ValidFencing.in(ages, "b").filter(one -> request.isMetBy(one, now)).isPresent());
   }
 
   private static DlmFencingTool.Request request(String input, String... words) throws Exception {

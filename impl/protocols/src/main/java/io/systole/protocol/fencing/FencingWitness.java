@@ -1,0 +1,119 @@
+package io.systole.protocol.fencing;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The fencings that still count, as one fencer has seen them: it saw them begin, and the target's
+ * fencer has not joined since. The dates in the history have no part in this.
+ *
+ * <p>Spec: FencingWitness.
+ *
+ * @param watched the targets of pending operations. One run of an agent can serve several of them,
+ *     so all count from the first
+ * @param valid the last success of each target
+ */
+public record FencingWitness(
+    ImmutableSortedMap<NodeName, Watch> watched, ImmutableSortedMap<NodeName, Success> valid) {
+
+  /** A fencer that has just started. */
+  public static final FencingWitness NONE =
+      new FencingWitness(ImmutableSortedMap.of(), ImmutableSortedMap.of());
+
+  /**
+   * The time since the first pending operation on a target.
+   *
+   * @param began by a clock that never jumps
+   * @param returned whether the target's engine has joined since, without its fencer
+   */
+  public record Watch(Duration began, boolean returned) {}
+
+  /**
+   * A fencing that still counts.
+   *
+   * @param ended by the clock of {@link Watch#began}
+   */
+  public record Success(FencingRecord record, Watch watch, Duration ended) {}
+
+  /** A step of the fencer's machine, at a time by a clock that never jumps. */
+  public record Change(FencingState before, FencingEvent event, FencingState after, Duration now) {}
+
+  public FencingWitness after(Change change) {
+    FencingWitness joined = joined(entered(change, View::members), entered(change, View::nodes));
+    return change.before().history().equals(change.after().history())
+        ? joined
+        : joined.recorded(change);
+  }
+
+  private FencingWitness joined(Set<NodeName> fencers, Set<NodeName> engines) {
+    if (fencers.isEmpty() && engines.isEmpty()) {
+      return this;
+    }
+    Map<NodeName, Watch> watches = new TreeMap<>(watched);
+    Map<NodeName, Success> successes = new TreeMap<>(valid);
+    for (NodeName node : engines) {
+      watches.computeIfPresent(node, (_, watch) -> new Watch(watch.began(), true));
+      successes.computeIfPresent(
+          node,
+          (_, one) -> new Success(one.record(), new Watch(one.watch().began(), true), one.ended()));
+    }
+    watches.keySet().removeAll(fencers);
+    successes.keySet().removeAll(fencers);
+    return of(watches, successes);
+  }
+
+  private FencingWitness recorded(Change change) {
+    FencingHistory before = change.before().history();
+    FencingHistory after = change.after().history();
+    Optional<FencingMessage> message =
+        change.event() instanceof FencingEvent.MessageDelivered delivered
+            ? Optional.of(delivered.message())
+            : Optional.empty();
+    boolean hearsay = message.filter(FencingMessage.History.class::isInstance).isPresent();
+    boolean byHand =
+        message.filter(one -> one instanceof FencingMessage.Result r && r.byHand()).isPresent();
+    Watch now = new Watch(change.now(), false);
+    Map<NodeName, Watch> watches = new TreeMap<>(watched);
+    Map<NodeName, Success> successes = new TreeMap<>(valid);
+    for (FencingRecord record : after.records().values()) {
+      NodeName target = record.aim().target();
+      Optional<FencingRecord> earlier = before.record(record.id());
+      if (earlier.isEmpty() && record.isPending() && !hearsay && !isPending(before, target)) {
+        watches.put(target, now);
+      } else if (record.hasSucceeded() && earlier.filter(FencingRecord::hasSucceeded).isEmpty()) {
+        Watch watch = byHand ? now : earlier.isPresent() ? watched.get(target) : null;
+        if (watch != null) {
+          successes.put(target, new Success(record, watch, change.now()));
+        }
+      }
+    }
+    watches.keySet().removeIf(target -> !isPending(after, target));
+    // The targets need not be nodes, so only the history bounds their number.
+    successes.values().removeIf(one -> after.record(one.record().id()).isEmpty());
+    return of(watches, successes);
+  }
+
+  private static boolean isPending(FencingHistory history, NodeName target) {
+    return !history.pending(record -> record.aim().target().equals(target)).isEmpty();
+  }
+
+  private static Set<NodeName> entered(Change change, Function<View, Set<NodeName>> part) {
+    return Sets.difference(
+        change.after().surroundings().view().map(part).orElse(ImmutableSortedSet.of()),
+        change.before().surroundings().view().map(part).orElse(ImmutableSortedSet.of()));
+  }
+
+  private static FencingWitness of(Map<NodeName, Watch> watches, Map<NodeName, Success> successes) {
+    return new FencingWitness(
+        ImmutableSortedMap.copyOf(watches), ImmutableSortedMap.copyOf(successes));
+  }
+}

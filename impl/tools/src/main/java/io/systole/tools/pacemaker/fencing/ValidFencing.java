@@ -1,0 +1,38 @@
+package io.systole.tools.pacemaker.fencing;
+
+import io.systole.admin.AdminException;
+import io.systole.kernel.NodeName;
+import io.systole.tools.Context;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The last successful fencing of a node that has not been a member since.
+ *
+ * @param age since its end, by a clock that never jumps
+ */
+record ValidFencing(String action, Duration age) {
+
+  static Optional<ValidFencing> of(Context context, String node) throws AdminException {
+    return in(context.cluster().fencingAges(), node);
+  }
+
+  /**
+   * @param ages the fencer's {@code <fencing-ages>}
+   */
+  static Optional<ValidFencing> in(Element ages, String node) {
+    return ages.children("fencing-age").stream()
+        .filter(one -> NodeName.same(one.attribute("target", ""), node))
+        .filter(one -> one.attribute("returned", "").equals("false"))
+        .findFirst()
+        .map(one ->
+            new ValidFencing(
+                one.attribute("action", ""),
+                Duration.ofMillis(Long.parseLong(one.attribute("ended-millis", "")))));
+  }
+
+  boolean endedWithin(Duration time) {
+    return age.compareTo(time) <= 0;
+  }
+}
