@@ -4,8 +4,8 @@
 (* Orders come late and from anybody. Node 1 may become the DC itself.     *)
 (*                                                                         *)
 (* Assumed: a count is known to the next DC, and two failures of one       *)
-(* operation are in different seconds. Otherwise a failure at a change of  *)
-(* DC may count twice, or not at all.                                      *)
+(* operation have different dates. Otherwise a failure at a change of DC   *)
+(* may count twice, or not at all. A clock may be set back.                *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Epochs, Maps, Steps
 CONSTANTS Key, MaxEpoch, MaxResults
@@ -13,7 +13,7 @@ VARIABLES
   c,        \* the controller
   ended,    \* the keys whose results the executor has
   results,  \* all that has come into the CIB, in order
-  counts,   \* how often each was counted
+  counts,   \* how often each date was counted
   last      \* the last step: [event, does]
 vars == <<c, ended, results, counts, last>>
 
@@ -75,10 +75,11 @@ AsMember ==
 
 ResultWritten(key, expected, operation) ==
   /\ Len(results) < MaxResults
-  /\ LET result == [key |-> key, expected |-> expected, operation |-> operation, recurs |-> FALSE,
-                    counter |-> "r", at |-> Len(results) + 1]
-     IN /\ results' = Append(results, result)
-        /\ Take(c, [type |-> "ResultsSeen", results |-> {result}])
+  /\ \E at \in (1..MaxResults) \ {results[i].at : i \in DOMAIN results} :
+       LET result == [key |-> key, expected |-> expected, operation |-> operation,
+                      recurs |-> FALSE, counter |-> "r", at |-> at]
+       IN /\ results' = Append(results, result)
+          /\ Take(c, [type |-> "ResultsSeen", results |-> {result}])
   /\ UNCHANGED ended
 
 (* The CIB keeps a resource's last failure. *)
@@ -128,7 +129,8 @@ OnlyItsResultEndsAnAction == [][\A effect \in Did("EndAction")' : effect.key \in
 FailureCountsOnce == \A i \in DOMAIN counts : counts[i] <= 1
 
 OnlyFailuresCount ==
-  \A i \in DOMAIN results : counts[i] > 0 => ~results[i].expected /\ results[i].operation = "start"
+  \A i \in DOMAIN results :
+    counts[results[i].at] > 0 => ~results[i].expected /\ results[i].operation = "start"
 
 LastFailureIsCounted ==
   c.settled => \A result \in LastFailure : result.operation = "start" => counts[result.at] > 0

@@ -66,9 +66,9 @@ ResultsSeen(s, results) ==
               ELSE {EndAction(result.key, result.expected) : result \in own}
                      \cup {Count(result) : result \in {r \in results : IsFailure(r)}})
 
-(* A new DC counts the failures of the time without one: they are newer than their counters. *)
+(* A new DC counts the failures of the time without one: their dates differ from the counted. *)
 Settled(s, failures) ==
-  LET IsNew(result) == result.at > At(s.counted, result.counter, -1)
+  LET IsNew(result) == result.at # At(s.counted, result.counter, -1)
   IN Taken(s, {Count(result) : result \in {r \in failures : IsFailure(r) /\ IsNew(r)}})
 
 Step(self, s, event) ==

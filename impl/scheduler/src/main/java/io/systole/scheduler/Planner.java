@@ -1,10 +1,11 @@
 package io.systole.scheduler;
 
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Definitions;
-import io.systole.scheduler.state.RecordedHistories;
+import io.systole.scheduler.state.FailureAges;
+import io.systole.scheduler.state.Recollection;
 import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
+import java.time.Duration;
 
 /**
  * Plans for one live cluster again and again. Each plan equals that of {@link Plan#of}, but the
@@ -13,8 +14,8 @@ import io.systole.xml.Element;
  */
 public final class Planner {
 
-  private final Definitions definitions = new Definitions();
-  private final RecordedHistories histories = new RecordedHistories();
+  private final Recollection earlier = Recollection.fresh(FailureAges.BY_DATE);
+  private FailureAges ages = FailureAges.BY_DATE;
 
   /**
    * Plans the transition to what a CIB asks for.
@@ -23,12 +24,17 @@ public final class Planner {
    * @param nowEpochSeconds the time at which rules are evaluated
    */
   public Plan plan(Element cib, long nowEpochSeconds) {
-    return Plan.of(ClusterState.read(cib, nowEpochSeconds, definitions, histories));
+    return Plan.of(ClusterState.read(cib, nowEpochSeconds, earlier));
   }
 
-  /** Plans beside the operations that the CIB's ledger has. */
-  public LivePlan planLive(Element cib, long nowEpochSeconds) {
-    return LivePlan.of(
-        cib, read -> ClusterState.read(read, nowEpochSeconds, definitions, histories));
+  /**
+   * Plans beside the operations that the CIB's ledger has.
+   *
+   * @param elapsed the time by a clock that never jumps, by which failures expire
+   */
+  public LivePlan planLive(Element cib, long nowEpochSeconds, Duration elapsed) {
+    ages = ages.updated(cib, nowEpochSeconds, elapsed);
+    Recollection aged = earlier.with(ages);
+    return LivePlan.of(cib, read -> ClusterState.read(read, nowEpochSeconds, aged));
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.cib.graph;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.ComparisonChain;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
@@ -13,10 +14,23 @@ import java.util.Optional;
  * @param action the action's id in the graph
  * @param transition the transition's number
  * @param targetRc the exit status that was expected
- * @param uuid of the coordinator that gave the order, in this run of its process
+ * @param uuid names the coordinator that gave the order, in this run of its process. Systole's also
+ *     holds the epoch, so that the orders of all coordinators have a sequence without a clock
  */
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
+
+  /** Stands between the coordinator and the epoch. It makes a UUID of version 8 (RFC 9562). */
+  private static final String EPOCH_MARK = "-8000-8000-";
+
+  /**
+   * The {@link #uuid} of an epoch's orders.
+   *
+   * @param coordinator the first two groups of a UUID
+   */
+  public static String uuid(String coordinator, long epoch) {
+    return coordinator + EPOCH_MARK + Strings.padStart(Long.toHexString(epoch), 12, '0');
+  }
 
   /** Reads what {@link #toString} writes. */
   public static Optional<TransitionKey> parse(String text) {
@@ -34,6 +48,20 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
       return Optional.empty();
     }
     return Optional.of(new TransitionKey(action, number, expected, text.substring(uuid)));
+  }
+
+  /** The same for all orders of one run of a controller. */
+  public String coordinator() {
+    int mark = uuid.lastIndexOf(EPOCH_MARK);
+    return mark < 0 ? uuid : uuid.substring(0, mark);
+  }
+
+  /** The number of the order's epoch. The keys of Pacemaker and of older releases have none. */
+  public Optional<Long> epoch() {
+    int mark = uuid.lastIndexOf(EPOCH_MARK);
+    return mark < 0
+        ? Optional.empty()
+        : Optional.ofNullable(Longs.tryParse(uuid.substring(mark + EPOCH_MARK.length()), 16));
   }
 
   /**

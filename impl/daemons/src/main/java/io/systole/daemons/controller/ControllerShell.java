@@ -108,7 +108,7 @@ final class ControllerShell implements AutoCloseable {
     services.open();
   }
 
-  /** Node and incarnation in the form that Pacemaker gives to a coordinator's name. */
+  /** Node and incarnation, as the first two groups of the UUID in a transition key. */
   private static String uuid(RoleContext context) {
     String digest =
         Element.of(
@@ -119,13 +119,7 @@ final class ControllerShell implements AutoCloseable {
                 Long.toString(context.incarnation()))
             .digest()
             .toString();
-    return String.join(
-        "-",
-        digest.substring(0, 8),
-        digest.substring(8, 12),
-        digest.substring(12, 16),
-        digest.substring(16, 20),
-        digest.substring(20));
+    return digest.substring(0, 8) + "-" + digest.substring(8, 12);
   }
 
   private boolean isDc() {

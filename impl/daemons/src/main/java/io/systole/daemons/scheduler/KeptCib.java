@@ -8,6 +8,7 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Planner;
 import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
+import java.time.Duration;
 
 /**
  * The CIB of a client's last question, so that its next one need only contain the changes. To send
@@ -41,10 +42,10 @@ final class KeptCib {
   }
 
   /** Plans for a DC, or else as {@code crm_simulate} does. */
-  LivePlan plan(long nowSeconds, boolean forDc) {
+  LivePlan plan(long nowSeconds, Duration elapsed, boolean forDc) {
     Element effective = EffectiveCib.of(cib.root());
     return forDc
-        ? planner.planLive(effective, nowSeconds)
+        ? planner.planLive(effective, nowSeconds, elapsed)
         : LivePlan.plain(planner.plan(effective, nowSeconds));
   }
 }

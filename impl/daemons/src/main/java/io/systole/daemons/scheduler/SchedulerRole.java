@@ -33,9 +33,9 @@ import java.util.Set;
 import java.util.logging.Level;
 
 /**
- * The role {@code scheduler}: a CIB in, and a transition graph out that depends on nothing else. A
- * schedule is computed beside the event loop, which goes on answering whether it is alive. The role
- * also runs brief commands for their launchers.
+ * The role {@code scheduler}: a CIB in, and a transition graph out. A schedule is computed beside
+ * the event loop, which goes on answering whether it is alive. The role also runs brief commands
+ * for their launchers.
  */
 public final class SchedulerRole implements Role {
 
@@ -190,7 +190,9 @@ public final class SchedulerRole implements Role {
       }
       kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
     }
-    return kept.orElseThrow().plan(now, Values.isTrue(request.body().attribute("ledger", "")));
+    Duration elapsed = context.orElseThrow().platform().elapsed();
+    return kept.orElseThrow()
+        .plan(now, elapsed, Values.isTrue(request.body().attribute("ledger", "")));
   }
 
   /** Logs what the coordinator has not planned the last time already. */

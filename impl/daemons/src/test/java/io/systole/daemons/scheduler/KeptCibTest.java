@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
 import io.systole.xml.Xml;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class KeptCibTest {
@@ -25,7 +26,8 @@ final class KeptCibTest {
                 crmd='online' join='member' expected='member'/></status></cib>
                 """));
 
-    String graph = Xml.write(new KeptCib(1, cib).plan(0, false).plan().graph().toXml());
+    String graph =
+        Xml.write(new KeptCib(1, cib).plan(0, Duration.ZERO, false).plan().graph().toXml());
 
     assertTrue(graph.contains("CRM_meta_timeout=\"240000\""), graph);
     assertFalse(graph.contains("web_start_0"), graph);

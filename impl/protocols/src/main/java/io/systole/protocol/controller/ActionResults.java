@@ -131,7 +131,8 @@ final class ActionResults {
   static Optional<GraphAction> awaiting(StepContext step, TransitionKey key) {
     TransitionState transition = step.state().transition();
     boolean own =
-        key.uuid().equals(step.constants().uuid()) && key.transition() == transition.number();
+        key.coordinator().equals(step.constants().uuid())
+            && key.transition() == transition.number();
     Optional<Integer> action =
         own
             ? Optional.of(key.action())

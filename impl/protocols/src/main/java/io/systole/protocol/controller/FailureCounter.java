@@ -29,11 +29,13 @@ final class FailureCounter {
       return;
     }
     FailCountKey key = key(failure);
-    update(step, failure.node(), key.countAttribute(), value.get());
+    // The date goes first. Beside the date of an earlier failure the new count could expire at
+    // once.
     if (failure.at().isPresent()) {
       step.emit(
           new ControllerEffect.UpdateAttribute(failure.node(), key.timeAttribute(), failure.at()));
     }
+    update(step, failure.node(), key.countAttribute(), value.get());
   }
 
   private static FailCountKey key(SeenResult failure) {
@@ -50,7 +52,7 @@ final class FailureCounter {
     return step.state().daemons().attributesOf(node);
   }
 
-  /** Counts failures of the time without a DC, which no DC has counted: they are newer. */
+  /** Counts failures of the time without a DC, which no DC has counted: their dates differ. */
   static void catchUp(StepContext step) {
     Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty() || step.state().daemons().attributes().isEmpty()) {
@@ -93,7 +95,7 @@ final class FailureCounter {
         Optional.ofNullable(values(step, failure.node()).get(name))
             .flatMap(text -> Optional.ofNullable(Longs.tryParse(text)));
     Optional<Long> at = failure.at().flatMap(text -> Optional.ofNullable(Longs.tryParse(text)));
-    return at.isPresent() && counted.filter(last -> last >= at.get()).isEmpty();
+    return at.isPresent() && counted.filter(at.get()::equals).isEmpty();
   }
 
   private static Optional<String> value(StepContext step, String operation, int intervalMillis) {

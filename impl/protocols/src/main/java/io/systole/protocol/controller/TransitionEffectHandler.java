@@ -87,7 +87,9 @@ final class TransitionEffectHandler {
   }
 
   private static TransitionKey key(StepContext step, long transition, int action, int targetRc) {
-    return new TransitionKey(action, transition, targetRc, step.constants().uuid());
+    long epoch = step.state().dc().orElseThrow().epoch().number();
+    return new TransitionKey(
+        action, transition, targetRc, TransitionKey.uuid(step.constants().uuid(), epoch));
   }
 
   /** The operation may have succeeded while the scheduler planned. Any other end voids the plan. */

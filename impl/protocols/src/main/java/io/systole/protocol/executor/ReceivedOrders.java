@@ -21,12 +21,12 @@ public record ReceivedOrders(String uuid, long transition, TreePSet<Integer> act
 
   /** Whether {@code key} is of a transition that this coordinator has left behind. */
   boolean isPast(TransitionKey key) {
-    return key.uuid().equals(uuid) && key.transition() < transition;
+    return key.coordinator().equals(uuid) && key.transition() < transition;
   }
 
   ReceivedOrders with(TransitionKey key) {
     TreePSet<Integer> earlier = isNewest(key) ? actions : NOTHING.actions;
-    return new ReceivedOrders(key.uuid(), key.transition(), earlier.plus(key.action()));
+    return new ReceivedOrders(key.coordinator(), key.transition(), earlier.plus(key.action()));
   }
 
   ReceivedOrders without(TransitionKey key) {
@@ -34,6 +34,6 @@ public record ReceivedOrders(String uuid, long transition, TreePSet<Integer> act
   }
 
   private boolean isNewest(TransitionKey key) {
-    return key.uuid().equals(uuid) && key.transition() == transition;
+    return key.coordinator().equals(uuid) && key.transition() == transition;
   }
 }

@@ -71,24 +71,23 @@ final class ClusterReader {
   Options.NoQuorumPolicy noQuorumPolicy = Options.NoQuorumPolicy.STOP;
 
   ClusterReader(Element cib, long now, Origin origin) {
-    this(cib, now, origin, new Definitions(), new RecordedHistories());
+    this(cib, now, origin, Recollection.fresh(FailureAges.BY_DATE));
   }
 
   /** A reader that takes over what is known from the CIB before. */
-  ClusterReader(
-      Element cib, long now, Origin origin, Definitions definitions, RecordedHistories histories) {
+  ClusterReader(Element cib, long now, Origin origin, Recollection earlier) {
     this.origin = origin;
     this.cib = cib;
     this.now = now;
-    this.failures = new FailureHistory(now);
+    this.failures = new FailureHistory(now, earlier.ages());
     this.resolved = ResolvedConfiguration.of(cib, now);
     this.configuration = resolved.element();
     this.references = resolved.references();
     this.sets = resolved.sets();
     this.nodeAttributes = resolved.nodeAttributes();
     this.options = new Options(resolved.options());
-    this.defined = definitions.of(resolved);
-    this.histories = histories;
+    this.defined = earlier.definitions().of(resolved);
+    this.histories = earlier.histories();
     this.status = cib.child("status").orElse(Element.of("status"));
   }
 

@@ -106,9 +106,8 @@ public final class ClusterState {
   }
 
   /** Reads a live cluster's CIB, with what was read from the one before. */
-  public static ClusterState read(
-      Element cib, long nowEpochSeconds, Definitions definitions, RecordedHistories histories) {
-    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE, definitions, histories).read();
+  public static ClusterState read(Element cib, long nowEpochSeconds, Recollection earlier) {
+    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE, earlier).read();
   }
 
   public Origin origin() {
@@ -266,7 +265,8 @@ public final class ClusterState {
 
   /** The same state, in which the resources with these ids cannot migrate. */
   public ClusterState withoutMigration(Set<String> ids) {
-    ClusterState fresh = read(cib, now, origin);
+    ClusterState fresh =
+        new ClusterReader(cib, now, origin, Recollection.fresh(failCounts.ages)).read();
     fresh.resources.stream()
         .filter(resource -> ids.contains(resource.id()))
         .forEach(resource -> resource.status.unmigratable = true);

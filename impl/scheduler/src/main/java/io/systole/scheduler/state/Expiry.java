@@ -23,10 +23,10 @@ final class Expiry {
     boolean expired = false;
     int counting = 0;
     if (timeout > 0 && entry.changed() >= 0) {
-      expired = cluster.now >= entry.changed() + timeout && !awaitsFencing(resource, entry);
+      expired = failures.age(node, entry.changed()) >= timeout && !awaitsFencing(resource, entry);
       counting = failures.effective(resource, node, entry);
       if (counting > 0) {
-        cluster.recheckAt(failures.last(resource, node) + timeout + 1);
+        cluster.recheckAt(failures.lastByOwnClock(resource, node) + timeout + 1);
       }
     }
     String clear = "";

@@ -5,6 +5,7 @@ import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /** How often resources failed on a node, from the node's attributes. */
 final class FailCounts {
@@ -16,32 +17,40 @@ final class FailCounts {
    * The recorded failures of a resource.
    *
    * @param count may be infinite
-   * @param last when the last one was, in seconds since the epoch; 0 if unknown
+   * @param last the latest date, in seconds since the epoch; 0 if unknown
+   * @param age of the youngest, in seconds
    */
-  record Tally(int count, long last) {
-    static final Tally NONE = new Tally(0, 0);
+  record Tally(int count, long last, long age) {
+    static final Tally NONE = new Tally(0, 0, Long.MAX_VALUE);
 
-    Tally plus(int more, long when) {
-      return new Tally(Score.add(count, more), Math.max(last, when));
+    Tally plus(Tally other) {
+      return new Tally(
+          Score.add(count, other.count), Math.max(last, other.last), Math.min(age, other.age));
     }
   }
 
-  FailCounts(Node node) {
+  /**
+   * @param ageOfDate gives the age of a failure, in seconds
+   */
+  FailCounts(Node node, LongUnaryOperator ageOfDate) {
     node.attributes.forEach((name, value) -> {
-      FailCountKey.ofCount(name).ifPresent(key -> add(key, Score.parse(value, 0), 0));
+      FailCountKey.ofCount(name)
+          .ifPresent(key -> add(key, new Tally(Score.parse(value, 0), 0, Tally.NONE.age())));
       FailCountKey.ofTime(name)
-          .ifPresent(key -> add(key, 0, Values.leadingNumber(value).orElse(0)));
+          .ifPresent(key -> {
+            long date = Values.leadingNumber(value).orElse(0);
+            add(key, new Tally(0, date, date > 0 ? ageOfDate.applyAsLong(date) : Tally.NONE.age()));
+          });
     });
   }
 
-  private void add(FailCountKey key, int count, long last) {
-    String name = key.resource();
-    put(exact, name, count, last);
-    put(stripped, name.replaceFirst(":\\d+$", ""), count, last);
+  private void add(FailCountKey key, Tally more) {
+    put(exact, key.resource(), more);
+    put(stripped, key.resource().replaceFirst(":\\d+$", ""), more);
   }
 
-  private static void put(Map<String, Tally> into, String name, int count, long last) {
-    into.put(name, into.getOrDefault(name, Tally.NONE).plus(count, last));
+  private static void put(Map<String, Tally> into, String name, Tally more) {
+    into.put(name, into.getOrDefault(name, Tally.NONE).plus(more));
   }
 
   /** The failures of a resource; those of an anonymous clone's instances count together. */

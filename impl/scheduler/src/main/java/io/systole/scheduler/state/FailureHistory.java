@@ -15,9 +15,11 @@ public final class FailureHistory {
   private final Map<Node, FailCounts> byNode = new LinkedHashMap<>();
   private final Set<Resource> unforgotten = new LinkedHashSet<>();
   private final long now;
+  final FailureAges ages;
 
-  FailureHistory(long now) {
+  FailureHistory(long now, FailureAges ages) {
     this.now = now;
+    this.ages = ages;
   }
 
   /** Whether anything is remembered to have failed on a node. */
@@ -38,9 +40,9 @@ public final class FailureHistory {
   int effective(Resource resource, Node node, @Nullable HistoryEntry entry) {
     int count = total(resource, node, entry);
     long timeout = timeoutSeconds(resource);
-    long last = last(resource, node);
+    FailCounts.Tally tally = of(node).of(resource);
     // A failure without a time cannot expire.
-    return timeout > 0 && last > 0 && now > last + timeout ? 0 : count;
+    return timeout > 0 && tally.last() > 0 && tally.age() > timeout ? 0 : count;
   }
 
   /** The failures remembered, old or not. */
@@ -60,6 +62,17 @@ public final class FailureHistory {
   /** When it last failed, in seconds since the epoch, or 0. */
   public long last(Resource resource, Node node) {
     return of(node).of(resource).last();
+  }
+
+  /** The time of the last failure by the reader's clock, or 0. */
+  long lastByOwnClock(Resource resource, Node node) {
+    FailCounts.Tally tally = of(node).of(resource);
+    return tally.last() > 0 ? now - tally.age() : 0;
+  }
+
+  /** The age in seconds of a result or an attribute of the node that has this date. */
+  long age(Node node, long date) {
+    return ages.seconds(node, date, now);
   }
 
   /** After how many seconds a failure is forgotten; 0 if never. */
@@ -96,6 +109,6 @@ public final class FailureHistory {
   }
 
   private FailCounts of(Node node) {
-    return byNode.computeIfAbsent(node, FailCounts::new);
+    return byNode.computeIfAbsent(node, _ -> new FailCounts(node, date -> age(node, date)));
   }
 }

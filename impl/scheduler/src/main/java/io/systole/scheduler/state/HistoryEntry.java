@@ -94,7 +94,12 @@ public record HistoryEntry(
 
   /** The coordinator's name that gave the order, or the empty string. */
   String coordinator() {
-    return key(xml).map(TransitionKey::uuid).orElse("");
+    return key(xml).map(TransitionKey::coordinator).orElse("");
+  }
+
+  /** The number of the epoch in which the order was given, if the key has it. */
+  Optional<Long> epoch() {
+    return key(xml).flatMap(TransitionKey::epoch);
   }
 
   /** The number of the transition that the order belonged to, or {@link #NO_TRANSITION}. */

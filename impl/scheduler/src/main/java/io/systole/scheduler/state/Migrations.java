@@ -155,20 +155,8 @@ final class Migrations {
   }
 
   private static boolean newer(HistoryEntry entry, HistoryEntry since, Node node) {
-    boolean sameNode = NodeName.same(since.xml().attribute("on_node", ""), node.name);
-    if (!sameNode
-        && entry.changed() > 0
-        && since.changed() > 0
-        && entry.changed() != since.changed()) {
-      return entry.changed() > since.changed();
-    }
-    // Each node counts its calls itself, but one DC has numbered the transitions of both.
-    if (!sameNode
-        && entry.coordinator().equals(since.coordinator())
-        && entry.transition() != since.transition()
-        && Math.min(entry.transition(), since.transition()) >= 0) {
-      return entry.transition() > since.transition();
-    }
-    return HistoryEntry.compareAge(entry, since) > 0;
+    return NodeName.same(since.xml().attribute("on_node", ""), node.name)
+        ? HistoryEntry.compareAge(entry, since) > 0
+        : ResultSequence.follows(entry, since);
   }
 }

@@ -1,0 +1,125 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The ages of the failures in a live CIB, by a clock that never jumps.
+ *
+ * <p>The CIB dates a failure by the clock of its node, which may be wrong. So a failure that still
+ * awaits its recovery begins to age when the scheduler first sees it. Any other begins with the age
+ * that its date gives: an error there changes only when the resource may return to the node.
+ */
+public final class FailureAges {
+
+  /** Takes each age from the recorded date, as for a saved CIB. */
+  public static final FailureAges BY_DATE = new FailureAges(ImmutableMap.of(), Duration.ZERO);
+
+  /** A failure's entries and its attribute {@code last-failure} have the same date. */
+  private record Date(String nodeId, long seconds) {}
+
+  /** An attribute has no resource and no call. */
+  private record Failure(Date date, String resource, int call) {}
+
+  private final ImmutableMap<Failure, Duration> failedAt;
+  private final Map<Date, Duration> latest = new LinkedHashMap<>();
+  private final Duration elapsed;
+
+  private FailureAges(Map<Failure, Duration> failedAt, Duration elapsed) {
+    this.failedAt = ImmutableMap.copyOf(failedAt);
+    this.elapsed = elapsed;
+    failedAt.forEach((failure, at) -> latest.merge(failure.date(), at, Comparators::max));
+  }
+
+  /**
+   * The ages for a later CIB of the same cluster.
+   *
+   * @param nowSeconds the time of day
+   * @param newElapsed the time by a clock that never jumps
+   */
+  public FailureAges updated(Element cib, long nowSeconds, Duration newElapsed) {
+    Update update = new Update(nowSeconds, newElapsed);
+    cib.child("status").ifPresent(status -> status.children("node_state").forEach(update::node));
+    return new FailureAges(update.found, newElapsed);
+  }
+
+  /** The age in seconds of the result or the attribute that has this date on the node. */
+  long seconds(Node node, long date, long nowSeconds) {
+    Duration at = latest.isEmpty() ? null : latest.get(new Date(node.id, date));
+    return at == null ? nowSeconds - date : elapsed.minus(at).toSeconds();
+  }
+
+  /** Finds the failures of one CIB. */
+  private final class Update {
+    private final Map<Failure, Duration> found = new LinkedHashMap<>();
+    private final long nowSeconds;
+    private final Duration now;
+
+    Update(long nowSeconds, Duration now) {
+      this.nowSeconds = nowSeconds;
+      this.now = now;
+    }
+
+    void node(Element state) {
+      state
+          .at("lrm", "lrm_resources")
+          .ifPresent(all -> all.children().forEach(history -> history(state.id(), history)));
+      state.child("transient_attributes").stream()
+          .flatMap(all -> all.children().stream())
+          .flatMap(set -> set.children().stream())
+          .filter(pair -> FailCountKey.ofTime(pair.attribute("name", "")).isPresent())
+          .forEach(pair -> attribute(date(state.id(), pair.attribute("value", ""))));
+    }
+
+    private void history(String nodeId, Element history) {
+      List<OperationRecord> entries = OperationRecord.in(history);
+      for (OperationRecord entry : entries) {
+        if (isFailure(entry)) {
+          Date date = date(nodeId, entry.element().attribute("last-rc-change", ""));
+          Failure failure = new Failure(date, history.id(), entry.callId());
+          Duration at = failedAt.get(failure);
+          if (at == null) {
+            at = awaitsRecovery(entry, entries) ? now : byDate(date);
+          }
+          found.merge(failure, at, Comparators::max);
+        }
+      }
+    }
+
+    /** The attribute outlasts its entry if another operation of the resource fails. */
+    private void attribute(Date date) {
+      Duration known = latest.get(date);
+      found.put(new Failure(date, "", 0), known == null ? byDate(date) : known);
+    }
+
+    private Duration byDate(Date date) {
+      return now.minusSeconds(Math.clamp(nowSeconds - date.seconds(), 0, Integer.MAX_VALUE));
+    }
+  }
+
+  private static Date date(String nodeId, String seconds) {
+    return new Date(nodeId, Values.leadingNumber(seconds).orElse(0));
+  }
+
+  private static boolean isFailure(OperationRecord entry) {
+    return !entry.isPending() && !entry.isAsExpected();
+  }
+
+  /** The entry of the last failure is removed when the failure has expired. */
+  private static boolean awaitsRecovery(OperationRecord failure, List<OperationRecord> entries) {
+    return failure.element().id().endsWith("_last_failure_0")
+        && entries.stream()
+            .noneMatch(later ->
+                later.callId() > failure.callId()
+                    && !later.operation().equals("monitor")
+                    && later.isAsExpected());
+  }
+}

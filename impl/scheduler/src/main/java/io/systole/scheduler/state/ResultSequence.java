@@ -1,0 +1,49 @@
+package io.systole.scheduler.state;
+
+import java.util.Optional;
+
+/**
+ * Decides which of two results on different nodes is the later one. Each node has its own clock and
+ * counts its own calls, so the sequence of the orders decides where it is known.
+ */
+final class ResultSequence {
+
+  /** The transition of a result that a plan or a simulation assumes. It follows all real ones. */
+  private static final long ASSUMED = -1;
+
+  /** The transition of a result that no DC has ordered, such as an executor's own probe. */
+  private static final long UNORDERED = 0;
+
+  private ResultSequence() {}
+
+  /** In doubt the answer is no, which at worst costs a stop of a resource that does not run. */
+  static boolean follows(HistoryEntry entry, HistoryEntry since) {
+    Optional<Long> own = entry.epoch();
+    Optional<Long> other = since.epoch();
+    if (own.isPresent() && other.isPresent()) {
+      return own.get() > other.get() || (own.equals(other) && isOfLaterTransition(entry, since));
+    }
+    if (other.isPresent() && (entry.transition() == ASSUMED || entry.transition() == UNORDERED)) {
+      return entry.transition() == ASSUMED;
+    }
+    return !(own.isPresent() && since.transition() == ASSUMED)
+        && followsWithoutEpochs(entry, since);
+  }
+
+  /** For the keys of Pacemaker and of older releases. Across their DCs only the dates are left. */
+  private static boolean followsWithoutEpochs(HistoryEntry entry, HistoryEntry since) {
+    if (isOfLaterTransition(entry, since) || isOfLaterTransition(since, entry)) {
+      return entry.transition() > since.transition();
+    }
+    if (entry.changed() > 0 && since.changed() > 0 && entry.changed() != since.changed()) {
+      return entry.changed() > since.changed();
+    }
+    return HistoryEntry.compareAge(entry, since) > 0;
+  }
+
+  private static boolean isOfLaterTransition(HistoryEntry later, HistoryEntry earlier) {
+    return later.coordinator().equals(earlier.coordinator())
+        && earlier.transition() >= 0
+        && later.transition() > earlier.transition();
+  }
+}
