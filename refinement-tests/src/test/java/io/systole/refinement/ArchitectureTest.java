@@ -20,6 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +181,38 @@ class ArchitectureTest {
   void adminNeitherPrintsNorParsesCommandLines() {
     Rules.hasNoUserInterface(HOUSE + ".admin").check(HOUSE_CLASSES);
   }
+
+  /** The manual lists each class of the daemons that reads the time of day, and its purpose. */
+  @Test
+  void theTimeOfDayIsReadOnlyWhereTheManualSays() throws IOException {
+    Pattern reading =
+        Pattern.compile(
+            "java.lang.System.currentTimeMillis|java.util.Date.<init>|java.time.\\w+.(now|system.*)"
+                + "|io.systole.daemons.runtime.Platform.nowMillis"
+                + "|io.systole.daemons.controller.DaemonLink.nowSeconds");
+    Pattern outside =
+        Pattern.compile("io.systole.(admin|console|tools|demo|testing|simulation|refinement).*");
+    Set<String> readers = new TreeSet<>();
+    for (JavaClass type : HOUSE_CLASSES) {
+      if (!outside.matcher(type.getName()).matches()
+          && type.getAccessesFromSelf().stream()
+              .map(access -> access.getTargetOwner().getName() + "." + access.getName())
+              .filter(name -> !name.equals("java.time.ZoneId.systemDefault"))
+              .anyMatch(reading.asMatchPredicate())) {
+        readers.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
+      }
+    }
+    String page = Files.readString(Path.of("..", "docs", "develop", "clocks.md"));
+    Set<String> listed = new TreeSet<>();
+    Pattern.compile("`([A-Z]\\w+)`")
+        .matcher(page.substring(page.indexOf("## Uses")))
+        .results()
+        .forEach(name -> listed.add(name.group(1)));
+    assertEquals(listed, readers);
+    assertTrue(readers.size() <= MAX_CLOCK_READERS, "use Platform.elapsed for a span of time");
+  }
+
+  private static final int MAX_CLOCK_READERS = 30;
 
   /** What Pacemaker writes into its options for people to read. */
   private static final ImmutableSet<ClusterOption> TOLD =
