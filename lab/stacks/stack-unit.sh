@@ -13,7 +13,8 @@ if [ -e "$disk" ]; then
 fi
 "$here/stack-systole.sh" configure
 start="$here/systole/bin/systoled node --config /var/lib/pacemaker/systole.xml"
-sed "s|^ExecStart=.*|Environment=JAVA_HOME=$JAVA_HOME\nExecStart=$start|" \
+# These daemons share their processors with the trial that watches them.
+sed "/^Nice=/d; s|^ExecStart=.*|Environment=JAVA_HOME=$JAVA_HOME\nExecStart=$start|" \
   "$here/systole/units/systole.service" >/run/systemd/system/systole.service
 systemctl daemon-reload
 corosync

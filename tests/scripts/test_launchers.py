@@ -44,6 +44,65 @@ class LaunchersTest(unittest.TestCase):
                 said = self.launch(*command)
                 self.assertEqual(used, [word for word in said if "AOTCache" in word])
 
+    def with_archive(self, kind: str, content: str) -> Path:
+        """The JVM crashes with an archive that says "damaged", and counts its trials."""
+        (self.image / "build-id").write_text("1")
+        (self.image / "archive").mkdir(exist_ok=True)
+        archive = self.image / f"archive/{kind}.1.aot"
+        archive.write_text(content)
+        os.utime(archive, (1, 1))
+        (self.jdk / "bin/java").write_text(
+            JAVA + f'case "$*" in *-version) echo >>{self.jdk}/trials ;; esac\n'
+            f'case "$*" in *AOTCache*) ! grep -q damaged {archive} || kill -SEGV $$ ;; esac\n')
+        return archive
+
+    def test_a_start_that_crashes_with_an_archive_is_made_without(self) -> None:
+        for kind, *command in (("supervisor", "systoled", "node"), ("tools", "systole", "why")):
+            self.with_archive(kind, "damaged")
+            self.assertEqual([], [word for word in self.launch(*command) if "AOTCache" in word])
+
+    def test_an_archive_is_tried_once_per_boot_and_change(self) -> None:
+        archive = self.with_archive("tools", "sound")
+        mark = archive.with_suffix(".tried")
+        for change, trials in ((lambda: None, 1), (lambda: None, 1),
+                               (lambda: mark.write_text("an earlier boot\n"), 2),
+                               (lambda: os.utime(archive, (2**32, 2**32)), 3)):
+            change()
+            said = self.launch("systole", "why")
+            self.assertIn(f"-XX:AOTCache={archive}", said)
+            self.assertIn("-XX:-AOTAdapterCaching", said)
+            self.assertEqual(trials, len((self.jdk / "trials").read_text()))
+
+    def test_memory_is_the_least_of_the_machine_and_the_cgroups(self) -> None:
+        for number, (cgroup, limit, value, mebibytes) in enumerate((
+                ("0::/a/b", "a/b/memory.max", "max", 8192),
+                ("0::/a/b", "a/memory.max", 2**30, 1024),
+                ("0::/", "memory.max", 2**31, 2048),
+                ("4:memory:/a\n0::/", "memory/a/memory.limit_in_bytes", 2**30, 1024),
+                ("4:memory:/a", "memory/memory.limit_in_bytes", 2**63 - 4096, 8192))):
+            root = self.image / str(number)
+            for name, text in (("proc/meminfo", "MemTotal: 8388608 kB"),
+                               ("proc/self/cgroup", cgroup), (f"sys/fs/cgroup/{limit}", value)):
+                (root / name).parent.mkdir(parents=True, exist_ok=True)
+                (root / name).write_text(f"{text}\n")
+            script = f"launcher=x; . {SCRIPTS}/systole-jvm.sh; find_memory {root}; echo $mebibytes"
+            self.assertEqual(mebibytes, int(subprocess.check_output(["sh", "-c", script])), limit)
+
+    def test_the_limit_of_open_files_is_that_before_the_first_jvm(self) -> None:
+        (self.jdk / "bin/java").write_text('#!/bin/sh\necho "$SYSTOLE_AGENT_OPEN_FILES"\n')
+        for before, expected in (("", 500), ("SYSTOLE_AGENT_OPEN_FILES=300", 300)):
+            script = f"ulimit -Sn 500; {before} sh {self.image}/bin/systoled executor"
+            said = subprocess.check_output(
+                ["sh", "-c", script],
+                env={"PATH": os.defpath, "SYSTOLE_JAVA": f"{self.jdk}/bin/java"})
+            self.assertEqual(expected, int(said))
+
+    def test_no_killed_service_stops_a_unit_with_agents(self) -> None:
+        for name in ("systole", "systole-remote"):
+            lines = (SCRIPTS.parent / f"units/{name}.service").read_text().splitlines()
+            self.assertIn("OOMPolicy=continue", lines)
+            self.assertIn("OOMScoreAdjust=-1000", lines)
+
     def test_daemons_have_a_locale_with_all_letters(self) -> None:
         """Otherwise a question mark stands in the place of a letter of a password."""
         said = self.launch("systoled", "executor")

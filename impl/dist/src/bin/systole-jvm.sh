@@ -20,6 +20,10 @@ find_java() {
     java=$systole_home/runtime/bin/java
     return 0
   fi
+  if [ -n "${SYSTOLE_JAVA:-}" ] && is_our_java "${SYSTOLE_JAVA%/bin/java}"; then # that of the daemon whose agent calls
+    java=$SYSTOLE_JAVA
+    return 0
+  fi
   if [ -n "${JAVA_HOME:-}" ] && is_our_java "$JAVA_HOME"; then
     java=$JAVA_HOME/bin/java
     return 0
@@ -58,7 +62,7 @@ set_class_path() {
   class_path=${class_path#:}
 }
 
-# Sets java, class_path, archive, build and common_options, or ends with what to do.
+# Sets java, class_path, archive, build, boot and common_options, or ends with what to do.
 prepare_java() {
   if ! find_java; then
     echo "${0##*/}: Systole needs Java 25: install a JDK 25 and set JAVA_HOME to it" >&2
@@ -71,6 +75,8 @@ prepare_java() {
   # The build is part of an archive's name. Before 25.0.4, Java takes the archived classes also if the jars have changed (JDK-8377932).
   build=
   [ ! -r "$systole_home/build-id" ] || read -r build <"$systole_home/build-id" || true # the line has no end
+  boot=unknown
+  [ ! -r /proc/sys/kernel/random/boot_id ] || read -r boot </proc/sys/kernel/random/boot_id
   # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
   common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
     --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/late/jni"
@@ -78,15 +84,88 @@ prepare_java() {
   common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
 }
 
+# Remembers the limits that agents are to have, before a JVM raises its own. A daemon's launcher finds those of its supervisor.
+remember_limits() {
+  # shellcheck disable=SC3045 # dash and bash have it
+  export SYSTOLE_AGENT_OPEN_FILES="${SYSTOLE_AGENT_OPEN_FILES:-$(ulimit -Sn)}"
+}
+
+# An archive holds no machine code: its disk may move to another processor.
+archive_options="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
+
+# Whether a JVM starts with the archive $1, and finds its checksums right.
+starts_with_archive() {
+  # shellcheck disable=SC2086,SC3045
+  (
+    ulimit -c 0
+    timeout 120 "$java" $common_options $archive_options -Xmx256m -XX:AOTMode=on "-XX:AOTCache=$1" -XX:+VerifySharedSpaces \
+      -XX:+SuppressFatalErrorMessage -cp "$class_path" -version
+    exit # this shell reports a crash, and its output is dropped
+  ) </dev/null >/dev/null 2>&1
+}
+
+# Whether the archive $1 may be used. It is tried once after each boot and each change, and a file beside it records the success.
+is_sound_archive() {
+  tried_in='' tried_by='' mark=${1%.aot}.tried
+  [ ! -r "$mark" ] || read -r tried_in tried_by <"$mark" || true
+  # shellcheck disable=SC3013 # dash and bash have it
+  if [ "$tried_in" = "$boot" ] && [ "$tried_by" -ef "$java" ] && [ "$mark" -nt "$1" ]; then
+    return 0
+  fi
+  if [ ! -w "${1%/*}" ]; then # a trial at each start would cost more than the checksums alone
+    archive_options="$archive_options -XX:+VerifySharedSpaces"
+    return 0
+  fi
+  starts_with_archive "$1" && mark_as_sound "$1"
+}
+
+mark_as_sound() {
+  (umask 022 && echo "$boot $java" >"${1%.aot}.tried") 2>/dev/null || true
+}
+
+# Adds the archive of the kind $1 to common_options. Fails if there is none that works.
+use_archive() {
+  [ -r "$archive/$1.$build.aot" ] && is_sound_archive "$archive/$1.$build.aot" &&
+    common_options="$common_options $archive_options -XX:AOTCache=$archive/$1.$build.aot -Xlog:disable"
+}
+
 # What command line tools are started with besides: the console that can only ask and print, which takes a tenth of the time to find
 # that the one with line editing takes.
 tool_options=-Djdk.console=java.base
 
-# Prints the most a heap may become, in megabytes: the $1th part of the machine's memory, but from $2 to $3. It is no more than
+# Lowers mebibytes to the limits in the files named $3 of the cgroup $2 and of those above it, in the hierarchy $1.
+obey_cgroup() {
+  group=${2%/}
+  while :; do
+    if [ -r "$1$group/$3" ] && read -r bytes <"$1$group/$3"; then
+      case $bytes in
+        '' | *[!0-9]*) ;; # "max"
+        *) [ $((bytes / 1048576)) -ge "$mebibytes" ] || mebibytes=$((bytes / 1048576)) ;;
+      esac
+    fi
+    [ "$group" != "${group%/*}" ] || return 0
+    group=${group%/*}
+  done
+}
+
+# Sets mebibytes to the memory that this process can have. $1 is the root of the file system, or empty.
+find_memory() {
+  read -r _ kibibytes _ <"$1/proc/meminfo"
+  mebibytes=$((kibibytes / 1024))
+  [ -r "$1/proc/self/cgroup" ] || return 0
+  while IFS=: read -r _ controllers path; do
+    case $controllers in
+      '') obey_cgroup "$1/sys/fs/cgroup" "$path" memory.max ;;
+      memory) obey_cgroup "$1/sys/fs/cgroup/memory" "$path" memory.limit_in_bytes ;;
+    esac
+  done <"$1/proc/self/cgroup"
+}
+
+# Prints the most a heap may become, in megabytes: the $1th part of that memory, but from $2 to $3. It is no more than
 # what is needed as long as a cluster is small.
 heap_of() {
-  read -r _ kibibytes _ </proc/meminfo
-  heap=$((kibibytes / 1024 / $1))
+  find_memory ''
+  heap=$((mebibytes / $1))
   [ "$heap" -ge "$2" ] || heap=$2
   [ "$heap" -le "$3" ] || heap=$3
   echo "$heap"
@@ -109,9 +188,8 @@ run_tool() {
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C | POSIX | *[Uu][Tt][Ff]*8) export LC_ALL=C.UTF-8 ;; # another UTF-8 locale may not be installed
   esac
-  if [ -r "$archive/tools.$build.aot" ]; then
-    common_options="$common_options -XX:AOTCache=$archive/tools.$build.aot -Xlog:disable"
-  fi
+  use_archive tools || true
+  remember_limits
   find_temporary
   # shellcheck disable=SC2086
   exec "$java" $common_options $tool_options "-Djava.io.tmpdir=$temporary" "-Xmx$(heap_of 4 256 4096)m" ${SYSTOLE_TOOL_OPTIONS:-} -cp "$class_path" "$@"

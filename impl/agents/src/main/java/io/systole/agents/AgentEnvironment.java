@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class AgentEnvironment {
 
-  /** Without a facility, agents log to standard error, which the node logs without secrets. */
+  /** Without a facility, agents do not log to syslog, where no secret would be hidden. */
   private static final ImmutableSortedMap<String, String> DEFAULTS =
       ImmutableSortedMap.of(
           "HA_LOGFACILITY", "none",
@@ -31,9 +31,9 @@ final class AgentEnvironment {
     return with(ImmutableSortedMap.of(), settings);
   }
 
-  /** The Python library of OCF agents logs to standard error only if that is its log file. */
+  /** Where there is no {@link AgentLogFile}, the libraries of OCF agents log to standard error. */
   static ImmutableSortedMap<String, String> ofOcfAgents(AgentSettings settings) {
-    return with(ImmutableSortedMap.of("HA_LOGFILE", "/dev/stderr"), settings);
+    return with(ImmutableSortedMap.of(AgentLogFile.VARIABLE, "/dev/stderr"), settings);
   }
 
   /** This exact name switches off the built-in timeouts of the fence agents' library. */

@@ -19,7 +19,8 @@ final class AgentResults {
   private static final int LAST_SIGNAL = 31;
 
   /** The prefixes of error messages from the programs that start an agent. */
-  private static final ImmutableList<String> STARTERS = ImmutableList.of("setsid: ", "setpriv: ");
+  private static final ImmutableList<String> STARTERS =
+      ImmutableList.of("setsid: ", "setpriv: ", "prlimit: failed to execute");
 
   /** How they end when they cannot run the program: not found, and all else. */
   private static final int CANNOT_RUN = 126;

@@ -159,26 +159,37 @@ public final class AgentRunner {
       return AgentRun.ended(
           AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.NOT_CONFIGURED, bad.get()));
     }
-    CommandRun run = commands.start(launches.of(call, program, () -> launch(call, found.get())));
+    Optional<AgentLogFile> log =
+        settings
+            .logs()
+            .filter(_ -> !settings.environment().containsKey(AgentLogFile.VARIABLE))
+            .flatMap(folder -> AgentLogFile.of(folder, call.resource()));
+    CommandRun run =
+        commands.start(launches.of(call, program, () -> launch(call, found.get(), log)));
     String what = call.action() + " of " + call.resource() + " (" + agent + ")";
     return new AgentRun(
-        run.result().thenApply(result -> AgentResults.of(result, what)),
+        run.result()
+            .thenApply(
+                result -> log.map(file -> file.movedInto(result, call.action())).orElse(result))
+            .thenApply(result -> AgentResults.of(result, what)),
         run::cancel,
         Optional.of(run.pauses()));
   }
 
-  private CommandRunner.Launch launch(AgentCall call, Found found) {
+  private CommandRunner.Launch launch(AgentCall call, Found found, Optional<AgentLogFile> log) {
     return new CommandRunner.Launch(
         new Command(
             ImmutableList.of(found.program().toString(), call.action()),
-            environment(call, found.root()),
+            environment(call, found.root(), log),
             "",
             call.limits()));
   }
 
-  private ImmutableSortedMap<String, String> environment(AgentCall call, Path root) {
+  private ImmutableSortedMap<String, String> environment(
+      AgentCall call, Path root, Optional<AgentLogFile> log) {
     SortedMap<String, String> all = new TreeMap<>(ocfEnvironment);
     OcfEnvironment.add(call, root, all);
+    log.ifPresent(file -> all.put(AgentLogFile.VARIABLE, file.path().toString()));
     if (!call.mark().isEmpty()) {
       all.put(AgentCall.MARK, call.mark());
     }

@@ -3,6 +3,7 @@ package io.systole.agents;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The folders of a node's agents, and the environment that all agents receive.
@@ -14,13 +15,16 @@ import java.nio.file.Path;
  * @param fenceFolders folders with {@code fence_TYPE}, searched in order
  * @param environment given to every agent beside what its kind prescribes
  * @param services where the node's own services are found
+ * @param logs the folder of the {@link AgentLogFile log files} of OCF agents; without one they log
+ *     to standard error
  */
 public record AgentSettings(
     Path own,
     ImmutableList<Path> ocfRoots,
     ImmutableList<Path> fenceFolders,
     ImmutableSortedMap<String, String> environment,
-    ServiceSettings services) {
+    ServiceSettings services,
+    Optional<Path> logs) {
 
   /** Where Pacemaker keeps OCF agents. */
   public static final Path OCF_ROOT = Path.of("/usr/lib/ocf");
@@ -32,6 +36,16 @@ public record AgentSettings(
     if (ocfRoots.isEmpty()) {
       ocfRoots = ImmutableList.of(OCF_ROOT);
     }
+  }
+
+  /** Agents that log to standard error. */
+  public AgentSettings(
+      Path own,
+      ImmutableList<Path> ocfRoots,
+      ImmutableList<Path> fenceFolders,
+      ImmutableSortedMap<String, String> environment,
+      ServiceSettings services) {
+    this(own, ocfRoots, fenceFolders, environment, services, Optional.empty());
   }
 
   /** Agents alone, on a node whose own services are left alone. */

@@ -1,12 +1,13 @@
 package io.systole.agents;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.agents.CommandResult.Ending;
+import io.systole.posix.MemoryLock;
 import io.systole.posix.Spawn;
+import io.systole.posix.Threads;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,9 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Runs programs, each in a session and process group of its own, so that a program and all that it
@@ -46,6 +46,11 @@ public final class CommandRunner {
   private static final ImmutableList<String> INHERITED_FAMILIES =
       ImmutableList.of("CIB_", "SYSTOLE_");
 
+  /** Names in those families that describe this process alone. */
+  private static final ImmutableSet<String> FOR_DAEMONS =
+      ImmutableSet.of(
+          OrdinaryStanding.OPEN_FILES, OrdinaryStanding.CORE_BYTES, MemoryLock.VARIABLE);
+
   /** The environment variables that every program receives. */
   private static final ImmutableMap<String, String> COMMON = common();
 
@@ -59,8 +64,7 @@ public final class CommandRunner {
   private static final long LONGEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** A thread for each running program. A virtual one costs each call more processor time. */
-  private static final Executor WATCHERS =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("command-", 1).factory());
+  private static final Executor WATCHERS = Threads.pool("command", 0);
 
   private final ProcessGroups groups;
   private final boolean direct;
@@ -83,13 +87,18 @@ public final class CommandRunner {
   static final class Launch {
 
     private final Command command;
-    private final Supplier<ProcessBuilder> builder;
-    private final Supplier<Optional<Spawn>> spawn;
+    private volatile Optional<Spawn> spawn = Optional.empty();
 
     Launch(Command command) {
       this.command = command;
-      this.builder = Suppliers.memoize(() -> builder(command));
-      this.spawn = Suppliers.memoize(() -> spawn(command));
+    }
+
+    /** Empty if the direct way is not possible, or has failed. */
+    private Optional<Process> startDirectly() throws IOException {
+      if (spawn.isEmpty() && command.input().isEmpty()) {
+        spawn = Spawn.of(ordinary(command.argv()), environment(command));
+      }
+      return spawn.flatMap(Spawn::start);
     }
   }
 
@@ -100,7 +109,11 @@ public final class CommandRunner {
 
   CommandRun start(Launch launch) {
     CommandRun run = new CommandRun(groups);
-    WATCHERS.execute(() -> run.ended(carryOut(launch, run)));
+    try {
+      WATCHERS.execute(() -> run.ended(carryOut(launch, run)));
+    } catch (RejectedExecutionException e) {
+      run.ended(notStarted(e, System.nanoTime()));
+    }
     return run;
   }
 
@@ -112,10 +125,9 @@ public final class CommandRunner {
   private CommandResult carryOut(Launch launch, CommandRun run) {
     long started = System.nanoTime();
     try {
-      Optional<Process> spawned =
-          direct ? launch.spawn.get().flatMap(Spawn::start) : Optional.empty();
+      Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
       // The way through setsid also runs a script without #!, and names the cause of a failure.
-      Process process = spawned.isPresent() ? spawned.get() : launch.builder.get().start();
+      Process process = spawned.isPresent() ? spawned.get() : builder(launch.command).start();
       run.started(process);
       return carryOut(launch.command, run, process, started);
     } catch (IOException | RuntimeException e) {
@@ -142,10 +154,8 @@ public final class CommandRunner {
     }
   }
 
-  private static Optional<Spawn> spawn(Command command) {
-    return command.input().isEmpty()
-        ? Spawn.of(command.argv(), environment(command))
-        : Optional.empty();
+  private static ImmutableList<String> ordinary(ImmutableList<String> argv) throws IOException {
+    return ImmutableList.<String>builder().addAll(OrdinaryStanding.prefix()).addAll(argv).build();
   }
 
   private static Map<String, String> environment(Command command) {
@@ -154,10 +164,10 @@ public final class CommandRunner {
     return environment;
   }
 
-  private static ProcessBuilder builder(Command command) {
+  private static ProcessBuilder builder(Command command) throws IOException {
     ImmutableList<String> argv =
         ImmutableList.<String>builder().add(SETSID).addAll(command.argv()).build();
-    ProcessBuilder builder = new ProcessBuilder(argv).directory(new File("/"));
+    ProcessBuilder builder = new ProcessBuilder(ordinary(argv)).directory(new File("/"));
     builder.environment().clear();
     builder.environment().putAll(environment(command));
     return builder;
@@ -174,7 +184,8 @@ public final class CommandRunner {
   }
 
   private static boolean isInherited(String name) {
-    return INHERITED.contains(name) || INHERITED_FAMILIES.stream().anyMatch(name::startsWith);
+    return INHERITED.contains(name)
+        || (INHERITED_FAMILIES.stream().anyMatch(name::startsWith) && !FOR_DAEMONS.contains(name));
   }
 
   /** A program that ends without reading its input is judged by its exit code, not by that. */

@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import io.systole.posix.Threads;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,7 @@ final class InterruptibleRun {
         Thread.ofPlatform()
             .daemon()
             .name(what)
-            .start(() -> {
+            .unstarted(() -> {
               try {
                 done.set(work.carryOut(() -> cancelled.get() || late.get()));
               } catch (InterruptedException e) {
@@ -57,6 +58,15 @@ final class InterruptibleRun {
                         OperationStatus.ERROR, OcfExitCode.ERROR, what + " failed: " + e));
               }
             });
+    try {
+      Threads.start(worker);
+    } catch (Threads.NoThreadException e) {
+      return AgentRun.ended(
+          ended(
+              OperationStatus.ERROR,
+              what + " could not be started: " + e.getMessage(),
+              Duration.ZERO));
+    }
     Thread.ofVirtual()
         .name("time of " + what)
         .start(() -> {

@@ -5,6 +5,7 @@ import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.posix.PrivateFiles;
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -205,7 +206,12 @@ public final class StoreJournal implements AutoCloseable {
     return file.resolveSibling(file.getFileName() + ".new");
   }
 
+  /** Without a further thread, the journal's own does the work and is late once. */
   private static void inNewThread(Runnable work) {
-    Thread.ofPlatform().daemon().name("store-rewrite").start(work);
+    try {
+      Threads.start("store-rewrite", work);
+    } catch (Threads.NoThreadException e) {
+      work.run();
+    }
   }
 }

@@ -8,10 +8,12 @@ import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.log.JournalHandler;
 import io.systole.daemons.log.Logs;
 import io.systole.daemons.runtime.HeapKeeper;
+import io.systole.daemons.runtime.HousekeepingThread;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
 import io.systole.daemons.runtime.StateFormat;
+import io.systole.daemons.runtime.VirtualThreads;
 import io.systole.daemons.supervisor.CompactRole;
 import io.systole.daemons.supervisor.CorosyncRequirement;
 import io.systole.daemons.supervisor.Ending;
@@ -24,15 +26,18 @@ import io.systole.node.Builds;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.NodeFolders;
+import io.systole.posix.Halt;
+import io.systole.posix.MemoryLock;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -43,6 +48,9 @@ public final class Systoled {
 
   private static final String NODE = "node";
   private static final String COMPACT = "compact";
+
+  /** Whether the roles are being closed. Threads may then fail on what is closed already. */
+  private static final AtomicBoolean CLOSING = new AtomicBoolean();
 
   private final RoleRegistry registry;
   private final Launcher launcher;
@@ -68,6 +76,8 @@ public final class Systoled {
   static void run(RoleRegistry registry, Class<?> main, String[] arguments) {
     // Before anything logs: the manager is chosen once.
     System.setProperty("java.util.logging.manager", Logs.Manager.class.getName());
+    Halt.onUncaught(Systoled::uncaught);
+    VirtualThreads.prepare();
     ImmutableList<String> given = ImmutableList.copyOf(arguments);
     NextBuild nextBuild = new NextBuild(() -> Launcher.thisProgram(main, given));
     Systoled program = new Systoled(registry, Launcher.ofThisProgram(main), nextBuild, System.err);
@@ -259,6 +269,7 @@ public final class Systoled {
       surroundings.current().follow();
       afterTheStart(Builds::holdFiles);
       afterTheStart(HeapKeeper::start);
+      afterTheStart(Systoled::lockMemory);
       return ended.get();
     } catch (RoleException e) {
       log().severe("can't start: " + e.getMessage());
@@ -269,6 +280,7 @@ public final class Systoled {
     } catch (ExecutionException e) {
       throw new IllegalStateException("nobody fails this future", e);
     } finally {
+      CLOSING.set(true);
       surroundings.current().close();
       hosts.reversed().forEach(RoleHost::close);
     }
@@ -276,7 +288,22 @@ public final class Systoled {
 
   /** Preparing for an update takes as long as the start itself, which the cluster waits for. */
   private static void afterTheStart(Runnable preparation) {
-    CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS).execute(preparation);
+    HousekeepingThread.in(
+        Duration.ofSeconds(2),
+        () -> {
+          try {
+            preparation.run();
+          } catch (RuntimeException | LinkageError e) {
+            // An update may just have replaced the files of this build.
+            log().log(Level.WARNING, "a preparation has failed: " + e, e);
+          }
+        });
+  }
+
+  private static void lockMemory() {
+    if ("yes".equals(System.getenv(MemoryLock.VARIABLE)) && !MemoryLock.lock()) {
+      log().info("its memory can be swapped out, since the process may not lock it (CAP_IPC_LOCK)");
+    }
   }
 
   private static Logger log() {
@@ -303,9 +330,24 @@ public final class Systoled {
 
   /** Ends the process without another word: nothing that it would still do can be trusted. */
   private static void die(Throwable cause) {
-    log().severe("the process stops because of " + cause);
     boolean misconfigured = cause instanceof RoleException e && e.isMisconfigured();
-    Logs.flush();
-    Runtime.getRuntime().halt((misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
+    Halt.after(
+        () -> {
+          log().severe("the process stops because of " + cause);
+          Logs.flush();
+        },
+        (misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
+  }
+
+  /** The main thread is the one that closes the roles and ends the process. */
+  private static void uncaught(Throwable cause) {
+    Thread thread = Thread.currentThread();
+    try {
+      log().log(Level.SEVERE, "the thread " + thread.getName() + " has failed", cause);
+    } finally {
+      if (!CLOSING.get() || thread.getName().equals("main")) {
+        die(cause);
+      }
+    }
   }
 }

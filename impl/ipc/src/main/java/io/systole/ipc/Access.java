@@ -45,6 +45,8 @@ public record Access(String owner, Optional<String> group) {
               "create it (groupadd --system " + group + ") or correct the configuration"),
           e);
     }
+    // Its thread is made now, and not for the first client.
+    Memberships _ = Memberships.system();
     return new Access(System.getProperty("user.name"), Optional.of(group));
   }
 

@@ -37,7 +37,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
    * @param writer makes the thread that writes, if one is needed
    * @param ended is called when no more will, because all were sent or because the peer has gone
    */
-  abstract void startWriting(Thread.Builder writer, Runnable ended);
+  abstract void startWriting(Thread.Builder writer, Runnable ended) throws IOException;
 
   /** Sets the codec that incoming messages may use. Only the reading thread may call this. */
   abstract void unpackBy(Codec agreed);
@@ -71,7 +71,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     try {
       end = Optional.of(timers.schedule(stop, limit.toMillis(), TimeUnit.MILLISECONDS));
     } catch (RejectedExecutionException closed) {
-      // The client was closed while its peer was speaking.
+      // The server was closed while its peer was speaking.
       stop.run();
       end = Optional.empty();
     }
@@ -129,9 +129,11 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   }
 
   private void closeSoon() {
-    if (!timers.isShutdown()) {
+    try {
       closing =
           Optional.of(timers.schedule(this::close, LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (RejectedExecutionException serverClosed) {
+      close();
     }
   }
 

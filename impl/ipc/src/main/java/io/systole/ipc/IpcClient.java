@@ -1,5 +1,6 @@
 package io.systole.ipc;
 
+import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,11 +35,14 @@ public final class IpcClient implements Conversation {
   /** A server sends what it sends as a whole, unless it is stuck. */
   private static final Duration FRAME_TIMEOUT = Duration.ofSeconds(60);
 
+  /** For all clients of this process. Its tasks only close connections. */
+  private static final ScheduledExecutorService TIMERS = Threads.timers("ipc-client-timers", 1);
+
   private static final ScopedValue<Map<Path, IpcServer>> NEIGHBOURS = ScopedValue.newInstance();
 
   private final ClientOptions options;
   private final ClientListener listener;
-  private final ScheduledThreadPoolExecutor timers;
+
   private final Connection connection;
   private final CompletableFuture<String> serverBuild = new CompletableFuture<>();
   private final Map<Long, CompletableFuture<Element>> pending = new ConcurrentHashMap<>();
@@ -53,8 +56,7 @@ public final class IpcClient implements Conversation {
       Function<ScheduledExecutorService, Connection> connect) {
     this.options = options;
     this.listener = listener;
-    this.timers = Timers.create("ipc-client-" + options.role());
-    this.connection = connect.apply(timers);
+    this.connection = connect.apply(TIMERS);
   }
 
   /** A step that the reading thread runs before the hello. It may block. */
@@ -114,13 +116,16 @@ public final class IpcClient implements Conversation {
   }
 
   private IpcClient begin(Approach approach) throws IpcException {
-    thread("reader").start(() -> run(approach));
     try {
+      Threads.start(thread("reader").unstarted(() -> run(approach)));
       String _ = await(serverBuild, options.connectTimeout(), "hello");
       return this;
     } catch (IpcException e) {
       close();
       throw e;
+    } catch (Threads.NoThreadException e) {
+      close();
+      throw broken(options, e);
     }
   }
 
@@ -187,7 +192,6 @@ public final class IpcClient implements Conversation {
   public void close() {
     closedByUs.set(true);
     connection.close();
-    timers.shutdownNow();
   }
 
   private void transmit(long id, Element body, CompletableFuture<Element> answer) {
@@ -253,7 +257,6 @@ public final class IpcClient implements Conversation {
     }
     end = Optional.of(reason);
     connection.close();
-    timers.shutdownNow();
     serverBuild.completeExceptionally(reason);
     for (Long id : pending.keySet()) {
       fail(id, reason);

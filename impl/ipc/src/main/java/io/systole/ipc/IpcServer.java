@@ -1,5 +1,6 @@
 package io.systole.ipc;
 
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class IpcServer implements AutoCloseable {
     this.options = options;
     this.handler = handler;
     this.file = file;
-    this.timers = Timers.create("ipc-" + options.role());
+    this.timers = Threads.timers("ipc-" + options.role() + "-timers", 1);
   }
 
   /**
@@ -131,6 +132,16 @@ public final class IpcServer implements AutoCloseable {
 
   private void begin(Connection connection) {
     long number = numbers.incrementAndGet();
+    try {
+      serve(connection, number);
+    } catch (IOException e) {
+      connections.remove(number);
+      connection.close();
+      LOG.warning("a client of " + file.path() + " is not served: " + e.getMessage());
+    }
+  }
+
+  private void serve(Connection connection, long number) throws IOException {
     boolean full = connections.size() >= options.limits().maxConnections();
     if (full) {
       connection.startWriting(

@@ -1,5 +1,6 @@
 package io.systole.ipc;
 
+import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,10 +33,10 @@ final class ServerConnection implements Peer {
     this.inFlight = new Semaphore(server.options().limits().maxInFlight());
   }
 
-  void start() {
+  void start() throws IOException {
     String name = "ipc-" + server.options().role() + "-" + number;
     connection.startWriting(Thread.ofVirtual().name(name + "-writer"), this::unblock);
-    Thread.ofVirtual().name(name).start(this::run);
+    Threads.start(Thread.ofVirtual().name(name).unstarted(this::run));
   }
 
   @Override

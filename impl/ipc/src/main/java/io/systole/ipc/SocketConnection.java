@@ -1,5 +1,6 @@
 package io.systole.ipc;
 
+import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
@@ -27,11 +28,12 @@ final class SocketConnection extends Connection {
   }
 
   @Override
-  void startWriting(Thread.Builder writer, Runnable ended) {
-    writer.start(() -> {
-      write();
-      ended.run();
-    });
+  void startWriting(Thread.Builder writer, Runnable ended) throws IOException {
+    Threads.start(
+        writer.unstarted(() -> {
+          write();
+          ended.run();
+        }));
   }
 
   @Override
@@ -53,7 +55,9 @@ final class SocketConnection extends Connection {
   @SuppressForbidden("java.base has no way to ask who the peer is")
   Credentials peer() throws IOException {
     var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
-    return new Credentials(peer.user().getName(), peer.group().getName());
+    // The JDK gives the number if it can't look the name up, as when no descriptor is free.
+    String user = peer.user().getName();
+    return new Credentials(user.equals("0") ? "root" : user, peer.group().getName());
   }
 
   @Override

@@ -24,19 +24,31 @@ public final class AgentEnvironment {
     return configuration.run().resolve("agents");
   }
 
+  /** The folder of the files that OCF agents log to. */
+  public static Path logs(NodeConfiguration configuration) {
+    return configuration.run().resolve("agent-logs");
+  }
+
   /**
    * The settings for agents of any kind.
    *
    * @param running the folder of the image that runs, if there is one
    */
   public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
+    return settings(configuration, running, HostSettings.ofFiles(configuration));
+  }
+
+  static AgentSettings settings(
+      NodeConfiguration configuration, Optional<Path> running, Map<String, String> ofHost) {
     NodeConfiguration.Agents configured = configuration.agents();
     Path image = running.orElse(INSTALLED);
-    Map<String, String> environment = new TreeMap<>();
+    Map<String, String> environment = new TreeMap<>(ofHost);
+    // As with Pacemaker, no file changes the language of the messages that agents parse.
+    environment.remove("LC_ALL");
     String commands = image.resolve("bin").toString();
     // Agents call Pacemaker's commands, by their name or in HA_SBIN_DIR. They find those of the
     // running image, which ask the node that the agent belongs to.
-    environment.put("PATH", commands + ":" + CommandRunner.PATH);
+    environment.put("PATH", commands + ":" + ofHost.getOrDefault("PATH", CommandRunner.PATH));
     environment.put("HA_SBIN_DIR", new SystemCommands(configuration, image).folder().toString());
     environment.put(
         "PCMK_watchdog", Boolean.toString(configuration.supervision().watchdog().isPresent()));
@@ -47,7 +59,6 @@ public final class AgentEnvironment {
     }
     environment.put("SYSTOLE_CONFIG", configuration.file().toString());
     environment.put("SYSTOLE_RUN", configuration.run().toString());
-    environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("SYSTOLE_NODE", configuration.node().value());
     environment.put("SYSTOLE_HOME", image.toString());
     environment.put(
@@ -65,6 +76,7 @@ public final class AgentEnvironment {
             ? ImmutableList.of(AgentSettings.FENCE_FOLDER)
             : configured.fence(),
         ImmutableSortedMap.copyOf(environment),
-        configured.services());
+        configured.services(),
+        Optional.of(logs(configuration)));
   }
 }

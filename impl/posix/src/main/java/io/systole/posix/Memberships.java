@@ -3,12 +3,10 @@ package io.systole.posix;
 import com.google.common.collect.ImmutableSortedSet;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -40,14 +38,7 @@ public final class Memberships {
   private final LongSupplier nanoTime;
   private final Duration patience;
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
-  private final ExecutorService thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_WAITING),
-          Thread.ofPlatform().daemon().name("memberships").factory());
+  private final ExecutorService thread = Threads.kept("memberships", MAX_WAITING);
 
   /** The groups of a user, if they are known. */
   public sealed interface Groups {

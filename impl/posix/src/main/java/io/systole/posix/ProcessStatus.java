@@ -37,9 +37,13 @@ public record ProcessStatus(boolean dead, Duration processorTime, int threads, l
     return status(pid).map(ProcessStatus::parse);
   }
 
+  /** The fields after the name, which stands in parentheses and may contain any character. */
+  static List<String> fields(String line) {
+    return Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
+  }
+
   private static ProcessStatus parse(String line) {
-    // The name stands in parentheses and may itself contain parentheses and spaces.
-    List<String> fields = Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
+    List<String> fields = fields(line);
     long ticks = Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME));
     return new ProcessStatus(
         fields.getFirst().equals("Z") || fields.getFirst().equals("X"),

@@ -18,7 +18,7 @@ enum SpawnCalls {
   POLL,
   KILL,
   WAITPID,
-  PIDFD_OPEN,
+  SYSCALL,
   POSIX_SPAWN,
   POSIX_SPAWNATTR_INIT,
   POSIX_SPAWNATTR_SETFLAGS,
@@ -30,6 +30,9 @@ enum SpawnCalls {
 
   private static final int POLLIN = 1;
 
+  /** The number of this system call on x86-64, ARM, POWER, RISC-V and s390. */
+  private static final int PIDFD_OPEN = 434;
+
   private final long address =
       Linker.nativeLinker()
           .defaultLookup()
@@ -37,13 +40,18 @@ enum SpawnCalls {
           .map(MemorySegment::address)
           .orElse(0L);
 
-  /** Whether the system has all of them: glibc 2.36 and Linux 5.3 do. */
+  /** Whether the system has all of them: glibc 2.34 and Linux 5.3 do. */
   static boolean exist() {
     if (Arrays.stream(values()).anyMatch(function -> function.address == 0)) {
       return false;
     }
-    int own = PIDFD_OPEN.call(ProcessHandle.current().pid());
+    int own = openProcess(ProcessHandle.current().pid());
     return own >= 0 && CLOSE.call(own) == 0;
+  }
+
+  /** Returns a descriptor that is readable once the process has ended, or a negative number. */
+  static int openProcess(long pid) {
+    return SYSCALL.call(PIDFD_OPEN, pid);
   }
 
   /** Whether a descriptor has become readable in time. A signal may end the wait early. */

@@ -71,7 +71,7 @@ final class SpawnedProcess extends Process {
         throw new InterruptedException();
       }
       // Without a free descriptor this is a plain pause.
-      int end = SpawnCalls.PIDFD_OPEN.call(pid);
+      int end = SpawnCalls.openProcess(pid);
       boolean _ =
           SpawnCalls.isReadable(
               end, Math.clamp(TimeUnit.NANOSECONDS.toMillis(left), 1, LONGEST_POLL_MILLIS));

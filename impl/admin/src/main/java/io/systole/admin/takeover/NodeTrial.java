@@ -9,6 +9,7 @@ import io.systole.admin.shell.NodeShell;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.CommandRunner;
 import io.systole.kernel.NodeName;
+import io.systole.node.HostSettings;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
@@ -45,6 +46,8 @@ public record NodeTrial(Session session, ClusterState cluster, Node node) {
       }
     }
     found.addAll(new WatchdogTrial(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
+    HostSettings.withoutEffect(HostSettings.ofFiles(own))
+        .forEach(text -> found.add(TrialResult.WARNING.saying(text)));
     Secrets secrets = Secrets.in(Manager.PACEMAKER.secrets());
     return found
         .addAll(new AgentTrial(besidePacemaker(session.agents()), secrets, cluster).run(node))

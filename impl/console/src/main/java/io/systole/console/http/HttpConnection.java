@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.systole.admin.AdminException;
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -64,8 +65,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     answering = true;
     deadline.cancel(false);
     if (request.decoderResult().isFailure()) {
-      Response refusal = Response.text("The request is malformed or too long.\n").withStatus(400);
-      Thread.startVirtualThread(() -> answer(() -> refusal, false));
+      refuse(HttpResponseStatus.BAD_REQUEST, "The request is malformed or too long.\n");
       return;
     }
     Map<String, String> headers = new HashMap<>();
@@ -81,10 +81,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             from);
     boolean keep = HttpUtil.isKeepAlive(request);
     // The kernel shares the processors among platform threads, so a long plan holds up no event.
-    Thread.ofPlatform()
-        .daemon()
-        .name("request")
-        .start(() -> answer(() -> handler.apply(incoming), keep));
+    try {
+      Threads.start("request", () -> answer(() -> handler.apply(incoming), keep));
+    } catch (Threads.NoThreadException e) {
+      refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, "The console has no free thread.\n");
+    }
+  }
+
+  /** Answers and closes, on the loop's own thread. */
+  private void refuse(HttpResponseStatus status, String text) {
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    HttpResponse whole =
+        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(body));
+    Response.text(text).headers().forEach(whole.headers()::set);
+    HttpUtil.setContentLength(whole, body.length);
+    HttpUtil.setKeepAlive(whole, false);
+    deadline = closeLater();
+    var _ = channel.writeAndFlush(whole).addListener(_ -> close());
   }
 
   @Override

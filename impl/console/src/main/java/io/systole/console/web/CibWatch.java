@@ -3,6 +3,7 @@ package io.systole.console.web;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
+import io.systole.posix.Halt;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,8 @@ final class CibWatch implements AutoCloseable {
 
   private static final Duration RETRY = Duration.ofMillis(400);
 
+  private static final int INTERNAL_ERROR = 70;
+
   private final Semaphore changes = new Semaphore(0);
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile CountDownLatch next = new CountDownLatch(1);
@@ -34,12 +37,20 @@ final class CibWatch implements AutoCloseable {
     Thread.ofPlatform()
         .daemon()
         .name("watch")
+        .uncaughtExceptionHandler((_, cause) -> failed(cause))
         .start(() -> {
           do {
             follow(run);
             publish();
           } while (!Uninterruptibles.awaitUninterruptibly(closed, RETRY));
         });
+  }
+
+  /** Without the thread, pages would show an old state for ever. The unit starts a new console. */
+  private void failed(Throwable cause) {
+    if (!isClosed()) {
+      Halt.after(() -> LOG.log(Level.SEVERE, "the console stops", cause), INTERNAL_ERROR);
+    }
   }
 
   synchronized void publish() {

@@ -2,13 +2,11 @@ package io.systole.coordination.etcd;
 
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
+import io.systole.posix.Threads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** A thread for work that would hold up the server. It exists while it has tasks. */
 final class Worker {
@@ -21,17 +19,10 @@ final class Worker {
   }
 
   Worker(String name, int maxWaiting) {
-    this.thread =
-        new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(maxWaiting),
-            Thread.ofPlatform().daemon().name(name).factory());
+    this.thread = Threads.occasional(name, maxWaiting);
   }
 
-  /** The result fails as busy if too many tasks wait. */
+  /** The result fails as busy if too many tasks wait, or if the system has no thread. */
   <T> CompletableFuture<T> run(Task<T> task) {
     try {
       return CompletableFuture.supplyAsync(() -> unchecked(task), thread);

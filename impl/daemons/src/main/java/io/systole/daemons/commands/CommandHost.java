@@ -9,6 +9,7 @@ import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
 import io.systole.node.Builds;
+import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -47,22 +48,26 @@ public final class CommandHost {
       request.reply(DECLINED);
       return;
     }
-    Thread.ofPlatform()
-        .daemon()
-        .name("command")
-        .start(() -> {
-          try {
-            Element call = request.body();
-            request.reply(IpcClient.withNeighbours(neighbours(call), () -> answer(call)));
-          } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            // The command may have changed something, so its caller must not repeat it.
-            context.log().log(Level.SEVERE, "a command failed: " + e, e);
-            String why = "internal error; see the log of the scheduler\n";
-            request.reply(ran(INTERNAL_ERROR, new byte[0], why.getBytes(StandardCharsets.UTF_8)));
-          } finally {
-            places.release();
-          }
-        });
+    try {
+      Threads.start("command", () -> run(request));
+    } catch (Threads.NoThreadException e) {
+      places.release();
+      request.reply(DECLINED);
+    }
+  }
+
+  private void run(IpcRequest request) {
+    try {
+      Element call = request.body();
+      request.reply(IpcClient.withNeighbours(neighbours(call), () -> answer(call)));
+    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+      // The command may have changed something, so its caller must not repeat it.
+      context.log().log(Level.SEVERE, "a command failed: " + e, e);
+      String why = "internal error; see the log of the scheduler\n";
+      request.reply(ran(INTERNAL_ERROR, new byte[0], why.getBytes(StandardCharsets.UTF_8)));
+    } finally {
+      places.release();
+    }
   }
 
   /**

@@ -35,12 +35,14 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
   private static final String EDIT_FAULT = "edit-";
 
   private final DaemonLink link;
+  private final SilenceWatch silence;
 
   /** The CIB to which the next patchset applies. Empty while the whole CIB is awaited. */
   private Optional<Cib> known = Optional.empty();
 
   CibClient(RoleContext context, ControllerEventListener heard) {
     this.link = new DaemonLink(context, heard, Service.CIB, this);
+    this.silence = new SilenceWatch(context, link);
   }
 
   void open() {
@@ -49,11 +51,13 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   @Override
   public void close() {
+    silence.close();
     link.close();
   }
 
   @Override
   public void connected() {
+    silence.reset();
     known = Optional.empty();
     link.ask(
         Element.of("subscribe", "patches", "true"),
@@ -201,6 +205,17 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
           link.log("a change of the CIB was refused: " + reason.error());
           link.report(
               new ControllerEvent.EditsRefused(propose.number(), again, reason.error().reason()));
+        });
+  }
+
+  /** Sends a change that is not the machine's. */
+  void change(Element request, Runnable accepted, Runnable refused) {
+    link.ask(
+        request,
+        _ -> accepted.run(),
+        reason -> {
+          link.log("a change of the CIB was refused: " + reason.error());
+          refused.run();
         });
   }
 

@@ -49,6 +49,7 @@ final class ControllerShell implements AutoCloseable {
   private final DaemonClients services;
   private final ControllerGroups groups;
   private final VoteFile votes;
+  private final OwnStartState startState;
   private final NodeListReader nodeList;
   private final AlertSender alerts;
   private final EventJournal journal;
@@ -83,7 +84,8 @@ final class ControllerShell implements AutoCloseable {
             listed.watchdogResetTime(),
             facts(context),
             listed.minorityQuorum(),
-            OwnActionLimit.of(context));
+            OwnActionLimit.of(context),
+            context.configuration().supervision().startTimeout());
     this.votes = new VoteFile(context);
     this.machine =
         MachineShell.open(
@@ -100,6 +102,7 @@ final class ControllerShell implements AutoCloseable {
     this.events = new EventRecorder(context, journal);
     this.revert = new RevertWatch(context, journal, this::isDc);
     this.services = new DaemonClients(context, this::handle, alerts, events);
+    this.startState = new OwnStartState(context, services.cib());
     this.groups =
         new ControllerGroups(
             context,
@@ -192,6 +195,7 @@ final class ControllerShell implements AutoCloseable {
       Happening next = happenings.remove();
       ControllerState before = machine.state();
       events.received(next.event());
+      startState.received(next.event());
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
       if (next.event() instanceof ControllerEvent.ViewChanged changed) {
         nodeList.viewChanged(changed.view());
@@ -232,7 +236,10 @@ final class ControllerShell implements AutoCloseable {
         context.log().info("may leave: " + leave.reason());
         left();
       }
-      case ControllerEffect.ProposeEdits propose -> services.cib().propose(propose);
+      case ControllerEffect.ProposeEdits propose -> {
+        startState.beforeProposal(machine.state().daemons().cib());
+        services.cib().propose(propose);
+      }
       case ControllerEffect.SynchroniseCib synchronise -> services.cib().synchronise(synchronise);
       case ControllerEffect.StoreVotes store -> votes.store(store.votes(), this::handle);
       case ControllerEffect.AskScheduler ask -> services.scheduler().ask(ask);

@@ -82,6 +82,17 @@ final class DaemonLink implements AutoCloseable {
     link.ifPresent(RoleLink::close);
   }
 
+  /** Treats the daemon as lost, and connects anew. */
+  void reopen() {
+    close();
+    report(new ControllerEvent.Disconnected(service));
+    open();
+  }
+
+  boolean isConnected() {
+    return link.filter(RoleLink::isConnected).isPresent();
+  }
+
   void report(ControllerEvent event) {
     heard.from(role(), event);
   }

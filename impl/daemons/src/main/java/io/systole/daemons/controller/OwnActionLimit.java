@@ -3,6 +3,7 @@ package io.systole.daemons.controller;
 import com.google.common.primitives.Ints;
 import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.HostSettings;
 import io.systole.protocol.controller.NodePlaces;
 import io.systole.protocol.operations.ActionLimits;
 import java.util.Optional;
@@ -12,13 +13,9 @@ final class OwnActionLimit {
 
   private OwnActionLimit() {}
 
-  /** A {@code <variable>} in the node's configuration comes before the environment. */
   static ActionLimits.Places of(RoleContext context) {
     String text =
-        Optional.ofNullable(context.configuration().agents().variables().get(NodePlaces.VARIABLE))
-            .or(() -> Optional.ofNullable(System.getenv(NodePlaces.VARIABLE)))
-            .orElse("")
-            .strip();
+        HostSettings.value(context.configuration(), NodePlaces.VARIABLE).orElse("").strip();
     Optional<Long> limit = Values.strictNumber(text).filter(number -> number >= 0);
     if (limit.isEmpty() && !text.isEmpty()) {
       context

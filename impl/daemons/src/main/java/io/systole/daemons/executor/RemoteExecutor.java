@@ -10,6 +10,7 @@ import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.AgentName;
+import io.systole.node.HostSettings;
 import io.systole.protocol.executor.AgentParameters;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.remote.Lrmd;
@@ -34,6 +35,7 @@ final class RemoteExecutor {
   private final RoleContext context;
   private final Runnable ended;
   private final NodeAgents.ResourceAgents agents;
+  private final Optional<String> startState;
   private final ToolSockets tools;
   private final TimeoutPauses pauses;
   private final Map<String, AgentName> registered = new HashMap<>();
@@ -48,6 +50,7 @@ final class RemoteExecutor {
     this.pauses = pauses;
     this.context = context;
     this.ended = ended;
+    this.startState = HostSettings.value(context.configuration(), HostSettings.START_STATE);
     this.agents = NodeAgents.resources(context, new CommandRunner(new ProcessGroups()));
     this.tools = new ToolSockets(context);
   }
@@ -71,9 +74,7 @@ final class RemoteExecutor {
     Element reply =
         Element.builder("lrmd_reply")
             .attribute("lrmd_rc", code)
-            .attribute(
-                Lrmd.START_STATE,
-                RemoteStartState.ofThisNode().filter(_ -> operation.equals("register")))
+            .attribute(Lrmd.START_STATE, startState.filter(_ -> operation.equals("register")))
             .build();
     channel.send("reply", request.attribute(Lrmd.ID, "0"), reply);
   }

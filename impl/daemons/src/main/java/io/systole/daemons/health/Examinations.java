@@ -61,7 +61,11 @@ final class Examinations {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD);
       question.environment().remove("NOTIFY_SOCKET");
-      var _ = question.start().onExit().join();
+      try {
+        int _ = question.start().waitFor();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
     }
     return Optional.empty();
   }

@@ -3,6 +3,7 @@ package io.systole.daemons.health;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Repeats one examination of the machine that may block for ever. It has one thread at most, so
@@ -36,7 +37,12 @@ final class HealthCheck {
     if (!running) {
       running = true;
       looks = 0;
-      thread.execute(this::examine);
+      try {
+        thread.execute(this::examine);
+      } catch (RejectedExecutionException noThread) {
+        // That shows nothing about the subject of this check. The next look tries again.
+        running = false;
+      }
     } else if (++looks >= PATIENCE) {
       symptom = Symptom.red("does not respond");
     }

@@ -6,6 +6,7 @@ import io.systole.ipc.IpcException;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
 import io.systole.posix.PrivateFiles;
+import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,8 +34,7 @@ public final class NodeHealth implements AutoCloseable {
   private final RoleContext context;
   private final Map<String, HealthCheck> checks = new TreeMap<>();
   private final Map<String, Optional<Symptom>> published = new TreeMap<>();
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("health").factory());
+  private final Executor threads = Threads.pool("health", 1);
   private final Map<String, String> recordedColors = new TreeMap<>();
   private final EventJournal journal;
   private final Link listener = new Link();

@@ -4,6 +4,7 @@ import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.disk.Disk;
 import io.systole.node.journal.JournalFiles;
+import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -124,7 +125,7 @@ public final class LocalAnswers implements Inquiries.Answerer {
     try {
       process.getOutputStream().close();
       FutureTask<byte[]> output = new FutureTask<>(() -> read(process.getInputStream()));
-      Thread.ofPlatform().daemon().name("check").start(output);
+      Threads.start("check", output);
       return Xml.parse(output.get(limit.toMillis(), TimeUnit.MILLISECONDS), XmlLimits.MESSAGE)
           .child("checks")
           .orElseThrow(() -> new IOException("its check has failed"));

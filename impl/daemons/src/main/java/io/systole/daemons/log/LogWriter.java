@@ -2,6 +2,7 @@ package io.systole.daemons.log;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.node.disk.Disk;
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -32,8 +32,7 @@ final class LogWriter extends Handler {
   static final int MAX_WAITING_BYTES = 1 << 20;
 
   private final Disk.Work<OutputStream> opener;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("log").factory());
+  private final ExecutorService thread = Threads.kept("log");
   private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
   private final AtomicLong lost = new AtomicLong();
   private volatile boolean late;

@@ -2,6 +2,7 @@ package io.systole.daemons.remote;
 
 import io.systole.node.access.LoginRules;
 import io.systole.node.access.RemoteAccounts;
+import io.systole.posix.Threads;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
@@ -15,7 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
@@ -36,7 +36,6 @@ final class RemoteLogin {
   private static final XmlLimits MESSAGE = new XmlLimits(4 << 10, 2, 16, 16);
 
   private static final int MAX_CHECKS = 2;
-  private static final int IDLE_SECONDS = 10;
   private static final int MAX_USER = 256;
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -53,13 +52,7 @@ final class RemoteLogin {
     this.limit = limit;
     this.log = log;
     // Bounded by the places of connections that log in, of which each waits for one check.
-    ScheduledThreadPoolExecutor pool =
-        new ScheduledThreadPoolExecutor(
-            MAX_CHECKS, Thread.ofPlatform().daemon().name("remote-password-", 0).factory());
-    pool.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-    pool.allowCoreThreadTimeOut(true);
-    pool.setRemoveOnCancelPolicy(true);
-    this.checks = pool;
+    this.checks = Threads.timers("remote-password", MAX_CHECKS);
   }
 
   /** A place for a new connection, or none. */

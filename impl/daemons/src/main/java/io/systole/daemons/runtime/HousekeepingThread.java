@@ -1,16 +1,14 @@
 package io.systole.daemons.runtime;
 
+import io.systole.posix.Threads;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** The one thread that looks after a process. It wakes up once for all that have one period. */
-final class HousekeepingThread {
+public final class HousekeepingThread {
 
-  private static final ScheduledExecutorService THREAD =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("beat").factory());
+  private static final ScheduledExecutorService THREAD = Threads.timers("beat", 1);
 
   private HousekeepingThread() {}
 
@@ -19,7 +17,17 @@ final class HousekeepingThread {
     in(period.minusNanos(Math.floorMod(System.nanoTime(), period.toNanos())), task);
   }
 
-  static void in(Duration delay, Runnable task) {
-    var _ = THREAD.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+  /** Runs a task after a delay. Its failure is that of a thread, since the future has no reader. */
+  public static void in(Duration delay, Runnable task) {
+    Runnable reporting =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException | Error e) {
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+          }
+        };
+    var _ = THREAD.schedule(reporting, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

@@ -12,15 +12,16 @@ import io.systole.node.disk.LocalDisk;
 import io.systole.node.journal.EventJournal;
 import io.systole.node.journal.FileJournal;
 import io.systole.node.journal.JournalEntry;
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.logging.Level;
 
 /** The machine on which this process runs. */
 public record LinuxPlatform(RoleContext context) implements Platform {
@@ -57,13 +58,22 @@ public record LinuxPlatform(RoleContext context) implements Platform {
 
   @Override
   public void aside(String name, Runnable work) {
-    Thread.ofVirtual().name(name).start(work);
+    Thread.ofVirtual()
+        .name(name)
+        .uncaughtExceptionHandler((_, cause) -> {
+          // The role waits for the end of this work.
+          if (context.loop().isStopping()) {
+            context.log().log(Level.FINE, name + " has failed after the end of its role", cause);
+          } else {
+            context.fatal(cause);
+          }
+        })
+        .start(work);
   }
 
   @Override
   public Worker worker(String name) {
-    ExecutorService thread =
-        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name(name).factory());
+    ExecutorService thread = Threads.kept(name);
     return new Worker() {
       @Override
       public void execute(Runnable task) {

@@ -45,7 +45,7 @@ public final class RoleHost implements AutoCloseable {
   private final Role role;
   private final LoopThread thread;
   private final Context context;
-  private final Consumer<Throwable> fatal;
+
   private volatile ImmutableList<EventLoop> companions = ImmutableList.of();
   private Optional<IpcServer> server = Optional.empty();
   private Optional<LoopWatchdog> watchdog = Optional.empty();
@@ -87,7 +87,7 @@ public final class RoleHost implements AutoCloseable {
 
   private RoleHost(Role role, Surroundings surroundings) {
     this.role = role;
-    this.fatal = surroundings.fatal();
+
     this.thread = new LoopThread(role.name());
     this.context =
         new Context(role.name(), surroundings, new EventLoop(role.name(), thread, this::failed));
@@ -232,8 +232,7 @@ public final class RoleHost implements AutoCloseable {
   }
 
   private void failed(Throwable cause) {
-    context.log().log(Level.SEVERE, role.name() + " can't go on: " + cause, cause);
-    fatal.accept(cause);
+    context.fatal(cause);
   }
 
   private void pingThrough(ImmutableList<EventLoop> loops, IpcRequest ping) {
@@ -336,8 +335,11 @@ public final class RoleHost implements AutoCloseable {
 
     @Override
     public void fatal(Throwable cause) {
-      log.log(Level.SEVERE, role + " can't go on: " + cause, cause);
-      surroundings.fatal().accept(cause);
+      try {
+        log.log(Level.SEVERE, role + " can't go on: " + cause, cause);
+      } finally {
+        surroundings.fatal().accept(cause);
+      }
     }
   }
 }

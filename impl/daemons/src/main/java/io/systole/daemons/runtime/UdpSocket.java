@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ record UdpSocket(DatagramChannel channel, Selector selector, InetSocketAddress a
       UdpSocket socket =
           new UdpSocket(
               channel, Selector.open(), (InetSocketAddress) channel.getLocalAddress(), log);
-      Thread.ofPlatform().daemon().name("datagrams").start(() -> socket.receive(receiver));
+      Threads.start("datagrams", () -> socket.receive(receiver));
       return socket;
     } catch (IOException e) {
       channel.close();

@@ -1,5 +1,6 @@
 package io.systole.daemons.supervisor;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.daemons.health.NodeHealth;
 import io.systole.daemons.log.LogRotation;
 import io.systole.daemons.runtime.RoleContext;
@@ -7,8 +8,11 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcServer;
 import io.systole.node.Builds;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.logging.Level;
@@ -20,6 +24,8 @@ public final class LinuxHost implements NodeHost {
   private final Launcher launcher;
   private final Optional<ServiceManager> manager;
   private final long epochNanos = System.nanoTime();
+  private final Map<String, RoleProcess> launched = new ConcurrentHashMap<>();
+  private final Set<String> crashed = ConcurrentHashMap.newKeySet();
   private Optional<NodeHealth> health = Optional.empty();
 
   public LinuxHost(RoleContext context, Launcher launcher) {
@@ -57,9 +63,22 @@ public final class LinuxHost implements NodeHost {
 
   @Override
   public Supervised launch(String program) throws IOException {
-    return RoleProcess.launch(
-        launcher.command(program, context.configuration()),
-        context.configuration().log().resolve(program + ".log"));
+    RoleProcess last = launched.get(program);
+    if (last != null && last.hasCrashed() && crashed.add(program)) {
+      context
+          .log()
+          .warning(program + " has crashed, and runs without its class archive from now on");
+    }
+    ImmutableList.Builder<String> command = ImmutableList.builder();
+    if (crashed.contains(program)) {
+      command.add("/usr/bin/env", "SYSTOLE_ARCHIVE=/nonexistent");
+    }
+    RoleProcess process =
+        RoleProcess.launch(
+            command.addAll(launcher.command(program, context.configuration())).build(),
+            context.configuration().log().resolve(program + ".log"));
+    launched.put(program, process);
+    return process;
   }
 
   @Override

@@ -31,6 +31,9 @@ final class RoleProcess implements NodeHost.Supervised {
   /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
 
+  /** The statuses after SIGILL, SIGABRT, SIGBUS and SIGSEGV. */
+  private static final ImmutableSet<Integer> CRASHES = ImmutableSet.of(132, 134, 135, 139);
+
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
   private final ProcessHandle handle;
@@ -108,9 +111,26 @@ final class RoleProcess implements NodeHost.Supervised {
 
   @Override
   public void onExit(Consumer<RoleEnd> heard) {
-    child.ifPresent(process -> {
-      var _ = process.onExit().thenAccept(ended -> heard.accept(explain(ended.exitValue())));
-    });
+    // Process.onExit would need a new thread at the moment of the end.
+    child.ifPresent(process ->
+        Thread.ofVirtual()
+            .name("end of " + pid())
+            .start(() -> heard.accept(explain(status(process)))));
+  }
+
+  private static int status(Process process) {
+    try {
+      return process.waitFor();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("nobody interrupts the wait for a process", e);
+    }
+  }
+
+  /** Whether the JVM has ended by a fault of its own, which a class archive can cause. */
+  boolean hasCrashed() {
+    return child
+        .filter(process -> !process.isAlive() && CRASHES.contains(process.exitValue()))
+        .isPresent();
   }
 
   @Override
@@ -135,7 +155,7 @@ final class RoleProcess implements NodeHost.Supervised {
     if (isAlive()) {
       // The JDK has no such signal, and to load a library for it would take longer than this.
       Process kill = new ProcessBuilder("/bin/sh", "-c", DUMP, "sh", Long.toString(pid())).start();
-      var _ = kill.onExit().join();
+      int _ = status(kill);
     }
   }
 

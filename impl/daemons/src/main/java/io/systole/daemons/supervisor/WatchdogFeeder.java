@@ -3,6 +3,7 @@ package io.systole.daemons.supervisor;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.node.config.NodeConfiguration.Watchdog;
+import io.systole.posix.Threads;
 import io.systole.posix.WatchdogDevice;
 import io.systole.posix.WatchdogDriver;
 import io.systole.protocol.watchdog.EngineTimes;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -32,8 +32,7 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
   private final Path mark;
   private final LongSupplier nanos;
   private final Consumer<String> failed;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("watchdog").factory());
+  private final ExecutorService thread = Threads.kept("watchdog");
 
   /** For the thread alone. */
   private Optional<WatchdogDevice> device = Optional.empty();

@@ -10,6 +10,7 @@ import io.systole.daemons.messaging.Engines;
 import io.systole.daemons.remote.TestCertificates;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.runtime.StartState;
 import io.systole.kernel.AgentName;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
@@ -149,12 +150,17 @@ class RemoteExecutorTest {
       assertEquals("standby", link.register("test", _ -> {}));
     }
 
-    Element first = RemoteStartState.entry(Element.of("configuration"), "far", "on");
+    Element first = startEntry(Element.of("configuration"), "on");
     Element listed = Element.of("configuration").plus(Element.of("nodes").plus(first));
     assertEquals("remote", first.attribute("type", ""));
     assertEquals(
-        Xml.write(first).replace("\"on\"", "\"off\""),
-        Xml.write(RemoteStartState.entry(listed, "far", "off")));
+        Xml.write(first).replace("\"on\"", "\"off\""), Xml.write(startEntry(listed, "off")));
+  }
+
+  private static Element startEntry(Element configuration, String standby) {
+    return StartState.change(RemoteStartState.entry(configuration, "far"), standby)
+        .at("modify", "node")
+        .orElseThrow();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.systole.node.disk;
 import io.systole.cib.store.DiskFiles;
 import io.systole.cib.store.FileLayer;
 import io.systole.posix.PrivateFiles;
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,7 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -22,6 +25,9 @@ public final class LocalDisk implements Disk {
 
   /** The limit of {@link #inTime}. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** The second one takes work while the first has not yet returned to the pool. */
+  private static final Executor THREADS = Threads.pool("disk", 2);
 
   private volatile Optional<FutureTask<?>> overdue = Optional.empty();
 
@@ -32,7 +38,11 @@ public final class LocalDisk implements Disk {
       throw new IOException("the disk still does not respond");
     }
     FutureTask<T> task = new FutureTask<>(work::run);
-    Thread.ofPlatform().daemon().name("disk").start(task);
+    try {
+      THREADS.execute(task);
+    } catch (RejectedExecutionException e) {
+      throw new IOException(e.getMessage(), e);
+    }
     try {
       return task.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

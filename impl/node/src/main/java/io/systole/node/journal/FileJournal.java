@@ -1,5 +1,6 @@
 package io.systole.node.journal;
 
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +30,6 @@ public final class FileJournal implements EventJournal {
 
   /** How long {@link #close} waits for the last lines. */
   private static final Duration FLUSH = Duration.ofMillis(250);
-
-  private static final int IDLE_SECONDS = 10;
 
   private final Appender disk;
   private final JournalEntry.Recorder recorder;
@@ -64,7 +62,7 @@ public final class FileJournal implements EventJournal {
     this.log = log;
   }
 
-  /** Touches no file and starts no thread before the first event. */
+  /** Touches no file before the first event. */
   public static EventJournal open(Path state, JournalEntry.Recorder recorder, Logger log) {
     JournalFiles files = new JournalFiles(state);
     return new FileJournal(
@@ -149,15 +147,9 @@ public final class FileJournal implements EventJournal {
     }
   }
 
-  /** The thread ends while there is nothing to do. */
   private ThreadPoolExecutor thread(String name) {
-    return new ThreadPoolExecutor(
-        0,
-        1,
-        IDLE_SECONDS,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(MAX_WAITING),
-        Thread.ofPlatform().daemon().name(name).factory(),
-        (_, _) -> dropped.incrementAndGet());
+    ThreadPoolExecutor thread = Threads.kept(name, MAX_WAITING);
+    thread.setRejectedExecutionHandler((_, _) -> dropped.incrementAndGet());
+    return thread;
   }
 }

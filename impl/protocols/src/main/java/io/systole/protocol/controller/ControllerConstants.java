@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param facts the options that the cluster sets itself, such as {@code dc-version}
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
  * @param places how many operations this node runs at once, unless the cluster sets a limit
+ * @param startTimeout how long a daemon of this node may take to start
  */
 public record ControllerConstants(
     NodeName self,
@@ -26,7 +27,8 @@ public record ControllerConstants(
     Duration watchdogResetTime,
     ImmutableSortedMap<ClusterOption, String> facts,
     boolean minorityQuorum,
-    ActionLimits.Places places) {
+    ActionLimits.Places places,
+    Duration startTimeout) {
 
   /** The version of the controllers' messages that this program speaks. */
   public static final int MESSAGE_VERSION = 1;
@@ -45,7 +47,8 @@ public record ControllerConstants(
         new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
         false,
-        NodePlaces.UNREPORTED);
+        NodePlaces.UNREPORTED,
+        Duration.ZERO);
   }
 
   /** A node without a watchdog. */
@@ -63,7 +66,8 @@ public record ControllerConstants(
         list.watchdogResetTime(),
         facts,
         list.minorityQuorum(),
-        places);
+        places,
+        startTimeout);
   }
 
   /** Whether a node that leaves in order hands its vote over. */

@@ -36,7 +36,9 @@ final class Participation {
   static void await(StepContext step, Service daemon) {
     if (!awaits(step, daemon)) {
       put(step, health(step).awaiting(daemon));
-      step.startTimer(limit(daemon));
+      step.emit(
+          new ControllerEffect.StartTimer(
+              limit(daemon), TimerDurations.forDaemon(step.constants().startTimeout())));
     }
   }
 

@@ -65,6 +65,13 @@ final class TimerDurations {
     };
   }
 
+  /**
+   * A slow machine has a longer {@code start-timeout}. The default of that gives the least time.
+   */
+  static Duration forDaemon(Duration startTimeout) {
+    return Comparators.max(DAEMON_LIMIT, startTimeout.dividedBy(6));
+  }
+
   /** A controller that does not answer has no more time than one that is missing. */
   private static Duration forAnswer(OptionValues options) {
     return Comparators.max(

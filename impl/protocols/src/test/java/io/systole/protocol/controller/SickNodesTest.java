@@ -81,6 +81,28 @@ class SickNodesTest {
   }
 
   @Test
+  void aDcWithoutItsCibManagerGivesWayAndIsGivenUp() {
+    cluster.happen(1, new ControllerEvent.Disconnected(Service.CIB));
+    cluster.fire(1, new Timer(Timer.Kind.DAEMON_LIMIT, "CIB"));
+    assertEquals(node(2), cluster.dc().name);
+    cluster.fire(2, Timer.of(Timer.Kind.RETURN_HOLD));
+    cluster.fire(2, new Timer(Timer.Kind.RETURN_LIMIT, "n1"));
+    assertEquals("offline", state(cluster.cib.root(), 1, "crmd"));
+    assertEquals("its CIB manager does not answer", fault(1));
+  }
+
+  @Test
+  void theTimeForADaemonFollowsTheStartTimeout() {
+    cluster.happen(2, new ControllerEvent.Disconnected(Service.EXECUTOR));
+    assertEquals(Duration.ofSeconds(10), cluster.at(2).timers.get(EXECUTOR_LIMIT));
+    cluster.startTimeout = Duration.ofMinutes(5);
+    cluster.killController(2);
+    cluster.restartController(2, 2);
+    cluster.happen(2, new ControllerEvent.Disconnected(Service.EXECUTOR));
+    assertEquals(Duration.ofSeconds(50), cluster.at(2).timers.get(EXECUTOR_LIMIT));
+  }
+
+  @Test
   void aMemberThatDoesNotConfirmIsLeftBehindSoonAndMayJoinLater() {
     cluster.happen(3, new ControllerEvent.LeaveRequested(4711));
     cluster.withoutExecutor.add(node(3));

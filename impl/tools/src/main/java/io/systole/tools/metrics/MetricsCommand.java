@@ -9,6 +9,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.metrics.Metrics;
 import io.systole.admin.metrics.NodeMetrics;
+import io.systole.posix.Threads;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -100,7 +101,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
               MAX_CONNECTIONS,
               "/metrics",
               exchange -> answer(exchange, metrics.scrape().text()));
-      server.setExecutor(Thread::startVirtualThread);
+      server.setExecutor(Threads.pool("scrape", 1));
       server.start();
       return server;
     } catch (IOException | IllegalArgumentException e) {

@@ -19,7 +19,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ClassArchiveTraining {
 
-  private static final Duration LONGEST = Duration.ofSeconds(60);
+  /** The slowest machines gain most from archives. The wait also ends with the node's process. */
+  private static final Duration LONGEST = Duration.ofMinutes(15);
+
   private static final Duration RETRY = Duration.ofMillis(200);
 
   private static final String OPTIONS =
@@ -40,7 +42,7 @@ public final class ClassArchiveTraining {
               "cibadmin", "--modify", "--allow-create", "-o", "crm_config", "-X", OPTIONS),
           ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", RESOURCE),
           ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", DEVICE),
-          ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
+          ImmutableList.of("crm_resource", "--wait", "--timeout", "900"),
           ImmutableList.of("crm_mon", "-1"),
           ImmutableList.of("crm_mon", "-1", "--output-as=xml"),
           ImmutableList.of("crm_node", "-l"),
@@ -52,9 +54,9 @@ public final class ClassArchiveTraining {
           ImmutableList.of("crm_resource", "--move", "--force", "-r", "r1", "-N", "alone"),
           ImmutableList.of("crm_resource", "--clear", "-r", "r1"),
           ImmutableList.of("crm_resource", "--ban", "-r", "r1", "-N", "alone"),
-          ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
+          ImmutableList.of("crm_resource", "--wait", "--timeout", "900"),
           ImmutableList.of("crm_resource", "--clear", "-r", "r1"),
-          ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
+          ImmutableList.of("crm_resource", "--wait", "--timeout", "900"),
           ImmutableList.of(
               "cibadmin", "--create", "-o", "nodes", "-X", "<node id='2' uname='nobody'/>"),
           ImmutableList.of("stonith_admin", "--reboot", "nobody"),
@@ -80,16 +82,17 @@ public final class ClassArchiveTraining {
   /**
    * Runs the commands.
    *
-   * @param arguments the configuration of a node that is alone and may be changed
+   * @param arguments the configuration of a node that is alone and may be changed, and the id of
+   *     its process
    */
   public static void main(String[] arguments) throws CorosyncConf.MalformedException {
     // Load the classes that a command needs on a node with Corosync, and to detect a terminal.
     int nodes = CorosyncConf.parse(COROSYNC).nodes().size();
     Terminal.ofProcess().err().println("a rehearsal with " + nodes + " node");
-    System.exit(rehearse(arguments[0]).status());
+    System.exit(rehearse(arguments[0], Long.parseLong(arguments[1])).status());
   }
 
-  private static ExitCode rehearse(String config) {
+  private static ExitCode rehearse(String config, long node) {
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     Terminal terminal = new Terminal(nowhere, nowhere, false);
@@ -97,7 +100,7 @@ public final class ClassArchiveTraining {
         new PacemakerCommands(PacemakerCommands.all(), terminal, Caller::ofProcess);
     long end = System.nanoTime() + LONGEST.toNanos();
     while (patient.run(List.of("crmadmin", "-D", "--config", config)) != ExitCode.OK) {
-      if (System.nanoTime() - end > 0) {
+      if (System.nanoTime() - end > 0 || ProcessHandle.of(node).isEmpty()) {
         System.err.println("the node did not come up");
         return ExitCode.TIMEOUT;
       }

@@ -1,0 +1,129 @@
+package io.systole.agents;
+
+import com.google.common.hash.Hashing;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The {@code HA_LOGFILE} of one resource. It is a file, so that a child that an agent leaves behind
+ * can still log, and no line ends up in a captured {@code 2>&1}. After each operation its lines
+ * move into the result, from where they reach the node's log without secrets.
+ */
+public final class AgentLogFile {
+  static final String VARIABLE = "HA_LOGFILE";
+
+  /** A longer file is emptied by {@link #trim}. */
+  static final int MAX_BYTES = 1 << 20;
+
+  private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,200}");
+
+  private final Path file;
+
+  private AgentLogFile(Path file) {
+    this.file = file;
+  }
+
+  /** Empty if this user can't have the folder. Its parent is not created. */
+  static Optional<AgentLogFile> of(Path folder, String resource) {
+    if (!Files.isWritable(folder)) {
+      try {
+        Files.createDirectory(
+            folder,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      } catch (IOException e) {
+        // Another operation may just have made it.
+        if (!Files.isWritable(folder)) {
+          return Optional.empty();
+        }
+      }
+    }
+    String name =
+        PLAIN_NAME.matcher(resource).matches()
+            ? resource
+            : Hashing.sha256().hashUnencodedChars(resource).toString();
+    return Optional.of(new AgentLogFile(folder.resolve(name + ".log")));
+  }
+
+  /** Bounds the files of resources whose children log much between two operations. */
+  public static void trim(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return;
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+      for (Path file : files) {
+        if (file.toFile().length() > MAX_BYTES) {
+          Files.write(file, new byte[0]);
+        }
+      }
+    }
+  }
+
+  Path path() {
+    return file;
+  }
+
+  /**
+   * Adds the logged lines to the standard error of an operation. The last line of that explains a
+   * failure, so they come last only if they end with an error.
+   */
+  CommandResult movedInto(CommandResult result, String action) {
+    if (!Files.exists(file)) {
+      return result;
+    }
+    boolean active =
+        !action.equals("stop")
+            && !action.equals("meta-data")
+            && result.exitCode() != OcfExitCode.NOT_RUNNING.code();
+    Output logged = take(active);
+    if (logged.text().isEmpty()) {
+      return result;
+    }
+    String errors = result.errors().text();
+    String last = AgentResults.message(logged.text().lines().reduce("", (_, later) -> later));
+    String text =
+        last.startsWith("ERROR") || last.startsWith("CRIT")
+            ? ended(errors) + logged.text()
+            : ended(logged.text()) + errors;
+    return new CommandResult(
+        result.ending(),
+        result.exitCode(),
+        result.output(),
+        new Output(text, logged.dropped() + result.errors().dropped()),
+        result.took());
+  }
+
+  /** The file of an active resource stays, since a child may hold it open. */
+  private Output take(boolean active) {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      long size = channel.size();
+      ByteBuffer tail = ByteBuffer.allocate((int) Math.min(size, Command.KEPT_OUTPUT_BYTES));
+      long dropped = size - tail.capacity();
+      int _ = channel.read(tail, dropped);
+      channel.truncate(0);
+      if (!active) {
+        Files.deleteIfExists(file);
+      }
+      return new Output(
+          new String(tail.array(), 0, tail.position(), StandardCharsets.UTF_8), dropped);
+    } catch (NoSuchFileException takenByAnotherCall) {
+      return Output.NONE;
+    } catch (IOException e) {
+      return new Output("the agent's log can't be read: " + e + "\n", 0);
+    }
+  }
+
+  private static String ended(String lines) {
+    return lines.isEmpty() || lines.endsWith("\n") ? lines : lines + "\n";
+  }
+}

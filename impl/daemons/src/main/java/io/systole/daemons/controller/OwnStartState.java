@@ -1,0 +1,88 @@
+package io.systole.daemons.controller;
+
+import io.systole.cib.Cib;
+import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.StartState;
+import io.systole.kernel.NodeName;
+import io.systole.node.HostSettings;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.controller.Service;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Writes the {@link StartState} of this node, as an administrator would. The change is sent before
+ * the node's history, without which the join does not end. So the DC never plans without it, unless
+ * the cluster takes no changes at that time; then it is sent again with each later proposal.
+ *
+ * <p>Only a node whose executor knows no resource has just started. So the restart of a daemon and
+ * an update in place move nothing. Nor does a start in maintenance mode, as in a takeover.
+ */
+final class OwnStartState {
+  private final RoleContext context;
+  private final CibClient manager;
+
+  /** The value of {@code standby} that the CIB has yet to take. */
+  private Optional<String> wanted;
+
+  private boolean historyKnown;
+  private boolean sent;
+
+  OwnStartState(RoleContext context, CibClient manager) {
+    this.context = context;
+    this.manager = manager;
+    this.wanted =
+        HostSettings.value(context.configuration(), HostSettings.START_STATE)
+            .flatMap(state -> StartState.standby(context.node().value(), state, context.log()));
+  }
+
+  /** Call it before the machine takes the event. */
+  void received(ControllerEvent event) {
+    if (event instanceof ControllerEvent.HistoryTold told && !historyKnown) {
+      historyKnown = true;
+      wanted = wanted.filter(_ -> told.history().children("lrm_resource").isEmpty());
+    } else if (event.equals(new ControllerEvent.Disconnected(Service.CIB))) {
+      sent = false;
+    }
+  }
+
+  /** Call it before each proposal. The CIB is then that of the cluster. */
+  void beforeProposal(Cib cib) {
+    if (wanted.isEmpty() || sent || !historyKnown) {
+      return;
+    }
+    if (cib.options(context.platform().nowMillis() / 1000).flag(ClusterOption.MAINTENANCE_MODE)) {
+      context.log().info(HostSettings.START_STATE + " is ignored in maintenance mode");
+      wanted = Optional.empty();
+      return;
+    }
+    entry(cib).ifPresent(entry -> send(entry, wanted.orElseThrow()));
+  }
+
+  private void send(Element entry, String value) {
+    sent = true;
+    manager.change(
+        StartState.change(entry, value),
+        () -> {
+          wanted = Optional.empty();
+          context.log().info("has set standby=" + value + " for " + HostSettings.START_STATE);
+        },
+        () -> sent = false);
+  }
+
+  /** Empty while another node has this one's id. The DC then lists it under a free one. */
+  private Optional<Element> entry(Cib cib) {
+    String name = context.node().value();
+    return cib.nodes().stream()
+        .filter(entry -> NodeName.same(entry.attribute("uname", ""), name))
+        .findFirst()
+        .or(() ->
+            context
+                .configuration()
+                .member()
+                .map(member -> Integer.toString(member.id()))
+                .filter(id -> cib.nodes().stream().noneMatch(entry -> entry.id().equals(id)))
+                .map(id -> Element.of("node", "id", id, "type", "member", "uname", name)));
+  }
+}

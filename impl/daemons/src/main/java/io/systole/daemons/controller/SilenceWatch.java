@@ -1,0 +1,51 @@
+package io.systole.daemons.controller;
+
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.xml.Element;
+import java.time.Duration;
+
+/**
+ * Treats a daemon that keeps its connection and answers nothing as lost. The controller then stands
+ * aside, which its peers see. The supervisor replaces such a daemon earlier, if it works itself.
+ *
+ * <p>Time is counted in looks, so that a controller that was paused finds nobody silent.
+ */
+final class SilenceWatch implements AutoCloseable {
+  /** Two looks take a {@code ping-timeout}. */
+  private static final int PATIENCE = 3;
+
+  private final DaemonLink link;
+  private final EventLoop.Timer timer;
+
+  /** Looks since the last answer. The first one sends the ping. */
+  private int looks;
+
+  SilenceWatch(RoleContext context, DaemonLink link) {
+    this.link = link;
+    Duration period = context.configuration().supervision().pingTimeout().dividedBy(2);
+    this.timer = context.loop().every(period, "silence of " + link.role(), this::look);
+  }
+
+  /** A ping on an earlier connection has no answer. */
+  void reset() {
+    looks = 0;
+  }
+
+  @Override
+  public void close() {
+    timer.cancel();
+  }
+
+  private void look() {
+    if (!link.isConnected()) {
+      return;
+    }
+    if (looks++ == 0) {
+      link.ask(Element.of("ping"), _ -> reset(), _ -> reset());
+    } else if (looks > PATIENCE) {
+      link.warn(link.role() + " does not answer and was not restarted; it counts as lost");
+      link.reopen();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.systole.daemons.runtime;
+
+import com.google.common.base.Ascii;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Logger;
+
+/**
+ * {@code PCMK_node_start_state} (Pacemaker Explained, "Host-Local Configuration"). It sets the
+ * permanent attribute {@code standby} when a node joins.
+ */
+public final class StartState {
+  private static final String STANDBY = "standby";
+  private static final String SET = "instance_attributes";
+
+  private StartState() {}
+
+  /** The value of {@code standby} that a state asks for, if any. An unknown state is logged. */
+  public static Optional<String> standby(String node, String state, Logger log) {
+    return switch (Ascii.toLowerCase(state)) {
+      case STANDBY -> Optional.of("on");
+      case "online" -> Optional.of("off");
+      case "", "default" -> Optional.empty();
+      default -> {
+        log.warning(
+            node
+                + " has a PCMK_node_start_state other than standby, online or default; it is ignored");
+        yield Optional.empty();
+      }
+    };
+  }
+
+  /** The request to the CIB manager. It changes the pairs that a node has, or else adds one. */
+  public static Element change(Element listed, String value) {
+    List<Element> changed =
+        listed.children(SET).stream()
+            .flatMap(set ->
+                set.children("nvpair").stream()
+                    .filter(pair -> pair.attribute("name", "").equals(STANDBY))
+                    .map(pair -> Element.of(SET, "id", set.id()).plus(pair.with("value", value))))
+            .toList();
+    String set = "nodes-" + listed.id();
+    Element added =
+        Element.of("nvpair", "id", set + "-" + STANDBY, "name", STANDBY, "value", value);
+    Element entry =
+        listed.withChildren(
+            changed.isEmpty() ? List.of(Element.of(SET, "id", set).plus(added)) : changed);
+    return Element.of("change")
+        .plus(Element.of("modify", "section", "nodes", "create", "true").plus(entry));
+  }
+}

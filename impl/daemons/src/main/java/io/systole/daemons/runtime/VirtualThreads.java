@@ -1,0 +1,62 @@
+package io.systole.daemons.runtime;
+
+import io.systole.posix.Threads;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Logger;
+
+/**
+ * Makes the platform threads behind virtual ones at the start, and keeps them. The JDK would make
+ * each at its first use, and end the carriers after 30 s without work.
+ */
+public final class VirtualThreads {
+  private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
+
+  /** Virtual threads only move messages here. */
+  private static final int MAX_CARRIERS = 4;
+
+  private static final int KEEP_ALIVE_SECONDS = 20;
+  private static final long MEETING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private VirtualThreads() {}
+
+  /** Call it before the process has any virtual thread. Returns at once. */
+  public static void prepare() {
+    int carriers =
+        Integer.getInteger(
+            PARALLELISM, Math.min(MAX_CARRIERS, Runtime.getRuntime().availableProcessors()));
+    System.setProperty(PARALLELISM, Integer.toString(carriers));
+    HousekeepingThread.in(Duration.ZERO, () -> occupy(carriers));
+    keepAlive();
+  }
+
+  /** Each thread holds its carrier until all run, and then needs the JDK's timer. */
+  private static void occupy(int carriers) {
+    AtomicInteger absent = new AtomicInteger(carriers);
+    long begun = System.nanoTime();
+    for (int i = 0; i < carriers; i++) {
+      Thread.startVirtualThread(() -> {
+        absent.decrementAndGet();
+        while (absent.get() > 0 && System.nanoTime() - begun < MEETING_NANOS) {
+          Thread.onSpinWait();
+        }
+        LockSupport.parkNanos(MEETING_NANOS);
+      });
+    }
+  }
+
+  private static void keepAlive() {
+    HousekeepingThread.next(
+        Duration.ofSeconds(KEEP_ALIVE_SECONDS),
+        () -> {
+          keepAlive();
+          try {
+            Threads.start(Thread.ofVirtual().unstarted(() -> {}));
+          } catch (Threads.NoThreadException e) {
+            Logger.getLogger("io.systole.threads").warning(e.getMessage());
+          }
+        });
+  }
+}
