@@ -25,7 +25,8 @@ public final class StartState {
       default -> {
         log.warning(
             node
-                + " has a PCMK_node_start_state other than standby, online or default; it is ignored");
+                + " has a PCMK_node_start_state other than standby, online or default;"
+                + " it is ignored");
         yield Optional.empty();
       }
     };

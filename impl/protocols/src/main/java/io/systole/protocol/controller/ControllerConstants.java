@@ -33,6 +33,28 @@ public record ControllerConstants(
   /** The version of the controllers' messages that this program speaks. */
   public static final int MESSAGE_VERSION = 1;
 
+  /** A node that gives its daemons the least time. */
+  public ControllerConstants(
+      NodeName self,
+      ImmutableSortedMap<NodeName, String> nodes,
+      String uuid,
+      Duration watchdogTimeout,
+      Duration watchdogResetTime,
+      ImmutableSortedMap<ClusterOption, String> facts,
+      boolean minorityQuorum,
+      ActionLimits.Places places) {
+    this(
+        self,
+        nodes,
+        uuid,
+        watchdogTimeout,
+        watchdogResetTime,
+        facts,
+        minorityQuorum,
+        places,
+        Duration.ZERO);
+  }
+
   /** A node that sets no options. */
   public ControllerConstants(
       NodeName self,
@@ -47,8 +69,7 @@ public record ControllerConstants(
         new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
         false,
-        NodePlaces.UNREPORTED,
-        Duration.ZERO);
+        NodePlaces.UNREPORTED);
   }
 
   /** A node without a watchdog. */

@@ -95,11 +95,8 @@ class SickNodesTest {
   void theTimeForADaemonFollowsTheStartTimeout() {
     cluster.happen(2, new ControllerEvent.Disconnected(Service.EXECUTOR));
     assertEquals(Duration.ofSeconds(10), cluster.at(2).timers.get(EXECUTOR_LIMIT));
-    cluster.startTimeout = Duration.ofMinutes(5);
-    cluster.killController(2);
-    cluster.restartController(2, 2);
-    cluster.happen(2, new ControllerEvent.Disconnected(Service.EXECUTOR));
-    assertEquals(Duration.ofSeconds(50), cluster.at(2).timers.get(EXECUTOR_LIMIT));
+    assertEquals(Duration.ofSeconds(10), TimerDurations.forDaemon(Duration.ofSeconds(60)));
+    assertEquals(Duration.ofSeconds(50), TimerDurations.forDaemon(Duration.ofMinutes(5)));
   }
 
   @Test

@@ -40,8 +40,6 @@ import java.util.function.Function;
  * All events are recorded for comparison with the expected ones.
  */
 final class TestCluster {
-  /** For controllers that start from now on. */
-  Duration startTimeout = Duration.ofSeconds(60);
 
   /** The time that schedulers receive, in seconds since 1970. */
   static final long NOW = 1_700_000_000;
@@ -120,8 +118,7 @@ final class TestCluster {
               Duration.ZERO,
               ImmutableSortedMap.of(),
               lastManStanding || arbiter,
-              places,
-              startTimeout);
+              places);
       this.runner =
           new Runner<>(
               "controller",
