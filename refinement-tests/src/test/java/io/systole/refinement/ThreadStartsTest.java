@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class ThreadStartsTest {
   private static final Pattern OWN_THREAD =
       Pattern.compile(
-          "Thread\\.ofPlatform|new Thread\\(|Executors\\.new|new \\w*ThreadPoolExecutor|delayedExecutor");
+          "Thread\\.ofPlatform|new Thread\\(|Executors\\.new"
+              + "|new \\w*ThreadPoolExecutor|delayedExecutor");
 
   private static final List<String> MODULES =
       List.of(

@@ -88,7 +88,9 @@ final class HostSettingsTest {
                 folder.resolve("systole.xml"),
                 """
                 <systole cluster='c' node='n' state='s' run='r' log='l'>
-                  <engine type='jgroups'><member node='n' id='1' address='127.0.0.1' port='1'/></engine>
+                  <engine type='jgroups'>
+                    <member node='n' id='1' address='127.0.0.1' port='1'/>
+                  </engine>
                   <agents ocf='/o' fence='/f'><variable name='B' value='own'/></agents>
                 </systole>
                 """));

@@ -22,7 +22,8 @@ class OwnStartStateTest {
     return new ManualNode(
         folder,
         ManualNode.engine(1)
-            + "<agents ocf='/o' fence='/f'><variable name='PCMK_node_start_state' value='standby'/></agents>");
+            + "<agents ocf='/o' fence='/f'>"
+            + "<variable name='PCMK_node_start_state' value='standby'/></agents>");
   }
 
   private static OwnStartState started(ManualNode node, Element history) {
@@ -69,7 +70,8 @@ class OwnStartStateTest {
             Xml.parse(
                 """
                 <cib epoch='1' num_updates='0' admin_epoch='0'><configuration><crm_config>
-                <cluster_property_set id='o'><nvpair id='m' name='maintenance-mode' value='true'/>
+                <cluster_property_set id='o'>
+                <nvpair id='m' name='maintenance-mode' value='true'/>
                 </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration>
                 <status/></cib>\
                 """));
