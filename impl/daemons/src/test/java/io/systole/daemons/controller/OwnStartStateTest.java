@@ -72,7 +72,8 @@ class OwnStartStateTest {
                 <cib epoch='1' num_updates='0' admin_epoch='0'><configuration><crm_config>
                 <cluster_property_set id='o'>
                 <nvpair id='m' name='maintenance-mode' value='true'/>
-                </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration>
+                </cluster_property_set></crm_config>
+                <nodes/><resources/><constraints/></configuration>
                 <status/></cib>\
                 """));
     assertEquals(0, changesAfterProposal(node, started(node, NOTHING), cib));
