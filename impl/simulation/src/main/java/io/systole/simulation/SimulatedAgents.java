@@ -14,6 +14,7 @@ import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.Output;
+import io.systole.agents.PowerStatus;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Agents;
 import io.systole.kernel.AgentName;
@@ -150,13 +151,17 @@ final class SimulatedAgents implements Agents {
         draws.chance(cluster.conditions().switchFailuresPerMille())
             ? draws.seconds(1, 5)
             : Duration.ofMillis(100);
-    return ending(
-        takes, OperationStatus.DONE, off ? OcfExitCode.INVALID_PARAMETER : OcfExitCode.OK);
+    Output line = new Output(off ? PowerStatus.OFF_LINE : "Status: ON", 0);
+    return ending(new AgentResult(OperationStatus.DONE, off ? 2 : 0, "", line, Output.NONE, takes));
   }
 
   private AgentRun ending(Duration takes, OperationStatus status, OcfExitCode code) {
+    return ending(result(status, code, takes));
+  }
+
+  private AgentRun ending(AgentResult end) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
-    after(takes, () -> result.complete(result(status, code, takes)));
+    after(end.took(), () -> result.complete(end));
     return new AgentRun(result, () -> {});
   }
 

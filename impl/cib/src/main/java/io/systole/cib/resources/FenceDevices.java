@@ -37,10 +37,15 @@ public final class FenceDevices {
    * A device as its node may use it.
    *
    * @param agent the fence agent's name
+   * @param unfences whether it has {@code provides=unfencing}
    * @param parameters all that are configured, for this node
    */
   public record Device(
-      String id, String agent, int priority, ImmutableSortedMap<String, String> parameters) {}
+      String id,
+      String agent,
+      int priority,
+      boolean unfences,
+      ImmutableSortedMap<String, String> parameters) {}
 
   /**
    * A resource with those around it.
@@ -137,6 +142,7 @@ public final class FenceDevices {
                 device.id(),
                 device.attribute("type", ""),
                 options.integer(ResourceOption.PRIORITY),
+                options.choice(ResourceOption.PROVIDES).equals("unfencing"),
                 ImmutableSortedMap.copyOf(parameters)))
         : Optional.empty();
   }

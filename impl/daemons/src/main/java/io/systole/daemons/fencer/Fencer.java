@@ -92,7 +92,8 @@ final class Fencer {
     this.watchdog = new FencerWatchdog(context, this::sendToWatchdogs, this::watchdogFinished);
     this.questions = new DeviceQuestions(agents, watchdog.permits(), this::state);
     this.evidence =
-        new FencerEvidence(context, new PowerQueries(agents, this::state, () -> abilities));
+        new FencerEvidence(
+            context, new PowerQueries(agents, this::state, () -> abilities, context.log()));
     this.peers = new FencerPeers(context, this::asked, this::askPeers);
     this.relay = new OwnFencingRelay(context, peers, this::state);
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentResult;
 import io.systole.agents.FenceAction;
-import io.systole.agents.OperationStatus;
+import io.systole.agents.PowerStatus;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.evidence.PowerSupplies;
 import io.systole.protocol.fencing.AgentAbilities;
@@ -15,20 +15,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 
 /** Asks a node's devices for its power, one agent at a time. For the fencer's event loop alone. */
 record PowerQueries(
-    DeviceAgents agents, Supplier<FencingState> fencing, Supplier<AgentAbilities> abilities) {
+    DeviceAgents agents,
+    Supplier<FencingState> fencing,
+    Supplier<AgentAbilities> abilities,
+    Logger log) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-  /** The exit code of the action {@code status} for an outlet that is off. */
-  private static final int OFF = 2;
 
   /**
    * @param answer receives the ids of the devices that prove the node off, or none
    */
   void ask(NodeName node, Consumer<List<String>> answer) {
-    askAny(PowerSupplies.of(fencing.get().configuration(), node), node, answer);
+    askAny(PowerSupplies.witnesses(fencing.get().configuration(), node), node, answer);
   }
 
   private void askAny(
@@ -56,7 +57,7 @@ record PowerQueries(
             agents.test(
                 device,
                 new DeviceAgents.Test(FenceAction.STATUS, Optional.of(node), TIMEOUT),
-                result -> (isOff(result) ? rest : otherwise).run());
+                result -> (isOff(device, result) ? rest : otherwise).run());
     if (hasStatus(device) && !isFencing(device)) {
       agents.canFence(device, node, capable -> (capable ? status : otherwise).run());
     } else {
@@ -78,7 +79,15 @@ record PowerQueries(
         .anyMatch(call -> call.isRunning() && call.device().id().equals(device.id()));
   }
 
-  private static boolean isOff(AgentResult result) {
-    return result.status() == OperationStatus.DONE && result.exitCode() == OFF;
+  private boolean isOff(FenceDevice device, AgentResult result) {
+    PowerStatus status = PowerStatus.of(result);
+    if (status == PowerStatus.UNCONFIRMED) {
+      log.warning(
+          device.id()
+              + " gives no evidence: its agent has ended with status 2 without printing '"
+              + PowerStatus.OFF_LINE
+              + "'");
+    }
+    return status == PowerStatus.OFF;
   }
 }

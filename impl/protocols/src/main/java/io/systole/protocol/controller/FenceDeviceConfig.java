@@ -112,6 +112,9 @@ public final class FenceDeviceConfig {
             .attribute("targets", "")
             .attribute("priority", device.priority())
             .attribute("verified", Boolean.toString(verified));
+    if (device.unfences()) {
+      element.attribute("provides", "unfencing");
+    }
     device
         .parameters()
         .forEach((name, value) -> {

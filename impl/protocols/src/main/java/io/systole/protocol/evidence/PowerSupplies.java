@@ -1,6 +1,7 @@
 package io.systole.protocol.evidence;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FenceDevice;
@@ -12,14 +13,29 @@ import io.systole.protocol.watchdog.WatchdogTargets;
 
 /** Finds the devices whose reports prove that a node has no power. */
 public final class PowerSupplies {
+  /**
+   * These agents report "off" for a node that runs: {@code fence_sbd} as soon as a message is in
+   * the node's slot, {@code fence_lpar} in each state that it does not know, such as a migration.
+   */
+  private static final ImmutableSortedSet<String> HASTY_AGENTS =
+      ImmutableSortedSet.of("fence_lpar", "fence_sbd");
+
   private PowerSupplies() {}
+
+  /** The sets of {@link #of} whose answers to the action {@code status} can be trusted. */
+  public static ImmutableList<ImmutableList<FenceDevice>> witnesses(
+      FencingConfiguration configuration, NodeName node) {
+    return of(configuration, node).stream()
+        .filter(set -> set.stream().noneMatch(device -> HASTY_AGENTS.contains(device.agent())))
+        .collect(ImmutableList.toImmutableList());
+  }
 
   /**
    * Returns each set of devices that together feed the node, in the order of the levels. Without
    * levels each device is a set, as for fencing. A level is left out if this node lacks one of its
    * devices, or if one does not switch power.
    */
-  public static ImmutableList<ImmutableList<FenceDevice>> of(
+  static ImmutableList<ImmutableList<FenceDevice>> of(
       FencingConfiguration configuration, NodeName node) {
     ImmutableList.Builder<ImmutableList<FenceDevice>> sets = ImmutableList.builder();
     for (FencingLevel level : configuration.levels(node)) {

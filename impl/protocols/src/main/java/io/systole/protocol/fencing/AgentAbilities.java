@@ -41,12 +41,17 @@ public record AgentAbilities(
     return actions.containsKey(agent) && !unfencing.contains(agent);
   }
 
-  /** How the agent's devices let a node in that has joined. */
-  Unfencing unfencing(String agent) {
+  /**
+   * How a device of the agent lets a node in that has joined.
+   *
+   * @param provided whether the device has {@code provides=unfencing}, which makes {@code on}
+   *     automatic
+   */
+  Unfencing unfencing(String agent, boolean provided) {
     if (!actions.containsKey(agent)) {
       return Unfencing.UNKNOWN;
     }
-    if (!unfencing.contains(agent)) {
+    if (!provided && !unfencing.contains(agent)) {
       return onTarget.contains(agent) ? Unfencing.OPTIONAL_BY_TARGET : Unfencing.NONE;
     }
     return onTarget.contains(agent) ? Unfencing.BY_TARGET : Unfencing.BY_ANY_NODE;

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * <devices>
- *   <device id="" agent="" targets="n1 n2" priority="0" verified="true">
+ *   <device id="" agent="" targets="n1 n2" priority="0" verified="true" provides="unfencing">
  *     <param name="" value=""/>
  *   </device>
  *   <level target="" index="1" devices="a,b"/>
@@ -63,6 +63,7 @@ public final class FencingConfigurationReader {
       values.put(RequiredAttributes.text(param, "name"), param.attribute("value", ""));
     }
     DeviceParameters parameters = DeviceParameters.of(values);
+    boolean provides = element.attribute("provides", "").equals("unfencing");
     return new FenceDevice(
         id,
         agent,
@@ -76,8 +77,8 @@ public final class FencingConfigurationReader {
         priority(element),
         parameters.actionLimit(),
         element.attribute("verified", "false").equals("true"),
-        abilities.switchPower(agent) && !parameters.leavesOff(),
-        abilities.unfencing(agent));
+        abilities.switchPower(agent) && !provides && !parameters.leavesOff(),
+        abilities.unfencing(agent, provides));
   }
 
   private static ImmutableSortedMap<FencingAction, ActionTerms> actions(

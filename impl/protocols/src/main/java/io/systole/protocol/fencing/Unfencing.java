@@ -5,7 +5,7 @@ package io.systole.protocol.fencing;
  * has to ask it.
  *
  * <p>Source: the attributes {@code automatic} and {@code on_target} of the action {@code on} in the
- * metadata of fence agents.
+ * metadata of fence agents, and the meta attribute {@code provides} of a device.
  */
 public enum Unfencing {
   /** The device switches power, which no joining node waits for. */

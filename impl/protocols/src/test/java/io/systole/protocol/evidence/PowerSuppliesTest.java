@@ -46,6 +46,30 @@ final class PowerSuppliesTest {
     assertFalse(PowerSupplies.areCutBy(configuration, first, new Aim(NODE, FencingAction.ON)));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "fence_ipmilan, '', 1, true",
+    "fence_sbd, '', 0, true",
+    "fence_lpar, '', 0, true",
+    "fence_ipmilan, unfencing, 0, false"
+  })
+  void aReportCountsOnlyFromAPowerSwitchThatWaitsUntilTheNodeIsOff(
+      String agent, String provides, int witnesses, boolean fencingCounts) {
+    FencingConfiguration configuration =
+        FencingConfigurationReader.read(
+            Element.of("devices").plus(device("a", agent, "n1").with("provides", provides)),
+            new AgentAbilities(
+                ImmutableSortedMap.of(agent, ImmutableSortedSet.of("off", "status")),
+                ImmutableSortedSet.of()));
+    FenceDevice device = configuration.device("a").orElseThrow();
+
+    assertEquals(witnesses, PowerSupplies.witnesses(configuration, NODE).size());
+    assertEquals(
+        fencingCounts,
+        PowerSupplies.areCutBy(configuration, device, new Aim(NODE, FencingAction.OFF)));
+    assertEquals(provides.isEmpty(), device.restores());
+  }
+
   private static FencingConfiguration configuration(String levels) {
     Element.Builder devices =
         Element.builder("devices")
