@@ -307,7 +307,7 @@ public final class FenceAgents {
         .ifPresent(target -> {
           options.put("nodename", target.node());
           if (target.id().isPresent() && takesNodeId(device.agent())) {
-            options.put(NODE_ID, Integer.toUnsignedString(target.id().getAsInt()));
+            options.put(NODE_ID, Long.toString(target.id().getAsLong()));
           }
           hostArgument(device).ifPresent(name -> options.put(name, target.port()));
         });

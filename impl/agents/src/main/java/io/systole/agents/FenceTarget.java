@@ -1,6 +1,6 @@
 package io.systole.agents;
 
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * A node that a fence device is asked about.
@@ -9,11 +9,11 @@ import java.util.OptionalInt;
  * @param port what the device calls it: an outlet, a virtual machine, or the node's name again
  * @param id the node's number in the cluster, if it has one
  */
-public record FenceTarget(String node, String port, OptionalInt id) {
+public record FenceTarget(String node, String port, OptionalLong id) {
 
   /** A node without a number. */
   public FenceTarget(String node, String port) {
-    this(node, port, OptionalInt.empty());
+    this(node, port, OptionalLong.empty());
   }
 
   /** A node that the device calls by the node's own name. */

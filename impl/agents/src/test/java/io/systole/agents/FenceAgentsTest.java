@@ -15,7 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +84,7 @@ final class FenceAgentsTest {
   @Test
   void anAgentKnowsItsCallerAndTheIdOfItsTarget() throws IOException {
     agent("nodeid", "echo $PCMK_service; cat\n");
-    FenceTarget target = new FenceTarget("node7", "node7", OptionalInt.of(7));
+    FenceTarget target = new FenceTarget("node7", "node7", OptionalLong.of(7));
     FenceCall call =
         new FenceCall(
             device("fence_test", Map.of()), FenceAction.OFF, Optional.of(target), TIMEOUT);

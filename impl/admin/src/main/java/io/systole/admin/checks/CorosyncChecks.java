@@ -1,6 +1,7 @@
 package io.systole.admin.checks;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.net.InetAddresses;
 import io.systole.cluster.corosync.CorosyncConf;
 import java.util.HashSet;
 import java.util.Locale;
@@ -49,14 +50,20 @@ record CorosyncChecks(CorosyncConf conf, Findings out) {
       }
       if (node.name().isEmpty()) {
         edit(Check.NODELIST, "node " + node.id() + " has no name in corosync.conf", "name: NAME");
+      } else if (!node.isNamed() && InetAddresses.isInetAddress(node.addresses().getFirst())) {
+        edit(
+            Check.NAME_RESOLUTION,
+            "node " + node.id() + " has no name in corosync.conf, so its peers need a look-up",
+            "name: " + node.name().get());
       }
       if (node.addresses().isEmpty()) {
-        edit(Check.NODELIST, "node " + node.id() + " has no ring0_addr", "ring0_addr: ADDRESS");
+        edit(Check.NODELIST, "node " + node.id() + " has no address", "ring0_addr: ADDRESS");
       } else if (node.addresses().size() == 1) {
+        String second = node.links().containsKey(1) ? "ring0_addr" : "ring1_addr";
         edit(
             Check.SINGLE_LINK,
-            "there is one link; with a second (ring1_addr) a lost cable is no lost" + " node",
-            "ring1_addr: ADDRESS");
+            "there is one link; with a second (" + second + ") a lost cable is no lost node",
+            second + ": ADDRESS");
       }
     }
   }

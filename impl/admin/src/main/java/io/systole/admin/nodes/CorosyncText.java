@@ -2,7 +2,7 @@ package io.systole.admin.nodes;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -63,19 +63,19 @@ final class CorosyncText {
   }
 
   /** The highest id of a present or former node. */
-  int highestId() throws AdminException {
-    int highest = nodes().stream().mapToInt(CorosyncConf.Node::id).max().orElse(0);
+  long highestId() throws AdminException {
+    long highest = nodes().stream().mapToLong(CorosyncConf.Node::id).max().orElse(0);
     for (String line : lines) {
       if (line.startsWith(HIGHEST_ID)) {
-        Integer recorded = Ints.tryParse(line.substring(HIGHEST_ID.length()).strip());
+        Long recorded = Longs.tryParse(line.substring(HIGHEST_ID.length()).strip());
         highest = Math.max(highest, recorded == null ? 0 : recorded);
       }
     }
     return highest;
   }
 
-  /** Appends a node, which is indented like the last one. */
-  CorosyncText withNode(Setup.Place place, int id) throws AdminException {
+  /** Appends a node, which has the indent and the link numbers of the last one. */
+  CorosyncText withNode(Setup.Place place, long id) throws AdminException {
     Span last = last("nodelist.node");
     String outer = indent(lines.get(last.open()));
     String inner = innerIndent(last);
@@ -83,8 +83,9 @@ final class CorosyncText {
     node.add(outer + "node {");
     node.add(inner + "name: " + place.node());
     node.add(inner + "nodeid: " + id);
-    for (int link = 0; link < place.addresses().size(); link++) {
-      node.add(inner + "ring" + link + "_addr: " + place.addresses().get(link));
+    List<Integer> links = nodes().getLast().links().keySet().asList();
+    for (int at = 0; at < links.size(); at++) {
+      node.add(inner + "ring" + links.get(at) + "_addr: " + place.addresses().get(at));
     }
     node.add(outer + "}");
     List<String> edited = new ArrayList<>(lines);
@@ -93,13 +94,13 @@ final class CorosyncText {
   }
 
   /** Removes a node, and records the highest id so that no later node receives it. */
-  CorosyncText withoutNode(int id) throws AdminException {
+  CorosyncText withoutNode(long id) throws AdminException {
     List<String> edited = new ArrayList<>(lines);
-    for (Span span : spans().reversed()) {
-      if (span.path().equals("nodelist.node")
-          && places(span, "nodeid").stream()
-              .anyMatch(at -> Integer.valueOf(id).equals(Ints.tryParse(valueAt(at))))) {
-        edited.subList(span.open(), span.close() + 1).clear();
+    List<Span> spans = spans().stream().filter(s -> s.path().equals("nodelist.node")).toList();
+    List<CorosyncConf.Node> nodes = nodes();
+    for (int at = spans.size() - 1; at >= 0; at--) {
+      if (nodes.get(at).id() == id) {
+        edited.subList(spans.get(at).open(), spans.get(at).close() + 1).clear();
       }
     }
     edited.add(last("nodelist").open(), HIGHEST_ID + highestId());
@@ -177,10 +178,6 @@ final class CorosyncText {
       }
     }
     return places;
-  }
-
-  private String valueAt(int at) {
-    return lines.get(at).substring(lines.get(at).indexOf(':') + 1).strip();
   }
 
   private String innerIndent(Span span) {

@@ -70,7 +70,7 @@ record Membership(CorosyncText text) {
       return this;
     }
     checkAddresses(place);
-    int id = Math.max(text.highestId(), highestId) + 1;
+    long id = Math.max(text.highestId(), highestId) + 1;
     if (id > MAX_NODE_ID || id < 1) {
       throw new AdminException(
           Kind.CONFIGURATION,
@@ -89,7 +89,7 @@ record Membership(CorosyncText text) {
     for (String key : List.of("quorum.auto_tie_breaker_node", "quorum.device.net.tie_breaker")) {
       List<String> ids =
           Splitter.on(' ').omitEmptyStrings().splitToList(text.value(key).orElse(""));
-      if (ids.equals(List.of(Integer.toString(node.get().id())))) {
+      if (ids.equals(List.of(Long.toString(node.get().id())))) {
         throw new AdminException(
             Kind.UNSAFE,
             name + " breaks ties: " + key + " of corosync.conf names it",

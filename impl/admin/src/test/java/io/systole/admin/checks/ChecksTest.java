@@ -126,7 +126,8 @@ final class ChecksTest {
           FORGOTTEN_MAINTENANCE | meta is-managed=false
           AGENT_MISSING         | Dummy -> Missing
           DEFAULT_PASSWORD      | nothing -> known
-          NODELIST              | name: b -> comment: b
+          NODELIST              | name: b, nodeid: 2, ring0_addr: bee, ring1_addr: 10.1.0.2 -> nodeid: 2
+          NODES_DIFFER          | name: b -> comment: b
           NODELIST              | addr: bee -> addr: nowhere
           QUORUM_PROVIDER       | provider: -> comment:
           VAIN_OPTION           | option fence-remote-without-quorum=true

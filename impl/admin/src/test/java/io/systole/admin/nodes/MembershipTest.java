@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.NodeName;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,13 @@ final class MembershipTest {
                 "2\n\t}\n",
                 "2\n\t}\n\tnode {\n\t\tname: c\n\t\tnodeid: 3\n\t\tring0_addr: 10.0.0.3\n\t}\n");
     assertEquals(expected, text(add(two, "c=10.0.0.3")));
+  }
+
+  @Test
+  void aNewNodeHasTheLinkNumbersOfTheOthers() throws Exception {
+    String file = BY_HAND.formatted("").replace("ring0_addr", "ring3_addr");
+    Membership two = Membership.of(file.getBytes(StandardCharsets.ISO_8859_1));
+    assertTrue(text(add(two, "c=10.0.0.3")).contains("ring3_addr: 10.0.0.3"));
   }
 
   @Test

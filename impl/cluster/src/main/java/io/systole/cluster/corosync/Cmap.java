@@ -4,8 +4,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A connection to Corosync's map of settings, or to its map of statistics. */
@@ -20,7 +24,8 @@ final class Cmap implements AutoCloseable {
   private static final int VALUE_BYTES = 1024;
 
   private static final String NODES = "nodelist.node.";
-  private static final Pattern NODE_ID = Pattern.compile("nodelist\\.node\\.\\d+\\.nodeid");
+  private static final Pattern NODE_KEY =
+      Pattern.compile("nodelist\\.node\\.(\\d+)\\.(nodeid|name|ring\\d_addr)");
 
   private static final Library LIBRARY = Library.open("libcmap.so.4", Handles.install("libcmap4"));
   private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cmap_initialize_map");
@@ -99,20 +104,38 @@ final class Cmap implements AutoCloseable {
   }
 
   ImmutableSortedMap<Integer, NodeName> readNodes() throws CorosyncException {
+    boolean clearsHighBit = string("totem.clear_node_high_bit").equals(Optional.of("yes"));
     TreeMap<Integer, NodeName> nodes = new TreeMap<>();
+    for (Map<String, String> values : nodeEntries()) {
+      try {
+        CorosyncConf.Node node = new NodeEntry(values, clearsHighBit, Hosts.system()).node();
+        nodes.put((int) node.id(), node.neededName());
+      } catch (CorosyncConf.MalformedException e) {
+        throw new CorosyncException(String.valueOf(e.getMessage()));
+      }
+    }
+    return ImmutableSortedMap.copyOfSorted(nodes);
+  }
+
+  private Collection<Map<String, String>> nodeEntries() throws CorosyncException {
+    Map<String, Map<String, String>> byPlace = new TreeMap<>();
     Memory pointer = Memory.of(arena, Long.BYTES);
     ITERATE.check(handle, text(NODES), pointer.address());
     long iterator = pointer.bytes().getLong(0);
     Memory key = Memory.of(arena, KEY_BYTES);
     while (CsError.of(NEXT.call(handle, iterator, key.address())) == CsError.OK) {
-      String name = key.text();
-      if (NODE_ID.matcher(name).matches()) {
-        int id = number(name);
-        nodes.put(id, name(name.substring(0, name.lastIndexOf('.') + 1), id));
+      Matcher parts = NODE_KEY.matcher(key.text());
+      if (parts.matches()) {
+        Map<String, String> values = byPlace.computeIfAbsent(parts.group(1), _ -> new TreeMap<>());
+        Optional<String> value =
+            parts.group(2).equals("nodeid")
+                ? Optional.of(Integer.toUnsignedString(number(parts.group())))
+                : string(parts.group());
+        value.ifPresent(found -> values.put(parts.group(2), found));
       }
     }
     int _ = END_ITERATION.call(handle, iterator);
-    return ImmutableSortedMap.copyOfSorted(nodes);
+    return byPlace.values();
   }
 
   int number(String key) throws CorosyncException {
@@ -121,23 +144,13 @@ final class Cmap implements AutoCloseable {
     return value.bytes().getInt(0);
   }
 
-  private NodeName name(String prefix, int id) throws CorosyncException {
+  private Optional<String> string(String key) throws CorosyncException {
     Memory value = Memory.of(arena, VALUE_BYTES);
     Memory length = Memory.of(arena, Long.BYTES);
     length.bytes().putLong(0, VALUE_BYTES);
-    int code = GET.call(handle, text(prefix + "name"), value.address(), length.address());
-    if (CsError.of(code) == CsError.NOT_EXIST) {
-      throw new CorosyncException(
-          "node "
-              + id
-              + " has no name; give each node of corosync.conf's nodelist one (name: ...)");
-    }
-    CorosyncException.check("cmap_get of " + prefix + "name", code);
-    try {
-      return new NodeName(value.text());
-    } catch (IllegalArgumentException e) {
-      throw new CorosyncException("the name of node " + id + " can't be used: " + e.getMessage());
-    }
+    return found(key, GET.call(handle, text(key), value.address(), length.address()))
+        ? Optional.of(value.text())
+        : Optional.empty();
   }
 
   private long text(String text) {

@@ -33,17 +33,40 @@ public final class CorosyncConf {
   private static final int DEFAULT_COEFFICIENT_MILLIS = 650;
 
   private final Section root;
+  private final Hosts hosts;
 
-  private CorosyncConf(Section root) {
+  private CorosyncConf(Section root, Hosts hosts) {
     this.root = root;
+    this.hosts = hosts;
   }
 
   /**
    * A node.
    *
-   * @param addresses one a link
+   * @param name from the file, or else that of its host; empty if that is not known
+   * @param isNamed whether the file has the name
+   * @param id up to 2^32 - 1
+   * @param links the addresses by the numbers of their links
    */
-  public record Node(Optional<String> name, int id, ImmutableList<String> addresses) {}
+  public record Node(
+      Optional<String> name, boolean isNamed, long id, ImmutableSortedMap<Integer, String> links) {
+
+    /** In the order of the links. */
+    public ImmutableList<String> addresses() {
+      return links.values().asList();
+    }
+
+    /** The name, for a caller that can't do without it. */
+    public NodeName neededName() throws MalformedException {
+      return new NodeName(
+          name.orElseThrow(() ->
+              new MalformedException(
+                  "node "
+                      + id
+                      + " of corosync.conf has no name, and its address does not resolve to its"
+                      + " host's name; add a line 'name: ...', or correct /etc/hosts")));
+    }
+  }
 
   /** A file that can't be read or understood, with what to do. */
   public static final class MalformedException extends Exception {
@@ -85,6 +108,10 @@ public final class CorosyncConf {
 
   /** Reads the text of a file. */
   public static CorosyncConf parse(String text) throws MalformedException {
+    return parse(text, Hosts.system());
+  }
+
+  static CorosyncConf parse(String text, Hosts hosts) throws MalformedException {
     Deque<Section> open = new ArrayDeque<>();
     open.push(new Section(""));
     int number = 0;
@@ -112,7 +139,7 @@ public final class CorosyncConf {
     if (open.size() > 1) {
       throw new MalformedException("the section " + open.getFirst().name() + " has no end");
     }
-    return new CorosyncConf(open.getFirst());
+    return new CorosyncConf(open.getFirst(), hosts);
   }
 
   /** The nodes of the section {@code nodelist}, in its order. */
@@ -121,7 +148,7 @@ public final class CorosyncConf {
     for (Section list : sections("nodelist")) {
       for (Section section : list.sections()) {
         if (section.name().equals("node")) {
-          nodes.add(node(section));
+          nodes.add(entry(section).node());
         }
       }
     }
@@ -136,7 +163,8 @@ public final class CorosyncConf {
       Map.Entry<String, Section> next = open.remove();
       next.getValue().lines().forEach(line -> values.put(next.getKey() + line.key(), line.value()));
       for (Section inner : next.getValue().sections()) {
-        String number = inner.value("nodeid").or(() -> inner.value("linknumber")).orElse("");
+        String number =
+            inner.name().equals("node") ? id(inner) : inner.value("linknumber").orElse("");
         open.add(Map.entry(next.getKey() + inner.name() + number + ".", inner));
       }
     }
@@ -199,24 +227,18 @@ public final class CorosyncConf {
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static Node node(Section section) throws MalformedException {
-    Integer id = Ints.tryParse(section.value("nodeid").orElse(""));
-    if (id == null || id < 1) {
-      throw new MalformedException(
-          "a node of the nodelist has no nodeid; give each a number from 1 upwards");
+  private NodeEntry entry(Section node) {
+    Map<String, String> values = new TreeMap<>();
+    node.lines().forEach(line -> values.put(line.key(), line.value()));
+    return new NodeEntry(
+        values, value("totem", "clear_node_high_bit").equals(Optional.of("yes")), hosts);
+  }
+
+  private String id(Section node) {
+    try {
+      return Long.toString(entry(node).id());
+    } catch (MalformedException reportedByNodes) {
+      return "";
     }
-    ImmutableList.Builder<String> addresses = ImmutableList.builder();
-    for (int link = 0; section.value("ring" + link + "_addr").isPresent(); link++) {
-      addresses.add(section.value("ring" + link + "_addr").orElseThrow());
-    }
-    Optional<String> name = section.value("name");
-    if (name.isPresent()) {
-      try {
-        NodeName _ = new NodeName(name.get());
-      } catch (IllegalArgumentException e) {
-        throw new MalformedException("node " + id + ": " + e.getMessage());
-      }
-    }
-    return new Node(name, id, addresses.build());
   }
 }

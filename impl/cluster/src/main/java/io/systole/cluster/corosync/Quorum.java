@@ -42,6 +42,9 @@ final class Quorum implements AutoCloseable {
 
   private static final Memory CALLBACKS = callbacks();
 
+  /** {@code votequorum_callbacks_t}: three null pointers. The library may read through it. */
+  private static final Memory NO_VOTE_CALLBACKS = Memory.of(Arena.global(), 3 * Long.BYTES);
+
   private final Arena arena = Arena.ofConfined();
   private final long handle;
   private final long votes;
@@ -69,7 +72,7 @@ final class Quorum implements AutoCloseable {
       handle = pointer.bytes().getLong(0);
       FD_GET.check(handle, number.address());
       fd = number.bytes().getInt(0);
-      VOTES_INITIALIZE.check(pointer.address());
+      VOTES_INITIALIZE.check(pointer.address(), NO_VOTE_CALLBACKS.address());
       votes = pointer.bytes().getLong(0);
       TRACK_START.check(handle, TRACK_CURRENT_AND_CHANGES);
     } catch (CorosyncException e) {

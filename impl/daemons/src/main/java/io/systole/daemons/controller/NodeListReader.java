@@ -34,7 +34,7 @@ final class NodeListReader implements AutoCloseable {
   static NodeList of(NodeConfiguration configuration) {
     TreeMap<NodeName, String> nodes = new TreeMap<>();
     for (NodeConfiguration.Member member : configuration.engine().members()) {
-      nodes.put(member.node(), Integer.toString(member.id()));
+      nodes.put(member.node(), Long.toString(member.id()));
     }
     return new NodeList(
         ImmutableSortedMap.copyOf(nodes),

@@ -16,6 +16,7 @@ import io.systole.agents.FenceTarget;
 import io.systole.agents.FenceTargetList;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.agents.PowerStatus;
 import io.systole.daemons.log.AgentLog;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.RoleContext;
@@ -198,7 +199,7 @@ final class DeviceAgents implements AutoCloseable {
         device.hosts().port(target),
         context.configuration().engine().members().stream()
             .filter(member -> member.node().equals(target))
-            .mapToInt(NodeConfiguration.Member::id)
+            .mapToLong(NodeConfiguration.Member::id)
             .findFirst());
   }
 
@@ -345,6 +346,6 @@ final class DeviceAgents implements AutoCloseable {
 
   /** Whether the agent knows the plug: on and off are answers, anything else is none. */
   private static boolean hasStatus(AgentResult result) {
-    return result.isOk() || (result.status() == OperationStatus.DONE && result.exitCode() == 2);
+    return PowerStatus.of(result) != PowerStatus.FAILED;
   }
 }

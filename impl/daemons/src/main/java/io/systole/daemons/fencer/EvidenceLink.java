@@ -1,5 +1,6 @@
 package io.systole.daemons.fencer;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
@@ -11,12 +12,14 @@ import io.systole.kernel.View;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The socket and the group of recovery on evidence. Unlike the fencer's other groups it comes and
+ * The sockets and the group of recovery on evidence. Unlike the fencer's other groups it comes and
  * goes with an option, and its failure ends no process. Its calls run in order on a worker.
  */
 final class EvidenceLink {
@@ -30,7 +33,7 @@ final class EvidenceLink {
   private final Listener listener;
 
   /** The worker alone uses these three. */
-  private Optional<Datagrams> socket = Optional.empty();
+  private final List<Datagrams> sockets = new ArrayList<>();
 
   private Optional<ClusterEngine> engine = Optional.empty();
   private Optional<ClusterEngine.Group> group = Optional.empty();
@@ -39,7 +42,7 @@ final class EvidenceLink {
 
   /** Called on the event loop, except {@link #received}. */
   interface Listener {
-    void viewChanged(View view, Datagrams socket);
+    void viewChanged(View view, List<Datagrams> sockets);
 
     void delivered(NodeName sender, Element message);
 
@@ -113,7 +116,7 @@ final class EvidenceLink {
   void close() {
     closed = true;
     worker.execute(() -> {
-      socket.ifPresent(Datagrams::close);
+      sockets.forEach(Datagrams::close);
       engine.ifPresent(ClusterEngine::close);
     });
   }
@@ -125,10 +128,9 @@ final class EvidenceLink {
             .filter(own -> own > 0)
             .orElse(PORT_BESIDE_COROSYNC);
     try {
-      String host = self.orElseThrow(() -> new IOException("this node has no address")).address();
-      socket = Optional.of(context.platform().datagrams(host, port, listener::received));
+      openSockets(self.map(NodeConfiguration.Member::addresses).orElse(ImmutableList.of()), port);
       engine = Optional.of(context.openEngine());
-      group = Optional.of(engine.get().join(GROUP, new Members(socket.get())));
+      group = Optional.of(engine.get().join(GROUP, new Members(List.copyOf(sockets))));
     } catch (IOException e) {
       post(() -> listener.failed("UDP port " + port + " cannot be opened: " + e.getMessage()));
     } catch (EngineException e) {
@@ -136,10 +138,26 @@ final class EvidenceLink {
     }
   }
 
-  private final class Members implements EngineListener {
-    private final Datagrams opened;
+  /** Opens a socket on each link that works. */
+  private void openSockets(List<String> hosts, int port) throws IOException {
+    IOException failure = new IOException("this node has no address");
+    for (String host : hosts) {
+      try {
+        sockets.add(context.platform().datagrams(host, port, listener::received));
+      } catch (IOException e) {
+        context.log().warning("heartbeats do not use the link of " + host + ": " + e.getMessage());
+        failure = e;
+      }
+    }
+    if (sockets.isEmpty()) {
+      throw failure;
+    }
+  }
 
-    Members(Datagrams opened) {
+  private final class Members implements EngineListener {
+    private final List<Datagrams> opened;
+
+    Members(List<Datagrams> opened) {
       this.opened = opened;
     }
 

@@ -76,9 +76,9 @@ final class EvidenceShell implements EvidenceLink.Listener {
   }
 
   @Override
-  public void viewChanged(View view, Datagrams socket) {
+  public void viewChanged(View view, List<Datagrams> sockets) {
     heartbeats.ifPresent(Heartbeats::end);
-    Heartbeats next = new Heartbeats(context, socket, view, patience, this::step);
+    Heartbeats next = new Heartbeats(context, sockets, view, patience, this::step);
     heartbeats = Optional.of(next);
     witnesses.clear();
     step(new EvidenceEvent.ViewChanged(view));

@@ -1,14 +1,17 @@
 package io.systole.daemons.fencer;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.node.journal.EventJournal;
 import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.protocol.evidence.PowerSupplies;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingEffect;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,6 +23,7 @@ final class FencerEvidence {
   private final PowerQueries queries;
   private Optional<Kept> kept = Optional.empty();
   private Optional<EvidenceShell> shell = Optional.empty();
+  private List<String> links;
 
   /** All shells share one worker, so that each frees the port before the next one opens it. */
   private record Kept(Platform.Worker worker, EventJournal journal) {}
@@ -27,21 +31,49 @@ final class FencerEvidence {
   FencerEvidence(RoleContext context, PowerQueries queries) {
     this.context = context;
     this.queries = queries;
+    this.links = links();
+    context.onEngineChange(this::followLinks);
   }
 
   /** Follows the controller's {@code <devices>}. A shell that has failed is replaced. */
   void configured(Element devices) {
     if (!Values.isTrue(devices.attribute(EvidenceOption.ATTRIBUTE, ""))) {
-      shell.ifPresent(EvidenceShell::close);
-      shell = Optional.empty();
+      closeShell();
     } else if (shell.isEmpty() || shell.get().isClosed()) {
-      Platform platform = context.platform();
-      Kept shared =
-          kept.orElseGet(
-              () -> new Kept(platform.worker("evidence"), platform.journal(FencerRole.NAME)));
-      kept = Optional.of(shared);
-      shell = Optional.of(new EvidenceShell(context, queries, shared.worker(), shared.journal()));
+      openShell();
     }
+  }
+
+  /** Corosync can gain and lose links while it runs. */
+  private void followLinks() {
+    List<String> before = links;
+    links = links();
+    if (shell.isPresent() && !links.equals(before)) {
+      closeShell();
+      openShell();
+    }
+  }
+
+  private List<String> links() {
+    return context
+        .configuration()
+        .member()
+        .map(NodeConfiguration.Member::addresses)
+        .orElse(ImmutableList.of());
+  }
+
+  private void openShell() {
+    Platform platform = context.platform();
+    Kept shared =
+        kept.orElseGet(
+            () -> new Kept(platform.worker("evidence"), platform.journal(FencerRole.NAME)));
+    kept = Optional.of(shared);
+    shell = Optional.of(new EvidenceShell(context, queries, shared.worker(), shared.journal()));
+  }
+
+  private void closeShell() {
+    shell.ifPresent(EvidenceShell::close);
+    shell = Optional.empty();
   }
 
   /** Returns the handler for the success of an agent that starts now. */
@@ -52,7 +84,7 @@ final class FencerEvidence {
   }
 
   void stop() {
-    shell.ifPresent(EvidenceShell::close);
+    closeShell();
     kept.ifPresent(shared -> {
       shared.worker().close();
       shared.journal().close();

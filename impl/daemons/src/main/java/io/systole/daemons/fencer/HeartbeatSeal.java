@@ -38,8 +38,11 @@ final class HeartbeatSeal {
     return Bytes.concat(body, mac.hashBytes(body).asBytes());
   }
 
-  /** Returns the text, unless the heartbeat has another key, was changed, or is not the newest. */
-  Optional<String> open(byte[] heartbeat) {
+  /**
+   * Returns the text, unless the heartbeat has another key, was changed, or is not the newest. The
+   * sockets of all links call it.
+   */
+  synchronized Optional<String> open(byte[] heartbeat) {
     int end = heartbeat.length - MAC_BYTES;
     ByteBuffer header = ByteBuffer.wrap(heartbeat);
     if (end < HEADER_BYTES

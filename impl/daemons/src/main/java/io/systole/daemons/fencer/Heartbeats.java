@@ -12,16 +12,19 @@ import io.systole.xml.Element;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The heartbeats of one view. Each node announces a new key and its address through the engine, as
- * {@code <heartbeat-key view="" key="" address="" port=""/>}. So a heartbeat is as trustworthy as
- * the engine, and counts in no other view. For the fencer's event loop, except {@link #received}.
+ * {@code <heartbeat-key view="" key="" address="" port=""/>}, with a child {@code <link
+ * address=""/>} for each further link. So a heartbeat is as trustworthy as the engine, and counts
+ * in no other view. For the fencer's event loop, except {@link #received}.
  */
 final class Heartbeats {
   static final Duration INTERVAL = Duration.ofMillis(100);
@@ -39,7 +42,7 @@ final class Heartbeats {
   private static final String GRANT = "grant-patience ";
 
   private final RoleContext context;
-  private final Datagrams socket;
+  private final List<Datagrams> sockets;
   private final View view;
   private final Consumer<EvidenceEvent> events;
   private final Patience patience;
@@ -53,16 +56,16 @@ final class Heartbeats {
   private long requests;
   private boolean ended;
 
-  private record Sender(InetSocketAddress address, HeartbeatSeal seal) {}
+  private record Sender(List<InetSocketAddress> addresses, HeartbeatSeal seal) {}
 
   Heartbeats(
       RoleContext context,
-      Datagrams socket,
+      List<Datagrams> sockets,
       View view,
       Patience patience,
       Consumer<EvidenceEvent> events) {
     this.context = context;
-    this.socket = socket;
+    this.sockets = sockets;
     this.view = view;
     this.events = events;
     this.patience = patience;
@@ -76,12 +79,24 @@ final class Heartbeats {
   }
 
   Element announcement() {
-    return Element.builder("heartbeat-key")
-        .attribute("view", view.id().toString())
-        .attribute("key", HexFormat.of().formatHex(key))
-        .attribute("address", InetAddresses.toAddrString(socket.address().getAddress()))
-        .attribute("port", socket.address().getPort())
-        .build();
+    Element.Builder announcement =
+        Element.builder("heartbeat-key")
+            .attribute("view", view.id().toString())
+            .attribute("key", HexFormat.of().formatHex(key))
+            .attribute("address", address(sockets.getFirst()))
+            .attribute("port", port());
+    sockets.stream()
+        .skip(1)
+        .forEach(socket -> announcement.child(Element.of("link", "address", address(socket))));
+    return announcement.build();
+  }
+
+  private static String address(Datagrams socket) {
+    return InetAddresses.toAddrString(socket.address().getAddress());
+  }
+
+  private int port() {
+    return sockets.getFirst().address().getPort();
   }
 
   void announced(NodeName node, Element announcement) {
@@ -90,18 +105,20 @@ final class Heartbeats {
       return;
     }
     try {
-      InetSocketAddress address =
-          new InetSocketAddress(
-              InetAddresses.forString(announcement.attribute("address", "")),
-              Integer.parseInt(announcement.attribute("port", "")));
+      int port = Integer.parseInt(announcement.attribute("port", ""));
+      List<InetSocketAddress> addresses =
+          Stream.concat(Stream.of(announcement), announcement.children("link").stream())
+              .map(link -> InetAddresses.forString(link.attribute("address", "")))
+              .map(address -> new InetSocketAddress(address, port))
+              .toList();
       byte[] secret = HexFormat.of().parseHex(announcement.attribute("key", ""));
-      senders.put(node, new Sender(address, new HeartbeatSeal(secret)));
+      senders.put(node, new Sender(addresses, new HeartbeatSeal(secret)));
     } catch (IllegalArgumentException e) {
       context.log().warning(node + " announced invalid heartbeats: " + e.getMessage());
     }
   }
 
-  /** Runs on the socket's thread, so that forged messages never reach the loop. */
+  /** Runs on a socket's thread, so that forged messages never reach the loop. */
   void received(byte[] message) {
     senders.forEach((node, sender) ->
         sender
@@ -185,13 +202,18 @@ final class Heartbeats {
               "recovery on evidence has no heartbeats from "
                   + missing
                   + "; open UDP port "
-                  + socket.address().getPort()
+                  + port()
                   + " to them");
     }
   }
 
+  /** Sends on each link. The seal of the receiver admits the copy that arrives first. */
   private void send(String note) {
     byte[] heartbeat = own.seal(note);
-    senders.values().forEach(peer -> socket.send(peer.address(), heartbeat));
+    for (Sender peer : senders.values()) {
+      for (int link = 0; link < Math.min(sockets.size(), peer.addresses().size()); link++) {
+        sockets.get(link).send(peer.addresses().get(link), heartbeat);
+      }
+    }
   }
 }

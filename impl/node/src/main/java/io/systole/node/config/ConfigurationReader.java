@@ -173,12 +173,7 @@ final class ConfigurationReader {
       CorosyncConf conf = CorosyncConf.read(file);
       ImmutableList.Builder<Member> members = ImmutableList.builder();
       for (CorosyncConf.Node node : conf.nodes()) {
-        if (node.name().isEmpty()) {
-          throw error.apply(
-              "node " + node.id() + " of corosync.conf has no name; add a line 'name: ...'");
-        }
-        String address = node.addresses().isEmpty() ? "" : node.addresses().getFirst();
-        members.add(new Member(new NodeName(node.name().get()), node.id(), address, 0));
+        members.add(new Member(node.neededName(), node.id(), node.addresses(), 0));
       }
       ImmutableList<Member> all = members.build();
       return new Engine(

@@ -3,13 +3,9 @@ package io.systole.node.config;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.cluster.corosync.Hosts;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,8 +24,6 @@ public final class DefaultConfiguration {
   /** The key of remote nodes. */
   public static final Path REMOTE_KEY = Path.of("/etc/pacemaker/authkey");
 
-  private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-
   private DefaultConfiguration() {}
 
   /** The usual configuration of a node on Corosync. */
@@ -41,11 +35,7 @@ public final class DefaultConfiguration {
 
   /** The name of this machine; empty if the kernel does not report one. */
   public static String hostName() {
-    try {
-      return Files.readString(HOST_NAME).strip();
-    } catch (IOException noProc) {
-      return "";
-    }
+    return Hosts.system().ownName();
   }
 
   /** Whether this machine is a node although it lacks the file. */
@@ -77,7 +67,7 @@ public final class DefaultConfiguration {
         ImmutableList.of(
             node -> NodeName.same(node.name().orElse(""), host),
             node -> NodeName.same(shortened(node.name().orElse("")), shortened(host)),
-            node -> node.addresses().stream().anyMatch(DefaultConfiguration::isLocal));
+            node -> node.addresses().stream().anyMatch(Hosts.system()::isOwn));
     for (Predicate<CorosyncConf.Node> sign : signs) {
       List<String> names =
           conf.nodes().stream().filter(sign).flatMap(node -> node.name().stream()).toList();
@@ -96,20 +86,5 @@ public final class DefaultConfiguration {
 
   private static String shortened(String name) {
     return Splitter.on('.').split(name).iterator().next();
-  }
-
-  private static boolean isLocal(String address) {
-    try {
-      for (InetAddress found : InetAddress.getAllByName(address)) {
-        if (NetworkInterface.getByInetAddress(found) != null) {
-          return true;
-        }
-      }
-      return false;
-    } catch (UnknownHostException unknown) {
-      return false;
-    } catch (IOException e) {
-      throw new UncheckedIOException("the addresses of this machine can't be listed", e);
-    }
   }
 }

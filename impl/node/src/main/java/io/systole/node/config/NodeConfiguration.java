@@ -92,8 +92,19 @@ public record NodeConfiguration(
    * A node as its peers reach it.
    *
    * @param id its number in the CIB
+   * @param addresses one per link
    */
-  public record Member(NodeName node, int id, String address, int port) {}
+  public record Member(NodeName node, long id, ImmutableList<String> addresses, int port) {
+
+    public Member(NodeName node, long id, String address, int port) {
+      this(node, id, ImmutableList.of(address), port);
+    }
+
+    /** That of the first link, or the empty string. */
+    public String address() {
+      return addresses.isEmpty() ? "" : addresses.getFirst();
+    }
+  }
 
   /**
    * Where agents lie that did not come with the image.

@@ -106,9 +106,10 @@ public final class DlmFencingTool implements PacemakerCommand {
     return ExitCode.OK;
   }
 
+  /** The lock manager prints an id as a signed number of 32 bits. */
   private static String nameOf(Context context, long id) throws AdminException {
     for (NodeConfiguration.Member member : context.configuration().engine().members()) {
-      if (member.id() == id) {
+      if ((int) member.id() == (int) id) {
         return member.node().value();
       }
     }
