@@ -12,6 +12,7 @@ CONSTANTS
   Boots,       \* the boots in which node 1 may come back, once; in its first boot that is a restart
   Clocks,      \* the incarnations that its clock may give it then, also earlier ones
   Calm,        \* whether views and restarts wait until all messages are delivered
+  Sweeps,      \* whether node 1 sets and deletes in turn, and has deletions forgotten
   MaxViews,    \* how many views the engine forms
   MaxChanges   \* how many changes the clients ask for
 
@@ -67,8 +68,18 @@ Edit(n, op) ==
 
 ChangeRequested(n, op) ==
   /\ asked < MaxChanges
+  /\ Sweeps => op = IF asked % 2 = 0 THEN "SetValue" ELSE "DeleteValue"
+  /\ Sweeps => N!IsSynchronised(node[n]) /\ bus.inbox[n] = <<>>
   /\ Take(n, N!ChangeRequested(n, node[n], asked + 1, Edit(n, op)), bus, {asked + 1})
   /\ asked' = asked + 1
+
+(* The code also sweeps without an absent node when the table grows too large. That is a limit. *)
+SweepRequested(n) ==
+  /\ Sweeps /\ n = Key /\ Len(bus.inbox[n]) = Cardinality(ViewsAhead(bus, n))
+  /\ N!IsSynchronised(node[n]) /\ node[n].view.members = Node /\ node[n].sweep = None
+  /\ Has(node[n].table.values, Key) /\ N!Text(node[n].table, Key) = N!NoText
+  /\ Take(n, N!SweepRequested(n, node[n]), bus, {})
+  /\ UNCHANGED asked
 
 MessageDelivered(n, kind, o) ==
   /\ Hears(bus, n, "Said")
@@ -120,8 +131,9 @@ Restarted(boot, inc) ==
 Next ==
   \/ \E n \in Node : ViewChanged(n)
   \/ \E n \in Asker, op \in Op : ChangeRequested(n, op)
-  \/ \E n \in Node, kind \in {"Snapshot", "Change"},
-        o \in {"Taken", "NOT_A_MEMBER", "STALE_SNAPSHOT", "OUT_OF_TURN"} :
+  \/ \E n \in Node : SweepRequested(n)
+  \/ \E n \in Node, kind \in {"Snapshot", "Change", "Sweep", "Seen"},
+        o \in {"Taken", "NOT_A_MEMBER", "STALE_SNAPSHOT", "OUT_OF_TURN", "STALE_SWEEP"} :
        \/ MessageDelivered(n, kind, o)
        \/ \E m \in Node : MessageStrayed(n, m, kind, o)
   \/ \E members \in SUBSET Node \ {{}} : ViewFormed(members)
@@ -157,7 +169,7 @@ MembersAgree ==
 NothingWaitsAtRest ==
   \A n \in Node :
     (node[n].view # None /\ \A m \in node[n].view.members : SharesView(n, m) /\ bus.inbox[m] = <<>>)
-    => N!IsSynchronised(node[n]) /\ node[n].pending = <<>>
+    => N!IsSynchronised(node[n]) /\ node[n].pending = <<>> /\ node[n].sweep = None
 
 (* A client waits just as long as its change is pending. *)
 OpenMeansPending == \A n \in Node : open[n] = {change.handle : change \in Values(node[n].pending)}
@@ -179,6 +191,10 @@ NoValueOfAnEarlierBoot ==
 NoMemberIsAwaited ==
   \A n \in Node :
     (N!IsSynchronised(node[n]) /\ N!IsMember(node[n], Key)) => ~node[n].table.boots[Key].purged
+
+(* For models with sweeps: no deleted value comes back, and no deletion outweighs a later value. *)
+LastChangeHolds ==
+  node[Key].pending = <<>> => TextAt(Key) = IF asked % 2 = 1 THEN FirstBoot ELSE N!NoText
 
 (* For models in which only node 1 sets a value: no value of an earlier boot outweighs it. *)
 ValueOfThisBootIsKept == answers[Key] > 0 => TextAt(Key) = BootOf(Key)

@@ -12,6 +12,9 @@
 (*   table      values: [text, writes, writer] by key, deleted ones too    *)
 (*              marks: <<incarnation, sequence>> of a node's last change   *)
 (*              boots: [id, purged], the boot that a node's values are of  *)
+(*              forgotten: the most writes of a deletion that was dropped  *)
+(*   sweep      [awaited, deleted] while deletions are being dropped, or   *)
+(*              None                                                       *)
 (*   pending    this node's changes that are not in the table, by sequence *)
 (*   sequence   of this process's last change                              *)
 (***************************************************************************)
@@ -21,12 +24,12 @@ NoText == -1
 NoMark == <<0, 0>>
 Boot(id, purged) == [id |-> id, purged |-> purged]
 Value(text, writes, writer) == [text |-> text, writes |-> writes, writer |-> writer]
-EmptyTable == [values |-> <<>>, marks |-> <<>>, boots |-> <<>>]
+EmptyTable == [values |-> <<>>, marks |-> <<>>, boots |-> <<>>, forgotten |-> 0]
 
 Started(self, inc, boot) ==
   [inc |-> inc, view |-> None, awaited |-> {}, snapshots |-> <<>>, waiting |-> <<>>,
    table |-> [EmptyTable EXCEPT !.boots = With(<<>>, self, Boot(boot, FALSE))],
-   pending |-> <<>>, sequence |-> 0]
+   sweep |-> None, pending |-> <<>>, sequence |-> 0]
 
 IsMember(s, n) == s.view # None /\ n \in s.view.members
 IsSynchronised(s) == s.view # None /\ s.awaited = {}
@@ -43,6 +46,8 @@ Each(set, Op(_)) == LET Add(seq, x) == Append(seq, Op(x)) IN Fold(Add, <<>>, Sor
 
 Snapshot(view, table) == [type |-> "Snapshot", view |-> view, table |-> table]
 Change(mark, edit) == [type |-> "Change", mark |-> mark, edit |-> edit]
+Sweep(view) == [type |-> "Sweep", view |-> view]
+Seen(view) == [type |-> "Seen", view |-> view]
 
 Multicast(message) == [type |-> "Multicast", message |-> message]
 ReplyToClient(handle) == [type |-> "ReplyToClient", handle |-> handle]
@@ -65,9 +70,10 @@ Answered(self, s) ==
 
 -----------------------------------------------------------------------------
 (* An edit is [op, key, amount]. A deletion is a write, so that no older value comes back. *)
+(* A new value outweighs each forgotten deletion, which another node may still have. *)
 
 Written(table, key, text, writer) ==
-  LET writes == IF Has(table.values, key) THEN table.values[key].writes + 1 ELSE 1
+  LET writes == 1 + IF Has(table.values, key) THEN table.values[key].writes ELSE table.forgotten
   IN [table EXCEPT !.values = With(@, key, Value(text, writes, writer))]
 
 Deleted(table, key, writer) ==
@@ -126,14 +132,16 @@ Merged(snapshots) ==
         IN IF text = all[key].text THEN all[key] ELSE Value(text, all[key].writes + 1, key)
   IN [values |-> [key \in DOMAIN all |-> Corrected(key)],
       marks |-> Union({table.marks : table \in tables}, Before),
-      boots |-> boots]
+      boots |-> boots,
+      forgotten |-> Greater({table.forgotten : table \in tables}, <)]
 
 -----------------------------------------------------------------------------
 (* ViewChanged: each member sends its table, and again the changes that may be lost. *)
 
 ViewChanged(self, s, view) ==
   LET fresh == [s EXCEPT !.view = [id |-> view.id, members |-> view.members],
-                         !.awaited = view.members, !.snapshots = <<>>, !.waiting = <<>>]
+                         !.awaited = view.members, !.snapshots = <<>>, !.waiting = <<>>,
+                         !.sweep = None]
   IN Taken(fresh,
        IF self \notin view.members THEN <<>>
        ELSE <<Multicast(Snapshot(view.id, s.table))>> \o SendPending(s))
@@ -145,6 +153,13 @@ ChangeRequested(self, s, handle, edit) ==
   LET q == s.sequence + 1
   IN Taken([s EXCEPT !.sequence = q, !.pending = With(@, q, [handle |-> handle, edit |-> edit])],
            IF IsMember(s, self) THEN <<Multicast(Change(<<s.inc, q>>, edit))>> ELSE <<>>)
+
+-----------------------------------------------------------------------------
+(* SweepRequested: there are many deletions, and each node that could have an older value is a *)
+(* member. *)
+
+SweepRequested(self, s) ==
+  Taken(s, IF IsSynchronised(s) THEN <<Multicast(Sweep(s.view.id))>> ELSE <<>>)
 
 -----------------------------------------------------------------------------
 (* MessageDelivered: a message arrived in agreed order, maybe one's own. *)
@@ -197,6 +212,33 @@ ReceiveSnapshot(self, s, from, m) ==
   IN Guarded(ReceiveSnapshotOutcome(s, from, m), s,
        IF gathered.awaited = {} THEN Synchronise(self, gathered) ELSE Taken(gathered, <<>>))
 
+(* Each member confirms that it has the deletions which precede the sweep in agreed order. *)
+ReceiveSweepOutcome(s, m) ==
+  IF ~IsSynchronised(s) \/ m.view # s.view.id \/ s.sweep # None THEN "STALE_SWEEP"
+  ELSE "Taken"
+
+ReceiveSweep(s, m) ==
+  LET live == {key \in DOMAIN s.table.values : Text(s.table, key) # NoText}
+      sweep == [awaited |-> s.view.members, deleted |-> Without(s.table.values, live)]
+  IN Guarded(ReceiveSweepOutcome(s, m), s,
+       Taken([s EXCEPT !.sweep = sweep], <<Multicast(Seen(m.view))>>))
+
+(* An attribute that was written during the sweep stays. *)
+Forgotten(table, deleted) ==
+  LET keys == {key \in DOMAIN deleted : table.values[key] = deleted[key]}
+      writes == {table.forgotten} \cup {deleted[key].writes : key \in keys}
+  IN [table EXCEPT !.values = Without(@, keys), !.forgotten = Greater(writes, <)]
+
+ReceiveSeenOutcome(s, m) ==
+  IF m.view # s.view.id \/ s.sweep = None THEN "STALE_SWEEP"
+  ELSE "Taken"
+
+ReceiveSeen(s, from, m) ==
+  Guarded(ReceiveSeenOutcome(s, m), s,
+    IF s.sweep.awaited \subseteq {from}
+    THEN Taken([s EXCEPT !.sweep = None, !.table = Forgotten(@, s.sweep.deleted)], <<>>)
+    ELSE Taken([s EXCEPT !.sweep.awaited = @ \ {from}], <<>>))
+
 MessageDeliveredOutcome(s, from) ==
   IF ~IsMember(s, from) THEN "NOT_A_MEMBER"
   ELSE "Taken"
@@ -204,7 +246,9 @@ MessageDeliveredOutcome(s, from) ==
 MessageDelivered(self, s, from, m) ==
   Guarded(MessageDeliveredOutcome(s, from), s,
     CASE m.type = "Snapshot" -> ReceiveSnapshot(self, s, from, m)
-      [] m.type = "Change" -> ReceiveChange(self, s, from, m))
+      [] m.type = "Change" -> ReceiveChange(self, s, from, m)
+      [] m.type = "Sweep" -> ReceiveSweep(s, m)
+      [] m.type = "Seen" -> ReceiveSeen(s, from, m))
 
 -----------------------------------------------------------------------------
 (* Any event. *)
@@ -212,6 +256,7 @@ MessageDelivered(self, s, from, m) ==
 Step(self, s, event) ==
   CASE event.type = "ViewChanged" -> ViewChanged(self, s, event.view)
     [] event.type = "ChangeRequested" -> ChangeRequested(self, s, event.handle, event.edit)
+    [] event.type = "SweepRequested" -> SweepRequested(self, s)
     [] event.type = "MessageDelivered" -> MessageDelivered(self, s, event.sender, event.message)
 
 -----------------------------------------------------------------------------

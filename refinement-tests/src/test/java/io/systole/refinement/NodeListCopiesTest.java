@@ -37,6 +37,7 @@ class NodeListCopiesTest {
   /** Each method that reads nodes, votes or times, and why its result cannot become old. */
   private static final ImmutableMap<String, String> READERS =
       ImmutableMap.<String, String>builder()
+          .put("AttributeManager.sweepIfDue", "runs for each message")
           .put("DeviceAgents.target", "runs for each call of an agent")
           .put("Engines.options", "the embedded engine changes only at a restart")
           .put("EtcdPort.urls", "runs for each request")

@@ -32,6 +32,7 @@ record AttributesBinding(Names names) {
         "snapshots", map(gathering.snapshots(), names::node, this::table),
         "waiting", Tla.tuple(gathering.waiting().stream().map(this::arrived).toList()),
         "table", table(state.table()),
+        "sweep", state.sweep().map(this::sweep).orElse(Tla.tuple()),
         "pending", map(state.pending(), Tla::of, this::request),
         "sequence", Tla.of(state.sequence()));
   }
@@ -43,6 +44,10 @@ record AttributesBinding(Names names) {
           Tla.record("type", type, "view", names.view(view), "table", table(table));
       case AttributesMessage.Change(ChangeMark mark, AttributeEdit edit) ->
           Tla.record("type", type, "mark", mark(mark), "edit", edit(edit));
+      case AttributesMessage.Sweep(ViewId view) ->
+          Tla.record("type", type, "view", names.view(view));
+      case AttributesMessage.Seen(ViewId view) ->
+          Tla.record("type", type, "view", names.view(view));
     };
   }
 
@@ -72,7 +77,14 @@ record AttributesBinding(Names names) {
     return Tla.record(
         "values", map(table.values(), key -> names.node(key.node()), this::value),
         "marks", map(table.marks(), names::node, AttributesBinding::mark),
-        "boots", map(table.boots(), names::node, AttributesBinding::boot));
+        "boots", map(table.boots(), names::node, AttributesBinding::boot),
+        "forgotten", Tla.of(table.forgotten()));
+  }
+
+  private Tla sweep(AttributesState.Sweeping sweep) {
+    return Tla.record(
+        "awaited", names.nodes(sweep.awaited()),
+        "deleted", map(sweep.deleted(), key -> names.node(key.node()), this::value));
   }
 
   private Tla value(AttributeValue value) {

@@ -73,6 +73,7 @@ public final class AttributesComposition implements Composition<AttributesWorld>
         moves.may("Lost", arguments("n", names.node(node)), world.with(world.bus().lose(node)));
       }
     }
+    sweep(world, moves);
     if (bounds.text("Calm").equals("FALSE")
         || world.bus().inbox().values().stream().allMatch(List::isEmpty)) {
       strike(world, moves);
@@ -120,12 +121,41 @@ public final class AttributesComposition implements Composition<AttributesWorld>
       return;
     }
     for (String op : bounds.set("Op")) {
+      String inTurn = world.asked() % 2 == 0 ? "SetValue" : "DeleteValue";
+      if (sweeps() && !(op.equals(inTurn) && isAtRest(world, self))) {
+        continue;
+      }
       AttributesEvent event =
           new AttributesEvent.ChangeRequested(world.asked() + 1L, edit(world, self, op));
       moves.may(
           "ChangeRequested",
           arguments("n", names.node(self), "op", Tla.of(op)),
           after(world, self, event));
+    }
+  }
+
+  private boolean sweeps() {
+    return bounds.text("Sweeps").equals("TRUE");
+  }
+
+  private static boolean isAtRest(AttributesWorld world, NodeName node) {
+    return world.node(node).state().isSynchronised() && world.bus().next(node).isEmpty();
+  }
+
+  private void sweep(AttributesWorld world, Moves<AttributesWorld> moves) {
+    AttributesState state = world.node(FIRST).state();
+    if (sweeps()
+        && Objects.requireNonNull(world.bus().inbox().get(FIRST)).stream()
+            .allMatch(Bus.ViewItem.class::isInstance)
+        && state.isSynchronised()
+        && state.gathering().view().orElseThrow().members().equals(names.all())
+        && state.sweep().isEmpty()
+        && state.table().values().containsKey(KEY)
+        && state.table().text(KEY).isEmpty()) {
+      moves.may(
+          "SweepRequested",
+          arguments("n", names.node(FIRST)),
+          after(world, FIRST, new AttributesEvent.SweepRequested()));
     }
   }
 

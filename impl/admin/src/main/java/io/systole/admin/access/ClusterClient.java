@@ -260,6 +260,11 @@ public final class ClusterClient implements AutoCloseable {
     return request("attributes", Element.of("attributes"));
   }
 
+  /** The same, and without a value those whose deletion is remembered. */
+  public Element attributesWithDeleted() throws AdminException {
+    return request("attributes", Element.of("attributes", "deleted", "true"));
+  }
+
   /** Gives a node attribute a value until the node leaves. */
   public void setAttribute(String node, String name, String value) throws AdminException {
     setAttribute(node, name, value, Publication.UNSAID);

@@ -1,6 +1,7 @@
 package io.systole.daemons.attributes;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EngineLink;
@@ -17,6 +18,7 @@ import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.attributes.AttributeEdit;
 import io.systole.protocol.attributes.AttributeKey;
 import io.systole.protocol.attributes.AttributeTable;
@@ -29,6 +31,7 @@ import io.systole.protocol.attributes.AttributesMessageCodec;
 import io.systole.protocol.attributes.AttributesRefusal;
 import io.systole.protocol.attributes.AttributesState;
 import io.systole.protocol.attributes.Publication;
+import io.systole.protocol.attributes.Sweeps;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +56,10 @@ final class AttributeManager {
 
   private boolean wasSynchronised;
   private boolean merging;
+
+  /** Whether a sweep of this node is on its way. */
+  private boolean sweepRequested;
+
   private long handles;
 
   /** A request and the word that it is answered with once it is done. */
@@ -94,7 +101,7 @@ final class AttributeManager {
       switch (body.name()) {
         case "update" -> update(request, body);
         case "purge" -> change(request, new AttributeEdit.PurgeNode(node(body)), "purged");
-        case "attributes" -> request.reply(all(machine.state().table().texts()));
+        case "attributes" -> request.reply(listed(body));
         case "subscribe" -> {
           subscribing.add(request);
           admitSubscribers();
@@ -133,14 +140,17 @@ final class AttributeManager {
   private void change(IpcRequest request, AttributeEdit edit, String done) {
     long handle = ++handles;
     waiting.put(handle, new Waiting(request, done));
+    boolean essential = request.body().attribute("essential", "").equals("true");
     Step<AttributesState, AttributesEffect> step =
-        machine.step(new AttributesEvent.ChangeRequested(handle, edit), new Cause.Local("client"));
+        machine.step(
+            new AttributesEvent.ChangeRequested(handle, edit, essential),
+            new Cause.Local("client"));
     if (step.refusal().isPresent()) {
       waiting.remove(handle);
       request.fail(
           new IpcError(
               "too-many-changes",
-              AttributesState.MAX_PENDING + " changes wait to be sent to the other nodes",
+              machine.state().pending().size() + " changes wait to be sent to the other nodes",
               "wait until they are, and ask again"));
     }
   }
@@ -153,6 +163,24 @@ final class AttributeManager {
         request.reply(all(published.texts()));
       }
       subscribing.clear();
+    }
+  }
+
+  private Element listed(Element request) {
+    AttributeTable table = machine.state().table();
+    Element.Builder listed = all(table.texts()).toBuilder();
+    if (request.attribute("deleted", "").equals("true")) {
+      table.deletedKeys().forEach(key -> listed.child(told("attribute", key, Optional.empty())));
+    }
+    return listed.build();
+  }
+
+  private void sweepIfDue() {
+    List<NodeName> configured =
+        Lists.transform(context.configuration().engine().members(), NodeConfiguration.Member::node);
+    if (!sweepRequested && Sweeps.isDue(machine.state(), configured)) {
+      sweepRequested = true;
+      machine.step(new AttributesEvent.SweepRequested(), new Cause.Local("deletions"));
     }
   }
 
@@ -207,7 +235,7 @@ final class AttributeManager {
               new IpcError(
                   "too-many-attributes",
                   "there are " + AttributeTable.MAX_VALUES + " attributes already",
-                  "purge those of nodes that are gone"));
+                  "delete those that are no longer used"));
     }
   }
 
@@ -216,6 +244,7 @@ final class AttributeManager {
 
     @Override
     public void viewChanged(View view) {
+      sweepRequested = false;
       machine.step(new AttributesEvent.ViewChanged(view), new Cause.Local("view"));
     }
 
@@ -233,6 +262,8 @@ final class AttributeManager {
           new AttributesEvent.MessageDelivered(sender, decoded),
           MessageLabels.cause(sender, message));
       admitSubscribers();
+      sweepRequested &= !(decoded instanceof AttributesMessage.Sweep);
+      sweepIfDue();
     }
 
     @Override

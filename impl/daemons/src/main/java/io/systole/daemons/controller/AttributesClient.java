@@ -100,6 +100,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
             .attribute("node", update.node().value())
             .attribute("name", update.name())
             .attribute("value", update.value())
+            .attribute("essential", "true")
             .build());
   }
 

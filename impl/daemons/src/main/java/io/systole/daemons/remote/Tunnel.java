@@ -90,7 +90,8 @@ public final class Tunnel {
       Element _ =
           session.ask(
               "attributes",
-              Element.of("update", "node", node, "name", "shutdown", "value", Long.toString(now)));
+              Element.of("update", "node", node, "name", "shutdown", "value", Long.toString(now))
+                  .with("essential", "true"));
     }
     out.accept(TunnelMessage.of(managed ? "shutdown_ack" : "shutdown_nack", request.session()));
   }

@@ -9,6 +9,7 @@ import io.systole.daemons.local.LocalNode;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.attributes.Sweeps;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,22 @@ class AttributesRoleTest {
                 .map(one -> one.attribute("name", ""))
                 .toList()
                 .equals(List.of("#hold-c", "master-a")));
+  }
+
+  @Test
+  void allManagersForgetDeletions() throws Exception {
+    Element withDeleted = ALL.with("deleted", "true");
+    for (int i = 0; i < Sweeps.BATCH; i++) {
+      n2.ask(update("a" + i, "1"));
+      n2.ask(update("a" + i, "").without("value"));
+      if (i == 0) {
+        assertEquals(
+            List.of(Element.of("attribute", "node", "n9", "name", "a0")),
+            n2.ask(withDeleted).children());
+      }
+    }
+    n2.askUntil(withDeleted, all -> all.children().isEmpty());
+    n1.askUntil(withDeleted, all -> all.children().isEmpty());
   }
 
   @Test

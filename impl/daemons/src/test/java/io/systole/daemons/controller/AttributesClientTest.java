@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AttributesClientTest extends DaemonClientTests {
 
   private static final Element UPDATE =
-      Element.of("update", "node", "n2", "name", "a", "value", "1");
+      Element.of("update", "node", "n2", "name", "a", "value", "1", "essential", "true");
   private static final Element PURGE = Element.of("purge", "node", "n2");
 
   AttributesClientTest() {

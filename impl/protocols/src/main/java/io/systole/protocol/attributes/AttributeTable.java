@@ -1,11 +1,14 @@
 package io.systole.protocol.attributes;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.SortedCollections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -13,20 +16,24 @@ import java.util.function.BinaryOperator;
  * The attributes and which changes are in them. Tables of any nodes can be merged in any order, any
  * number of times, with the same result.
  *
- * @param values those that were deleted included
+ * @param values with the deletions that are not forgotten yet
  * @param marks for each node how many of its changes have been applied
  * @param boots to which boot of a node its values belong; unknown for remote nodes
+ * @param forgotten the most writes of a deletion that was dropped. A new value has more, and so
+ *     outweighs that deletion on a node that still has it.
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
     ImmutableSortedMap<NodeName, ChangeMark> marks,
-    ImmutableSortedMap<NodeName, Boot> boots) {
+    ImmutableSortedMap<NodeName, Boot> boots,
+    @OmittedIfEmpty long forgotten) {
 
-  /** More attributes, deleted ones included, are not kept. */
+  /** With so many attributes, deleted ones included, only the controller may add one. */
   public static final int MAX_VALUES = 20_000;
 
   public static final AttributeTable EMPTY =
-      new AttributeTable(ImmutableSortedMap.of(), ImmutableSortedMap.of(), ImmutableSortedMap.of());
+      new AttributeTable(
+          ImmutableSortedMap.of(), ImmutableSortedMap.of(), ImmutableSortedMap.of(), 0);
 
   private static final long INFINITY = AttributeEdit.AddToValue.MAX_AMOUNT;
 
@@ -62,7 +69,54 @@ public record AttributeTable(
   }
 
   AttributeTable withBoot(NodeName node, Boot boot) {
-    return new AttributeTable(values, marks, SortedCollections.with(boots, node, boot));
+    return withBoots(SortedCollections.with(boots, node, boot));
+  }
+
+  AttributeTable withBoots(ImmutableSortedMap<NodeName, Boot> newBoots) {
+    return new AttributeTable(values, marks, newBoots, forgotten);
+  }
+
+  /** The deletions that are not forgotten yet. */
+  ImmutableSortedMap<AttributeKey, AttributeValue> deleted() {
+    return ImmutableSortedMap.copyOfSorted(Maps.filterValues(values, v -> v.text().isEmpty()));
+  }
+
+  /** The attributes whose deletion is remembered, unless their node was purged and is away. */
+  public ImmutableList<AttributeKey> deletedKeys() {
+    return deleted().keySet().stream()
+        .filter(key -> boot(key.node()).filter(Boot::purged).isEmpty())
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** Drops those of the deletions that are still the last write. Spec: Attributes!Forgotten. */
+  AttributeTable forgetting(Map<AttributeKey, AttributeValue> deleted) {
+    SortedMap<AttributeKey, AttributeValue> kept = new TreeMap<>(values);
+    long most = forgotten;
+    for (Map.Entry<AttributeKey, AttributeValue> deletion : deleted.entrySet()) {
+      if (kept.remove(deletion.getKey(), deletion.getValue())) {
+        most = Math.max(most, deletion.getValue().writes());
+      }
+    }
+    return new AttributeTable(ImmutableSortedMap.copyOfSorted(kept), marks, boots, most);
+  }
+
+  /**
+   * An attribute stays private after its deletion, as in Pacemaker. The edit carries that, so that
+   * older versions apply the same.
+   */
+  AttributeEdit withPrivacy(AttributeEdit edit) {
+    Publication hidden = new Publication(true, Optional.empty());
+    return switch (edit) {
+      case AttributeEdit.SetValue set when publication(set.key()).isPrivate() ->
+          new AttributeEdit.SetValue(set.key(), set.text(), set.publication().after(hidden));
+      case AttributeEdit.AddToValue add when publication(add.key()).isPrivate() ->
+          new AttributeEdit.AddToValue(add.key(), add.amount(), add.publication().after(hidden));
+      case AttributeEdit.SetValue _,
+          AttributeEdit.AddToValue _,
+          AttributeEdit.DeleteValue _,
+          AttributeEdit.PurgeNode _ ->
+          edit;
+    };
   }
 
   /** Merges two tables. The operation is commutative, associative and idempotent. */
@@ -70,12 +124,13 @@ public record AttributeTable(
     return new AttributeTable(
         merge(values, other.values, AttributeValue::merge),
         merge(marks, other.marks, ChangeMark::merge),
-        merge(boots, other.boots, Boot::merge));
+        merge(boots, other.boots, Boot::merge),
+        Math.max(forgotten, other.forgotten));
   }
 
   /** This table with a change counted as applied, whatever came of it. */
   AttributeTable marked(NodeName node, ChangeMark mark) {
-    return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots);
+    return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots, forgotten);
   }
 
   /** Whether {@code edit} would make more values than are kept. */
@@ -139,8 +194,8 @@ public record AttributeTable(
       AttributeKey key, Optional<String> text, NodeName writer, Publication publication) {
     AttributeValue old = values.get(key);
     AttributeValue next =
-        new AttributeValue(text, old == null ? 1 : old.writes() + 1, writer, publication);
-    return new AttributeTable(SortedCollections.with(values, key, next), marks, boots);
+        new AttributeValue(text, 1 + (old == null ? forgotten : old.writes()), writer, publication);
+    return new AttributeTable(SortedCollections.with(values, key, next), marks, boots, forgotten);
   }
 
   private static String sum(Optional<String> text, long amount) {

@@ -42,6 +42,7 @@ public final class AttributesMachine
     return switch (event) {
       case ViewChanged changed -> beginView(state, changed.view());
       case ChangeRequested requested -> request(state, requested);
+      case AttributesEvent.SweepRequested _ -> Sweeps.request(state);
       case MessageDelivered delivered ->
           state.gathering().isMember(delivered.sender())
               ? deliver(state, delivered.sender(), delivered.message())
@@ -58,14 +59,23 @@ public final class AttributesMachine
       effects.add(new Multicast(new Snapshot(view.id(), state.table())));
       effects.addAll(sendPending(state));
     }
-    return Step.to(state.with(gathering), effects.build());
+    return Step.to(state.with(gathering).withSweep(Optional.empty()), effects.build());
   }
 
   private static Step<AttributesState, AttributesEffect> request(
-      AttributesState state, ChangeRequested request) {
-    if (state.pending().size() >= AttributesState.MAX_PENDING) {
+      AttributesState state, ChangeRequested asked) {
+    int room = AttributesState.MAX_PENDING - (asked.essential() ? 0 : AttributesState.RESERVED);
+    if (state.pending().size() >= room) {
       return Step.refuse(state, AttributesRefusal.TOO_MANY_CHANGES);
     }
+    if (!asked.essential() && state.table().isFullFor(asked.edit())) {
+      return Step.to(
+          state,
+          new ReplyToClient(asked.handle(), Optional.of(AttributesRefusal.TOO_MANY_ATTRIBUTES)));
+    }
+    ChangeRequested request =
+        new ChangeRequested(
+            asked.handle(), state.table().withPrivacy(asked.edit()), asked.essential());
     long sequence = state.sequence() + 1;
     AttributesState requested =
         state
@@ -95,6 +105,8 @@ public final class AttributesMachine
       AttributesState state, NodeName sender, AttributesMessage message) {
     return switch (message) {
       case Snapshot snapshot -> gather(state, sender, snapshot);
+      case AttributesMessage.Sweep sweep -> Sweeps.begin(state, sweep);
+      case AttributesMessage.Seen seen -> Sweeps.confirm(state, sender, seen);
       case Change change ->
           state.isSynchronised()
               ? apply(state, new Arrived(sender, change))
@@ -116,8 +128,7 @@ public final class AttributesMachine
   private static Step<AttributesState, AttributesEffect> gather(
       AttributesState state, NodeName sender, Snapshot snapshot) {
     Gathering old = state.gathering();
-    if (old.view().filter(v -> v.id().equals(snapshot.view())).isEmpty()
-        || !old.awaited().contains(sender)) {
+    if (!old.isOf(snapshot.view()) || !old.awaited().contains(sender)) {
       return Step.refuse(state, AttributesRefusal.STALE_SNAPSHOT);
     }
     ImmutableSortedSet<NodeName> awaited =
@@ -137,7 +148,7 @@ public final class AttributesMachine
                 .with(Gathering.of(gathering.view(), ImmutableSortedSet.of()))
                 .with(SnapshotMerge.of(gathering.snapshots())));
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();
-    effects.addAll(effects(gathered, state, Optional.empty()));
+    effects.addAll(effects(gathered, state));
     if (state.table().mark(state.self()).incarnation() > state.incarnation()) {
       state = overtaking(state);
       effects.addAll(sendPending(state));
@@ -167,7 +178,8 @@ public final class AttributesMachine
         state.gathering(),
         state.table(),
         pending.buildOrThrow(),
-        sequence);
+        sequence,
+        state.sweep());
   }
 
   /** Spec: Attributes!ReceiveChange. */
@@ -177,12 +189,9 @@ public final class AttributesMachine
     if (!state.table().mark(arrived.sender()).isFollowedBy(change.mark())) {
       return Step.refuse(state, AttributesRefusal.OUT_OF_TURN);
     }
-    boolean full = state.table().isFullFor(change.edit());
-    AttributeTable table = full ? state.table() : edited(state, change.edit(), arrived.sender());
+    AttributeTable table = edited(state, change.edit(), arrived.sender());
     AttributesState applied = answer(state.with(table.marked(arrived.sender(), change.mark())));
-    Optional<AttributesRefusal> refusal =
-        full ? Optional.of(AttributesRefusal.TOO_MANY_ATTRIBUTES) : Optional.empty();
-    return Step.to(applied, effects(state, applied, refusal));
+    return Step.to(applied, effects(state, applied));
   }
 
   /**
@@ -193,7 +202,7 @@ public final class AttributesMachine
     AttributeTable table = state.table().edited(edit, writer);
     return edit instanceof AttributeEdit.PurgeNode(NodeName node)
             && state.gathering().isMember(node)
-        ? new AttributeTable(table.values(), table.marks(), state.table().boots())
+        ? table.withBoots(state.table().boots())
         : table;
   }
 
@@ -207,7 +216,7 @@ public final class AttributesMachine
 
   /** Notifies subscribers of changed values, and answers the clients whose changes were applied. */
   private static ImmutableList<AttributesEffect> effects(
-      AttributesState before, AttributesState after, Optional<AttributesRefusal> refusal) {
+      AttributesState before, AttributesState after) {
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();
     after
         .table()
@@ -217,7 +226,7 @@ public final class AttributesMachine
         .pending()
         .forEach((sequence, request) -> {
           if (!after.pending().containsKey(sequence)) {
-            effects.add(new ReplyToClient(request.handle(), refusal));
+            effects.add(new ReplyToClient(request.handle(), Optional.empty()));
           }
         });
     return effects.build();

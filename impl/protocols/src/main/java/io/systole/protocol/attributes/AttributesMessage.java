@@ -18,4 +18,10 @@ public sealed interface AttributesMessage {
    * @param view the one that is meant: a late snapshot for another view is none for this one
    */
   record Snapshot(ViewId view, AttributeTable table) implements AttributesMessage {}
+
+  /** All members are to confirm the deletions that they have received so far. */
+  record Sweep(ViewId view) implements AttributesMessage {}
+
+  /** The sender has received the sweep, and so all deletions before it. */
+  record Seen(ViewId view) implements AttributesMessage {}
 }

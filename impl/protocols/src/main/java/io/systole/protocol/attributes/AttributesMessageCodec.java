@@ -26,6 +26,8 @@ public final class AttributesMessageCodec {
               .child(edit(change.edit()))
               .build();
       case Snapshot snapshot -> snapshot(snapshot);
+      case AttributesMessage.Sweep sweep -> ofView("sweep", sweep.view()).build();
+      case AttributesMessage.Seen seen -> ofView("seen", seen.view()).build();
     };
   }
 
@@ -37,12 +39,9 @@ public final class AttributesMessageCodec {
   public static AttributesMessage decode(Element element) {
     return switch (element.name()) {
       case "change" -> new Change(mark(element), edit(element));
-      case "snapshot" ->
-          new Snapshot(
-              ViewId.parse(RequiredAttributes.text(element, "view"), node(element, "creator"))
-                  .orElseThrow(
-                      () -> new IllegalArgumentException("view of <snapshot> is no number")),
-              table(element));
+      case "snapshot" -> new Snapshot(view(element), table(element));
+      case "sweep" -> new AttributesMessage.Sweep(view(element));
+      case "seen" -> new AttributesMessage.Seen(view(element));
       default ->
           throw new IllegalArgumentException(
               "<" + element.name() + "> is no message of the group attributes");
@@ -87,11 +86,23 @@ public final class AttributesMessageCodec {
     return editOf(change.children().getFirst());
   }
 
+  private static Element.Builder ofView(String name, ViewId view) {
+    return Element.builder(name)
+        .attribute("view", view.digits())
+        .attribute("creator", view.creator().value());
+  }
+
+  private static ViewId view(Element element) {
+    return ViewId.parse(RequiredAttributes.text(element, "view"), node(element, "creator"))
+        .orElseThrow(
+            () -> new IllegalArgumentException("view of <" + element.name() + "> is no number"));
+  }
+
   private static Element snapshot(Snapshot snapshot) {
-    Element.Builder builder =
-        Element.builder("snapshot")
-            .attribute("view", snapshot.view().digits())
-            .attribute("creator", snapshot.view().creator().value());
+    Element.Builder builder = ofView("snapshot", snapshot.view());
+    if (snapshot.table().forgotten() > 0) {
+      builder.attribute("forgotten", snapshot.table().forgotten());
+    }
     snapshot
         .table()
         .values()
@@ -146,7 +157,12 @@ public final class AttributesMessageCodec {
           new Boot(
               RequiredAttributes.text(boot, "id"), boot.attribute("purged", "").equals("true")));
     }
-    return new AttributeTable(values.buildOrThrow(), marks.buildOrThrow(), boots.buildOrThrow());
+    long forgotten =
+        snapshot.attribute("forgotten").isPresent()
+            ? RequiredAttributes.number(snapshot, "forgotten")
+            : 0;
+    return new AttributeTable(
+        values.buildOrThrow(), marks.buildOrThrow(), boots.buildOrThrow(), forgotten);
   }
 
   private static Element.Builder keyed(String name, AttributeKey key) {

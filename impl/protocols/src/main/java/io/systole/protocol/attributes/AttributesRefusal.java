@@ -12,6 +12,8 @@ public enum AttributesRefusal implements Refusal {
   NOT_A_MEMBER,
   /** The snapshot is of another view, or the second of its sender. */
   STALE_SNAPSHOT,
+  /** The sweep or its confirmation is of another view, or a second sweep at the same time. */
+  STALE_SWEEP,
   /** The change was already applied, or an earlier one is missing. The sender then repeats both. */
   OUT_OF_TURN
 }

@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
 import io.systole.protocol.attributes.AttributesEvent.ChangeRequested;
 import java.util.Optional;
 
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param table the attributes
  * @param pending this node's changes that are not in the table, by their sequence
  * @param sequence of the last change that this process sent
+ * @param sweep of this view, until all members have confirmed it
  */
 public record AttributesState(
     NodeName self,
@@ -24,10 +27,14 @@ public record AttributesState(
     Gathering gathering,
     AttributeTable table,
     ImmutableSortedMap<Long, ChangeRequested> pending,
-    long sequence) {
+    long sequence,
+    @OmittedIfEmpty Optional<Sweeping> sweep) {
 
   /** More changes of one node at once are refused. */
-  public static final int MAX_PENDING = 4096;
+  public static final int MAX_PENDING = 8192;
+
+  /** So many of them are kept free for the controller. */
+  public static final int RESERVED = 4096;
 
   /**
    * The beginning of a view, until all snapshots have arrived. Changes wait for it, so that all
@@ -48,10 +55,24 @@ public record AttributesState(
       return new Gathering(view, awaited, ImmutableSortedMap.of(), ImmutableList.of());
     }
 
+    boolean isOf(ViewId id) {
+      return view.filter(v -> v.id().equals(id)).isPresent();
+    }
+
     boolean isMember(NodeName node) {
       return view.filter(v -> v.members().contains(node)).isPresent();
     }
   }
+
+  /**
+   * A sweep that is under way.
+   *
+   * @param awaited the members that have not confirmed it
+   * @param deleted the deletions that precede it in agreed order
+   */
+  public record Sweeping(
+      ImmutableSortedSet<NodeName> awaited,
+      ImmutableSortedMap<AttributeKey, AttributeValue> deleted) {}
 
   /** A change and who sent it. */
   public record Arrived(NodeName sender, AttributesMessage.Change change) {}
@@ -68,7 +89,8 @@ public record AttributesState(
         Gathering.of(Optional.empty(), ImmutableSortedSet.of()),
         AttributeTable.EMPTY.withBoot(self, new Boot(boot, false)),
         ImmutableSortedMap.of(),
-        0);
+        0,
+        Optional.empty());
   }
 
   /** Whether the values are those of all members of the view. */
@@ -77,18 +99,22 @@ public record AttributesState(
   }
 
   AttributesState with(Gathering newGathering) {
-    return new AttributesState(self, incarnation, newGathering, table, pending, sequence);
+    return new AttributesState(self, incarnation, newGathering, table, pending, sequence, sweep);
   }
 
   AttributesState with(AttributeTable newTable) {
-    return new AttributesState(self, incarnation, gathering, newTable, pending, sequence);
+    return new AttributesState(self, incarnation, gathering, newTable, pending, sequence, sweep);
   }
 
   AttributesState withPending(ImmutableSortedMap<Long, ChangeRequested> newPending) {
-    return new AttributesState(self, incarnation, gathering, table, newPending, sequence);
+    return new AttributesState(self, incarnation, gathering, table, newPending, sequence, sweep);
   }
 
   AttributesState withSequence(long newSequence) {
-    return new AttributesState(self, incarnation, gathering, table, pending, newSequence);
+    return new AttributesState(self, incarnation, gathering, table, pending, newSequence, sweep);
+  }
+
+  AttributesState withSweep(Optional<Sweeping> newSweep) {
+    return new AttributesState(self, incarnation, gathering, table, pending, sequence, newSweep);
   }
 }

@@ -44,7 +44,10 @@ final class SnapshotMerge {
     Map<AttributeKey, AttributeValue> values = new TreeMap<>(all.values());
     values.replaceAll((key, value) -> corrected(key, value, Optional.ofNullable(valid.get(key))));
     return new AttributeTable(
-        ImmutableSortedMap.copyOf(values), all.marks(), ImmutableSortedMap.copyOf(boots));
+        ImmutableSortedMap.copyOf(values),
+        all.marks(),
+        ImmutableSortedMap.copyOf(boots),
+        all.forgotten());
   }
 
   private static boolean isForReturn(AttributeKey key, AttributeValue value, Boot boot) {

@@ -145,6 +145,7 @@ class AttributesConvergenceTest {
         case 2 -> part(node);
         case 3 -> view(ImmutableSortedSet.copyOf(alive.keySet()));
         case 4, 5, 6, 7 -> request(node);
+        case 8 -> step(node, new AttributesEvent.SweepRequested());
         default -> hear(node);
       }
     }

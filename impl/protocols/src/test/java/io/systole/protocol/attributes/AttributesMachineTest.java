@@ -165,11 +165,12 @@ class AttributesMachineTest {
 
   @Test
   void tooManyChangesAreRefused() {
-    for (int i = 0; i < AttributesState.MAX_PENDING; i++) {
+    for (int i = 0; i < AttributesState.MAX_PENDING - AttributesState.RESERVED; i++) {
       step(new ChangeRequested(i, new AddToValue(KEY, 1)));
     }
     assertRefused(
         AttributesRefusal.TOO_MANY_CHANGES, new ChangeRequested(9, new AddToValue(KEY, 1)));
+    step(new ChangeRequested(9, new AddToValue(KEY, 1), /* essential= */ true));
   }
 
   @ParameterizedTest

@@ -82,7 +82,7 @@ class SnapshotMergeTest {
 
   /** The table as an older version sends it. */
   private static AttributeTable withoutBoots(AttributeTable table) {
-    return new AttributeTable(table.values(), table.marks(), ImmutableSortedMap.of());
+    return table.withBoots(ImmutableSortedMap.of());
   }
 
   private static AttributeTable meet(AttributeTable ofFirst, AttributeTable ofSecond) {

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker.attribute;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.UtilizationAttributes;
@@ -17,8 +18,11 @@ import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.tools.pacemaker.PacemakerResults;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
@@ -27,8 +31,9 @@ import org.apache.commons.cli.Options;
  */
 public final class UpdaterTool implements PacemakerCommand {
 
-  private static final ImmutableList<String> CHANGES =
-      ImmutableList.of("update", "value", "update-both", "update-delay", "delete", "refresh");
+  private static final ImmutableList<String> COMMANDS =
+      ImmutableList.of(
+          "query", "update", "value", "update-both", "update-delay", "delete", "refresh");
 
   @Override
   public String name() {
@@ -69,29 +74,33 @@ public final class UpdaterTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    if (line.hasOption("query") || CHANGES.stream().noneMatch(line::hasOption)) {
+    // As in Pacemaker the last command counts. OpenStack's fence agents rely on that.
+    Optional<Option> command =
+        Streams.findLast(
+            Arrays.stream(line.getOptions())
+                .filter(given -> COMMANDS.contains(given.getLongOpt())));
+    String name = command.map(Option::getLongOpt).orElse("query");
+    if (name.equals("query")) {
       return query(context, line);
     }
     Answer answer = new Answer(context, line);
-    change(context, line);
+    switch (name) {
+      case "refresh" -> {}
+      case "update-delay" -> updateDelay(context, line);
+      default -> change(context, line, command.map(Option::getValue));
+    }
     return answer.end(ExitCode.OK);
   }
 
-  private static void change(Context context, CommandLine line) throws AdminException {
-    String value = line.getOptionValue("update", line.getOptionValue("value"));
-    value = line.getOptionValue("update-both", value);
-    if (value == null && !line.hasOption("delete")) {
-      if (line.hasOption("update-delay")) {
-        updateDelay(context, line);
-      }
-      return;
-    }
+  /** Sets the value, or deletes the attribute if there is none. */
+  private static void change(Context context, CommandLine line, Optional<String> value)
+      throws AdminException {
     String node = node(context, line);
-    for (String name : changed(context, line, node)) {
-      if (value == null) {
+    for (String name : changed(context, line, node, value.isEmpty())) {
+      if (value.isEmpty()) {
         context.cluster().clearAttribute(node, name);
       } else {
-        context.cluster().setAttribute(node, name, value, publication(line));
+        context.cluster().setAttribute(node, name, value.get(), publication(line));
       }
     }
   }
@@ -119,16 +128,15 @@ public final class UpdaterTool implements PacemakerCommand {
   }
 
   /** The names that a change is about. An update by name needs no query. */
-  private static ImmutableList<String> changed(Context context, CommandLine line, String node)
-      throws AdminException {
+  private static ImmutableList<String> changed(
+      Context context, CommandLine line, String node, boolean deletes) throws AdminException {
     if (!line.hasOption("pattern")) {
       String name = PacemakerOptions.needed(line, "name");
       if (line.hasOption("utilization")) {
         return ImmutableList.of(UtilizationAttributes.attribute(name));
       }
       // A query shows a utilization under its name, so a deletion ends it too.
-      return line.hasOption("delete")
-              && known(context, line, node).stream().anyMatch(UpdaterTool::isUtilization)
+      return deletes && known(context, line, node).stream().anyMatch(UpdaterTool::isUtilization)
           ? ImmutableList.of(name, UtilizationAttributes.attribute(name))
           : ImmutableList.of(name);
     }
@@ -140,9 +148,14 @@ public final class UpdaterTool implements PacemakerCommand {
   /** The attributes that are meant and have a value; of all nodes where {@code node} is empty. */
   private static ImmutableList<Element> known(Context context, CommandLine line, String node)
       throws AdminException {
+    return meant(context.cluster().attributes(), line, node);
+  }
+
+  private static ImmutableList<Element> meant(Element attributes, CommandLine line, String node)
+      throws AdminException {
     Predicate<String> names = names(line);
-    return context.cluster().attributes().children("attribute").stream()
-        .filter(attribute -> attribute.attribute("value").isPresent())
+    return attributes.children("attribute").stream()
+        .filter(attribute -> attribute.attribute("value").isPresent() || !isUtilization(attribute))
         .filter(attribute -> node.isEmpty() || attribute.attribute("node", "").equals(node))
         .filter(attribute -> names.test(shownName(attribute)))
         .filter(attribute -> !line.hasOption("utilization") || isUtilization(attribute))
@@ -166,7 +179,8 @@ public final class UpdaterTool implements PacemakerCommand {
   private static ExitCode query(Context context, CommandLine line) throws AdminException {
     boolean all = line.hasOption("all");
     String node = all ? "" : node(context, line);
-    ImmutableList<Element> found = known(context, line, node);
+    // As in Pacemaker a deleted attribute has an empty value.
+    ImmutableList<Element> found = meant(context.cluster().attributesWithDeleted(), line, node);
     if (found.isEmpty()) {
       throw new AdminException(
           Kind.CONFIGURATION,
