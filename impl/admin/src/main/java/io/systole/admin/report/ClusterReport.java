@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.secrets.Redaction;
-import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.Timeline;
@@ -22,25 +21,27 @@ import java.util.stream.Stream;
  */
 public record ClusterReport(Timeline timeline, ImmutableSortedMap<String, Element> nodes) {
 
-  public static ClusterReport collect(Session session, Selection selection) throws AdminException {
-    ImmutableSortedMap<String, Element> parts = parts(session, selection);
+  public static ClusterReport collect(Session session, Selection selection, ReportSources sources)
+      throws AdminException {
+    ImmutableSortedMap<String, Element> parts = parts(session, selection, sources);
     return new ClusterReport(Timeline.read(session, selection), parts);
   }
 
   /** Collects each node's logs and files. Other nodes are asked by ssh. */
-  public static ImmutableSortedMap<String, Element> parts(Session session, Selection selection)
-      throws AdminException {
+  public static ImmutableSortedMap<String, Element> parts(
+      Session session, Selection selection, ReportSources sources) throws AdminException {
     String self = session.configuration().node().value();
     Redaction redaction = selection.redaction();
     Map<String, Element> nodes = new TreeMap<>();
     for (String name : selection.names(session)) {
-      Shell shell = NodeShell.of(name, self, NodeShell.BRIEF);
+      Shell shell = sources.shell(name, self);
       try {
         nodes.put(
             name,
             NodeName.same(name, self)
-                ? NodeReport.collect(session, selection.span(), selection.share(session), redaction)
-                : shell.document("systole report " + selection.partOptions(session)));
+                ? NodeReport.collect(session, selection, redaction, sources.logFiles())
+                : shell.document(
+                    "systole report " + selection.partOptions(session) + sources.partOptions()));
       } catch (AdminException e) {
         String why = e.getMessage() + "; " + e.remedy();
         session.caller().notices().accept("warning: nothing from " + name + ": " + why);

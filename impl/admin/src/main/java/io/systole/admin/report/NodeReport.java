@@ -9,6 +9,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
+import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.NodeConfiguration;
@@ -18,7 +19,9 @@ import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** One node's part of a report: {@code <node-report>} with a {@code <file>} for each source. */
@@ -36,8 +39,11 @@ final class NodeReport {
   }
 
   /** Collects what can be had, also if the daemons are down, in about so many characters. */
-  static Element collect(Session session, TimeSpan span, long most, Redaction redaction)
+  static Element collect(
+      Session session, Selection selection, Redaction redaction, List<String> logFiles)
       throws AdminException {
+    TimeSpan span = selection.span();
+    long most = selection.share(session);
     NodeReport report = new NodeReport(redaction);
     NodeConfiguration node = session.configuration();
     ClusterClient cluster = session.cluster();
@@ -74,6 +80,12 @@ final class NodeReport {
                       "journalctl --utc -o short-iso-precise -u corosync -S @%s -U @%s | tail"
                           + " -c %s",
                       span.from().getEpochSecond(), span.to().getEpochSecond() + 1, most / 8)));
+    }
+    for (String file : logFiles) {
+      long bytes = most / 8 / logFiles.size();
+      report.add(
+          "log" + Path.of(file).toAbsolutePath().toString().replaceAll("[^A-Za-z0-9.]+", "-"),
+          () -> shell.must("tail -c " + bytes + " -- " + Shell.quoted(file)));
     }
     return report.within(most);
   }

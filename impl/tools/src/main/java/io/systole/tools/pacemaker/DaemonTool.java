@@ -32,6 +32,7 @@ final class DaemonTool implements PacemakerCommand {
         .flag("F", "features", "Show the build, its feature set and its classes of resources.")
         .flag("S", "shutdown", "Stop this node in order.")
         .value("", "metadata", "DAEMON", "Describe the options of one of Pacemaker's daemons.")
+        .flag("s", "standby", "Refused, since this command starts no node.")
         .flagAlias("f", "foreground")
         .valueAlias("p", "pid-file", "FILE")
         .addFormat()
@@ -40,6 +41,11 @@ final class DaemonTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
+    if (line.hasOption("standby")) {
+      throw AdminException.usage(
+          "--standby is an option of a start, and this command starts no node",
+          "Set PCMK_node_start_state=standby, or run 'systole node standby' before the stop.");
+    }
     Answer answer = new Answer(context, line);
     switch (PacemakerOptions.theOne(line, "features", "shutdown", "metadata")) {
       case "features" -> features(answer);
@@ -47,6 +53,15 @@ final class DaemonTool implements PacemakerCommand {
       default -> answer.addDocument("metadata", metadata(line.getOptionValue("metadata")));
     }
     return answer.end(ExitCode.OK);
+  }
+
+  /** The answer to {@code --version} for a program. */
+  static Element version() {
+    return Element.builder("version")
+        .attributes("program", "Pacemaker", "version", Version.PACEMAKER)
+        .attributes("author", "Systole", "build", Version.build())
+        .attribute("features", String.join(" ", FEATURES))
+        .build();
   }
 
   private static void features(Answer answer) {

@@ -6,10 +6,9 @@ import io.systole.admin.nodes.NodeRemoval;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.Terminal;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -38,6 +37,7 @@ final class NodeTool implements PacemakerCommand {
         .value("R", "remove", "NODE", "Remove a node that has stopped or was fenced from the CIB.")
         .flag("f", "force", "Confirm --remove.")
         .flagAlias("Q", "quiet")
+        .addFormat()
         .get();
   }
 
@@ -49,27 +49,52 @@ final class NodeTool implements PacemakerCommand {
             ? "partition"
             : PacemakerOptions.theOne(
                 line, "name", "list", "partition", "quorum", "cluster-id", "name-for-id", "remove");
-    Terminal out = context.terminal();
+    Answer answer = new Answer(context, line);
     String self = context.configuration().node().value();
     switch (asked) {
-      case "name" -> out.line(self);
-      case "cluster-id" -> out.line(node(context, "uname", self).id());
+      case "name" -> addName(answer, self);
+      case "cluster-id" -> {
+        String id = node(context, "uname", self).id();
+        answer.add(id, Element.of("node-info", "nodeid", id));
+      }
       case "name-for-id" ->
-          out.line(node(context, "id", line.getOptionValue(asked)).attribute("uname", ""));
+          addName(answer, node(context, "id", line.getOptionValue(asked)).attribute("uname", ""));
       case "remove" -> remove(context, line);
-      case "quorum" ->
-          out.line(
-              context.daemons().controllerState().attribute("quorate", "").equals("true")
-                  ? "1"
-                  : "0");
-      case "partition" ->
-          out.line(
-              context.daemons().controllerState().children("node").stream()
-                  .map(node -> node.attribute("name", "?"))
-                  .collect(Collectors.joining(" ")));
-      default -> list(context, context.daemons().controllerState());
+      case "quorum" -> {
+        boolean quorate =
+            context.daemons().controllerState().attribute("quorate", "").equals("true");
+        answer.add(
+            quorate ? "1" : "0", Element.of("cluster-info", "quorum", Boolean.toString(quorate)));
+      }
+      case "partition" -> partition(context, answer);
+      default -> {
+        List<Element> nodes = nodes(context);
+        for (Element node : nodes) {
+          answer.note(
+              node.id() + " " + node.attribute("name", "") + " " + node.attribute("state", ""));
+        }
+        answer.add(Element.builder("nodes").children(nodes).build());
+      }
     }
-    return ExitCode.OK;
+    return answer.end(ExitCode.OK);
+  }
+
+  /** Pacemaker gives the id 0 with a name. */
+  private static void addName(Answer answer, String name) {
+    answer.add(name, Element.of("node-info", "nodeid", "0", "uname", name));
+  }
+
+  /** The text needs no CIB: agents ask for it when nodes are lost. */
+  private static void partition(Context context, Answer answer) throws AdminException {
+    if (answer.isXml()) {
+      List<Element> members =
+          nodes(context).stream()
+              .filter(node -> node.attribute("state", "").equals("member"))
+              .toList();
+      answer.add(Element.builder("nodes").children(members).build());
+    } else {
+      answer.note(String.join(" ", members(context)));
+    }
   }
 
   private static Element node(Context context, String attribute, String value)
@@ -109,12 +134,20 @@ final class NodeTool implements PacemakerCommand {
     }
   }
 
-  private static void list(Context context, Element state) throws AdminException {
+  private static List<String> members(Context context) throws AdminException {
+    return context.daemons().controllerState().children("node").stream()
+        .map(node -> node.attribute("name", "?"))
+        .toList();
+  }
+
+  private static List<Element> nodes(Context context) throws AdminException {
+    List<String> members = members(context);
+    List<Element> nodes = new ArrayList<>();
     for (Element node : context.daemons().query("nodes").children("node")) {
       String name = node.attribute("uname", node.id());
-      boolean member =
-          state.children("node").stream().anyMatch(n -> n.attribute("name", "").equals(name));
-      context.terminal().line(node.id() + " " + name + (member ? " member" : " lost"));
+      String state = members.contains(name) ? "member" : "lost";
+      nodes.add(Element.of("node", "id", node.id(), "name", name, "state", state));
     }
+    return nodes;
   }
 }

@@ -123,7 +123,7 @@ public final class PacemakerCommands {
         return ExitCode.OK;
       }
       if (line.hasOption("version")) {
-        terminal.line(Version.pacemakerLine());
+        printVersion(line, ShellWords.line(command.name(), args));
         return ExitCode.OK;
       }
       command.check(line);
@@ -134,6 +134,14 @@ public final class PacemakerCommands {
           "See: " + command.name() + " --help");
     } catch (OutOfMemoryError e) {
       throw ToolException.outOfMemory();
+    }
+  }
+
+  private void printVersion(CommandLine line, String request) {
+    if (OutputFormat.isXml(line)) {
+      PacemakerResults.print(terminal, request, List.of(DaemonTool.version()), ExitCode.OK);
+    } else {
+      terminal.line(Version.pacemakerLine());
     }
   }
 

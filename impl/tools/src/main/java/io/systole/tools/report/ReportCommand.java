@@ -1,28 +1,30 @@
 package io.systole.tools.report;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.report.ClusterReport;
 import io.systole.admin.report.ReportFiles;
+import io.systole.admin.report.ReportSources;
 import io.systole.admin.timeline.Selection;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.pacemaker.PacemakerCommand;
+import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole report}, which is also {@code crm_report}. */
 public final class ReportCommand implements Command, PacemakerCommand {
-  private static final String NO_EFFECT = "Accepted, and without effect.";
-
   @Override
   public String name() {
     return "crm_report";
@@ -36,16 +38,31 @@ public final class ReportCommand implements Command, PacemakerCommand {
   /** sosreport passes {@code --sos-mode}, which keeps Pacemaker from searching for logs. */
   @Override
   public Options options() {
-    return ownOptions()
-        .addOption(LongOptions.flag("sos-mode", NO_EFFECT))
-        .addOption(Option.builder("C").longOpt("corosync").desc(NO_EFFECT).get())
-        .addOption(Option.builder("M").longOpt("no-log-search").desc(NO_EFFECT).get())
-        .addOption(
-            Option.builder("D").longOpt("max-depth").hasArg().argName("N").desc(NO_EFFECT).get());
+    Options pacemakers =
+        new PacemakerOptions()
+            .flagAlias("", "sos-mode")
+            .flagAlias("C", "corosync")
+            .flagAlias("M", "no-log-search")
+            .valueAlias("D", "max-depth", "N")
+            .valueAlias("c", "cluster", "TYPE")
+            .valueAlias("L", "log-pattern", "PATTERN")
+            .valueAlias("", "cts-log", "FILE")
+            .value("T", "cts", "TEST", "Refused: it is for Pacemaker's own test suite.")
+            .flagAlias("v", "show-version", "--version")
+            .flagAlias("", "features", "--version")
+            .get();
+    return ownOptions().addOptions(pacemakers);
   }
 
   private static Options ownOptions() {
     return ReportOptions.all("1h")
+        .addOptions(
+            new PacemakerOptions()
+                .value(
+                    "l", "logfile", "FILE", "Also collect the end of this file; may be repeated.")
+                .value("u", "user", "USER", "Log in to the other nodes as this user.")
+                .value("e", "rsh", "COMMAND", "Reach the other nodes by this command, not by ssh.")
+                .get())
         .addOption(
             Option.builder("d")
                 .longOpt("as-directory")
@@ -76,19 +93,28 @@ public final class ReportCommand implements Command, PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
+    if (line.hasOption("cts")) {
+      throw AdminException.usage(
+          "--cts is for Pacemaker's own test suite", "Give the times with --from and --to.");
+    }
     context.requireOwnCluster();
+    ReportSources sources =
+        new ReportSources(
+            LongOptions.values(line, "logfile"),
+            Optional.ofNullable(line.getOptionValue("user")),
+            Splitter.on(' ').omitEmptyStrings().splitToList(line.getOptionValue("rsh", "")));
     String name =
         line.getArgList().isEmpty()
             ? line.getOptionValue("dest", "systole-report-" + Instant.now().getEpochSecond())
             : context.oneArgument(line, "NAME");
     Selection selection = ReportOptions.read(context, line, "1h");
     if (line.hasOption("part")) {
-      ClusterReport.parts(context, selection)
+      ClusterReport.parts(context, selection, sources)
           .values()
           .forEach(part -> context.terminal().document(Xml.writeIndented(part)));
       return ExitCode.OK;
     }
-    ClusterReport report = ClusterReport.collect(context, selection);
+    ClusterReport report = ClusterReport.collect(context, selection, sources);
     boolean folder = line.hasOption("as-directory");
     Path file =
         Path.of(folder || name.endsWith(ReportFiles.SUFFIX) ? name : name + ReportFiles.SUFFIX);

@@ -68,8 +68,8 @@ public final class AttributeTool implements PacemakerCommand {
         .valueAlias("", "node-uname", "NODE", "--node")
         .flag("", "score", "Take value++ and value+=N for sums, as is always done.")
         .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
-        .value("", "list-options", "KIND", "Describe the options of a kind: cluster.")
-        .flag("", "all", "With --list-options: also those that are deprecated.")
+        .value("L", "list-options", "KIND", "Describe the options of a kind: cluster.")
+        .flag("a", "all", "With --list-options: also those that are deprecated.")
         .addFormat()
         .get();
   }

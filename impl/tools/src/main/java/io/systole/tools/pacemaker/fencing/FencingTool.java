@@ -111,6 +111,9 @@ public final class FencingTool implements PacemakerCommand {
         .flag("V", "verbose", "With --history: all operations, also failed and pending ones.")
         .flag("c", "cleanup", "With --history: forget the operations that have ended.")
         .flag("b", "broadcast", "Changes nothing: every fencer has the history of all nodes.")
+        .flagAlias("", "html-cgi")
+        .valueAlias("", "html-stylesheet", "URI")
+        .valueAlias("", "html-title", "TEXT")
         .flag("q", "quiet", "Show less: with --history a time alone, with --validate nothing.");
   }
 
