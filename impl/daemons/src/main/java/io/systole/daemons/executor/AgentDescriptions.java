@@ -24,6 +24,9 @@ final class AgentDescriptions {
   /** An agent may have been replaced since. */
   private static final Duration FRESH = Duration.ofMinutes(10);
 
+  /** A start reads them again, as in Pacemaker. Starts within this time share one answer. */
+  private static final Duration FRESH_FOR_A_START = Duration.ofSeconds(2);
+
   private final Agents agents;
   private final Platform platform;
   private final Logger log;
@@ -40,6 +43,10 @@ final class AgentDescriptions {
   /** Those that matter for the result of an order. Never completes exceptionally. */
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
+    if (operation.name().equals("stop")) {
+      // A resource is restarted after an update of its agent.
+      known.remove(order.agent());
+    }
     boolean matters =
         order.activates()
             || operation.isProbe()
@@ -50,6 +57,13 @@ final class AgentDescriptions {
     }
     long now = platform.nowMillis();
     known.values().removeIf(asked -> Math.abs(now - asked.atMillis()) > FRESH.toMillis());
+    Asked last = known.get(order.agent());
+    if (order.activates()
+        && last != null
+        && last.answer().isDone()
+        && Math.abs(now - last.atMillis()) > FRESH_FOR_A_START.toMillis()) {
+      known.remove(order.agent());
+    }
     return known
         .computeIfAbsent(
             order.agent(),
