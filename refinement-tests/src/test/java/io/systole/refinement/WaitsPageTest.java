@@ -79,7 +79,8 @@ class WaitsPageTest {
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
       ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
-      SelfSigned.VALIDITY
+      SelfSigned.VALIDITY CertificateFile.NOTICE RemoteAccess.RETRY
+      AgentDescriptions.FRESH_FOR_A_START
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING
       Patience.LENGTH
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE

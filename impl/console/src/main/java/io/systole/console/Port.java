@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** The open port of a console, with the address under which browsers reach it. */
@@ -27,7 +28,7 @@ record Port(HttpListener listener, Address address) {
     if (!place.getAddress().isAnyLocalAddress()) {
       names.add(settings.listen().getHost());
     }
-    Optional<SSLContext> tls = Optional.empty();
+    Optional<Supplier<SSLContext>> tls = Optional.empty();
     if (!loopback || settings.certificate().isPresent()) {
       ServerCertificate files =
           settings

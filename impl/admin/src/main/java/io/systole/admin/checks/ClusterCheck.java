@@ -8,14 +8,17 @@ import io.systole.admin.shell.Inquiry;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.status.WatchdogRefusals;
+import io.systole.admin.store.StoreStatus;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
+import io.systole.node.access.CertificateFile;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +150,29 @@ public final class ClusterCheck {
       new UnitChecks(shell, cluster.get(), out).check();
       new AgentChecks(session.agentCatalog()::describe, cluster.get(), out).check(self);
     }
-    return out.ofNode(self, System.currentTimeMillis());
+    long nowMillis = System.currentTimeMillis();
+    if (node.isPresent()) {
+      PortChecks ports = new PortChecks(out);
+      ports.certificates(CertificateFile.all(node.get()), Instant.ofEpochMilli(nowMillis));
+      if (cluster.isPresent() && session.redirection().isEmpty()) {
+        ports(session, cluster.get(), ports);
+      }
+    }
+    return out.ofNode(self, nowMillis);
+  }
+
+  private static void ports(Session session, ClusterState cluster, PortChecks ports) {
+    try {
+      NodeConfiguration node = session.configuration();
+      if (node.remote().isPresent()) {
+        ports.remoteAccess(NodeShell.local(NodeShell.BRIEF), cluster.cib());
+      }
+      if (node.coordination().filter(store -> store.port() > 0).isPresent()) {
+        ports.store(StoreStatus.of(session.cluster(), node));
+      }
+    } catch (AdminException e) {
+      ports.out().add(Check.NOT_CHECKED, "the ports are not looked at: " + e.getMessage(), "", "");
+    }
   }
 
   private static Inquiry.Answer bySsh(Inquiry.Answer missing, String self) {

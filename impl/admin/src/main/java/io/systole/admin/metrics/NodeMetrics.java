@@ -7,10 +7,12 @@ import io.systole.admin.shell.NodeShell;
 import io.systole.admin.store.StoreStatus;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.node.access.CertificateFile;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -41,6 +43,9 @@ public final class NodeMetrics implements AutoCloseable {
     }
     if (node.coordination().isPresent()) {
       collect("store", this::ofStore, out);
+    }
+    if (!CertificateFile.all(node).isEmpty()) {
+      collect("certificates", this::ofCertificates, out);
     }
     availability.write(out, now());
     return out.metrics();
@@ -115,6 +120,24 @@ public final class NodeMetrics implements AutoCloseable {
       StoreMetrics.write(StoreStatus.of(client, node), out);
       return true;
     }
+  }
+
+  private boolean ofCertificates(Exposition out) {
+    boolean allRead = true;
+    for (CertificateFile one : CertificateFile.all(node)) {
+      try {
+        out.add(
+            "systole_certificate_expiry_timestamp_seconds",
+            (double) one.end().getEpochSecond(),
+            "use",
+            one.use(),
+            "file",
+            one.file().toString());
+      } catch (IOException e) {
+        allRead = false;
+      }
+    }
+    return allRead;
   }
 
   private static boolean ofCorosync(Exposition out)

@@ -9,6 +9,7 @@ final class StoreMetrics {
   static void write(StoreStatus status, Exposition out) {
     out.flag("systole_store_serving", status.waiting().isEmpty());
     status.waiting().ifPresent(why -> out.add("systole_store_waiting", 1, "reason", why.reason()));
+    out.flag("systole_store_port_closed", status.closedPort().isPresent());
     out.add("systole_store_warnings", status.warnings().size());
     StoreStatus.Contents contents = status.contents();
     out.add("systole_store_keys", (double) contents.keys());

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param changing whether the last change of the members is unfinished
  * @param replicas one for each node of the cluster
  * @param warnings faults that do not stop the store, each with its remedy
+ * @param closedPort why the configured port of the etcd interface is not open
  */
 public record StoreStatus(
     Optional<Waiting> waiting,
@@ -30,7 +31,8 @@ public record StoreStatus(
     ImmutableList<String> members,
     boolean changing,
     ImmutableList<Replica> replicas,
-    ImmutableList<String> warnings) {
+    ImmutableList<String> warnings,
+    Optional<String> closedPort) {
   /** From this part of the limit on, the status warns. */
   private static final double NEARLY_FULL = 0.9;
 
@@ -130,7 +132,8 @@ public record StoreStatus(
         members,
         store.attribute("changing", "").equals("true"),
         ImmutableList.copyOf(replicas.values()),
-        warnings.build());
+        warnings.build(),
+        store.attribute("closed-port"));
   }
 
   /** Whether the replica waits for that reason. */

@@ -1,12 +1,15 @@
 package io.systole.cluster.jgroups;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cluster.EngineException;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Optional;
 import javax.crypto.KDF;
 import javax.crypto.SecretKey;
@@ -23,9 +26,13 @@ public final class ClusterKey {
   private static final int MAX_BYTES = 4096;
 
   private final byte[] secret;
+  private final ImmutableList<ClusterKey> others;
+  private final Optional<Path> file;
 
-  private ClusterKey(byte[] secret) {
+  private ClusterKey(byte[] secret, ImmutableList<ClusterKey> others, Optional<Path> file) {
     this.secret = secret;
+    this.others = others;
+    this.file = file;
   }
 
   /**
@@ -42,15 +49,44 @@ public final class ClusterKey {
               + MIN_BYTES
               + " random ones");
     }
-    return new ClusterKey(secret.clone());
+    return new ClusterKey(secret.clone(), ImmutableList.of(), Optional.empty());
   }
 
   /**
-   * Reads the key of a file, all of whose bytes count.
+   * Reads the key of a file, all of whose bytes count. While it is being changed, the keys in
+   * {@code FILE.next} and {@code FILE.previous} are accepted too.
    *
    * @throws EngineException if there is none, or if others than its owner and group can read it
    */
   public static ClusterKey read(Path file) throws EngineException {
+    // The next key is renamed to the file. In this order no reading misses it.
+    ImmutableList.Builder<ClusterKey> others = ImmutableList.builder();
+    for (String suffix : ImmutableList.of(".next", ".previous")) {
+      Path other = Path.of(file + suffix);
+      if (Files.exists(other)) {
+        others.add(readOne(other));
+      }
+    }
+    return new ClusterKey(readOne(file).secret, others.build(), Optional.of(file));
+  }
+
+  /** The keys as their files have them now; empty if they are the same. */
+  Optional<ClusterKey> changed() throws EngineException {
+    return file.isEmpty()
+        ? Optional.empty()
+        : Optional.of(read(file.get())).filter(now -> !now.secrets().equals(secrets()));
+  }
+
+  /** All keys that open messages. The first also seals them. */
+  ImmutableList<ClusterKey> accepted() {
+    return ImmutableList.<ClusterKey>builder().add(this).addAll(others).build();
+  }
+
+  private List<ByteBuffer> secrets() {
+    return accepted().stream().map(key -> ByteBuffer.wrap(key.secret)).toList();
+  }
+
+  private static ClusterKey readOne(Path file) throws EngineException {
     try {
       Optional<String> exposure = PrivateFiles.exposure(file);
       if (exposure.isPresent()) {

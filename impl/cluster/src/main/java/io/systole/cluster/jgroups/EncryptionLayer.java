@@ -1,9 +1,13 @@
 package io.systole.cluster.jgroups;
 
+import io.systole.cluster.EngineException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
+import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Logger;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
@@ -29,12 +33,19 @@ public final class EncryptionLayer extends Protocol {
   private static final short PROTOCOL_ID = 2410;
   private static final long REFUSAL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** The files of the cluster key are read at this interval. */
+  private static final long REREAD_SECONDS = 2;
+
+  private static final Logger LOG = Logger.getLogger(EncryptionLayer.class.getName());
+
   static {
     ClassConfigurator.addProtocol(PROTOCOL_ID, EncryptionLayer.class);
     ClassConfigurator.add(EncryptionHeader.MAGIC, EncryptionHeader.class);
   }
 
-  private final MessageCipher sealer;
+  private volatile MessageCipher sealer;
+  private volatile String keyFault = "";
+  private volatile Optional<Future<?>> rereading = Optional.empty();
   private final Listener listener;
   private final AtomicLong lastRefusal = new AtomicLong(System.nanoTime() - REFUSAL_INTERVAL_NANOS);
 
@@ -62,20 +73,52 @@ public final class EncryptionLayer extends Protocol {
   }
 
   @Override
+  public void start() {
+    rereading =
+        Optional.of(
+            getTransport()
+                .getTimer()
+                .scheduleWithFixedDelay(
+                    this::reread, REREAD_SECONDS, REREAD_SECONDS, TimeUnit.SECONDS));
+  }
+
+  @Override
+  public void stop() {
+    rereading.ifPresent(task -> task.cancel(false));
+  }
+
+  private void reread() {
+    try {
+      Optional<MessageCipher> renewed = sealer.renewed();
+      keyFault = "";
+      if (renewed.isPresent()) {
+        sealer = renewed.get();
+        LOG.info("the cluster key has changed; accepted keys: " + sealer.acceptedKeys());
+      }
+    } catch (EngineException | GeneralSecurityException e) {
+      if (!e.toString().equals(keyFault)) {
+        LOG.warning("the cluster key stays as it was: " + e.getMessage());
+      }
+      keyFault = e.toString();
+    }
+  }
+
+  @Override
   public Object down(Message message) {
+    MessageCipher session = sealer;
     try {
       if (message.getSrc() == null) {
         message.setSrc(local_addr);
       }
       ByteArray plain = Util.messageToBuffer(message);
-      long count = sealer.nextCount();
-      byte[] sealed = sealer.seal(plain.array(), plain.length(), count);
+      long count = session.nextCount();
+      byte[] sealed = session.seal(plain.array(), plain.length(), count);
       Message outer =
           new BytesMessage(message.getDest(), sealed)
               .setSrc(message.getSrc())
               .setFlag(message.getFlags(false), false)
               .setFlag(message.getFlags(true), true)
-              .putHeader(PROTOCOL_ID, new EncryptionHeader(sealer.salt(), count, false, here()));
+              .putHeader(PROTOCOL_ID, new EncryptionHeader(session.salt(), count, false, here()));
       return down_prot.down(outer);
     } catch (Exception e) {
       throw new IllegalStateException("a message could not be sealed", e);

@@ -1,10 +1,14 @@
 package io.systole.cluster.jgroups;
 
+import io.systole.cluster.EngineException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -54,11 +58,30 @@ final class MessageCipher {
    */
   byte[] open(EncryptionHeader header, byte[] sealed, int offset, int length)
       throws GeneralSecurityException {
-    SecretKey session = session(header.salt());
-    byte[] plain =
-        cipher(Cipher.DECRYPT_MODE, session, header.count()).doFinal(sealed, offset, length);
-    remember(header.salt(), session);
-    return plain;
+    GeneralSecurityException failure = new GeneralSecurityException("there is no key");
+    for (SecretKey session : candidates(header.salt())) {
+      try {
+        byte[] plain =
+            cipher(Cipher.DECRYPT_MODE, session, header.count()).doFinal(sealed, offset, length);
+        remember(header.salt(), session);
+        return plain;
+      } catch (GeneralSecurityException e) {
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  /** A new session, if the files of the keys have changed. It knows no session of a dropped key. */
+  Optional<MessageCipher> renewed() throws EngineException, GeneralSecurityException {
+    Optional<ClusterKey> changed = key.changed();
+    return changed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new MessageCipher(changed.get(), cluster));
+  }
+
+  int acceptedKeys() {
+    return key.accepted().size();
   }
 
   private static Cipher cipher(int mode, SecretKey secret, long messageCount)
@@ -69,14 +92,18 @@ final class MessageCipher {
     return cipher;
   }
 
-  private SecretKey session(byte[] sessionSalt) throws GeneralSecurityException {
+  private List<SecretKey> candidates(byte[] sessionSalt) throws GeneralSecurityException {
     synchronized (sessions) {
       SecretKey known = sessions.get(ByteBuffer.wrap(sessionSalt));
       if (known != null) {
-        return known;
+        return List.of(known);
       }
     }
-    return key.session(cluster, sessionSalt);
+    List<SecretKey> all = new ArrayList<>();
+    for (ClusterKey accepted : key.accepted()) {
+      all.add(accepted.session(cluster, sessionSalt));
+    }
+    return all;
   }
 
   /** Only keys that opened something are kept, so that a stranger can't fill the memory. */

@@ -3,7 +3,8 @@ package io.systole.console.access;
 import com.google.common.hash.Hashing;
 import com.google.common.net.InetAddresses;
 import io.systole.admin.AdminException;
-import io.systole.node.access.RemoteTls;
+import io.systole.node.access.CertificateFile;
+import io.systole.node.access.RenewingContext;
 import io.systole.node.access.SelfSigned;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -35,7 +37,7 @@ public record ServerCertificate(Path folder) {
   }
 
   public Path certificate() {
-    return folder.resolve("console.crt");
+    return folder.resolve(CertificateFile.OF_CONSOLE);
   }
 
   public Path key() {
@@ -71,9 +73,10 @@ public record ServerCertificate(Path folder) {
     }
   }
 
-  public SSLContext context() throws AdminException {
+  /** The context for each new connection. It follows the files. */
+  public Supplier<SSLContext> context() throws AdminException {
     try {
-      return RemoteTls.context(
+      return new RenewingContext(
           new NodeConfiguration.Certificates(certificate(), key(), certificate()));
     } catch (IOException | GeneralSecurityException e) {
       throw unusable(e);

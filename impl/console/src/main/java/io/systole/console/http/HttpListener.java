@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
@@ -36,13 +37,14 @@ public final class HttpListener implements AutoCloseable {
   /** Only the one thread of the loop uses it. */
   private final Multiset<InetAddress> connections = HashMultiset.create();
 
-  private final Optional<SSLContext> tls;
+  private final Optional<Supplier<SSLContext>> tls;
   private final Duration patience;
   private final Channel channel;
   private volatile Function<Incoming, Response> handler = _ -> Response.text("").withStatus(503);
 
   /** Binds the port. Connections wait until {@link #serve} is called. */
-  public HttpListener(InetSocketAddress address, Optional<SSLContext> tls, Duration patience)
+  public HttpListener(
+      InetSocketAddress address, Optional<Supplier<SSLContext>> tls, Duration patience)
       throws IOException {
     this.tls = tls;
     this.patience = patience;
@@ -96,7 +98,7 @@ public final class HttpListener implements AutoCloseable {
       connections.add(network);
       var _ = client.closeFuture().addListener(_ -> connections.remove(network));
       if (tls.isPresent()) {
-        SSLEngine engine = tls.get().createSSLEngine();
+        SSLEngine engine = tls.get().get().createSSLEngine();
         engine.setUseClientMode(false);
         engine.setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
         client.pipeline().addLast(new SslHandler(engine));

@@ -24,7 +24,7 @@ class ServerCertificateTest {
     assertThrows(AdminException.class, () -> files.make(List.of("a b"), false));
     assertNotEquals(files.make(names, false), files.make(names, true));
     assertEquals(names, files.names());
-    assertTrue(files.context().getProtocol().startsWith("TLS"));
+    assertTrue(files.context().get().getProtocol().startsWith("TLS"));
     for (Path missing : List.of(files.key(), files.certificate())) {
       Files.delete(missing);
       assertEquals(

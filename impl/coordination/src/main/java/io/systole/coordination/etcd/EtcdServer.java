@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -48,23 +49,27 @@ public final class EtcdServer implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, Thread.ofPlatform().daemon().name("etcd").factory(), NioIoHandler.newFactory());
   private final EtcdApi api;
-  private final Optional<SSLContext> tls;
+  private final Optional<Supplier<SSLContext>> tls;
   private final Connections connections;
 
-  private EtcdServer(EtcdApi api, Optional<SSLContext> tls, PortLimits limits) {
+  private EtcdServer(EtcdApi api, Optional<Supplier<SSLContext>> tls, PortLimits limits) {
     this.connections = new Connections(limits);
     this.api = api;
     this.tls = tls;
   }
 
-  /** Opens the port. With {@code tls} each client needs a certificate. */
-  public static EtcdServer listen(InetSocketAddress address, EtcdApi api, Optional<SSLContext> tls)
+  /**
+   * Opens the port. With {@code tls} each client needs a certificate; it is asked for each
+   * connection.
+   */
+  public static EtcdServer listen(
+      InetSocketAddress address, EtcdApi api, Optional<Supplier<SSLContext>> tls)
       throws IOException {
     return listen(address, api, tls, PortLimits.USUAL);
   }
 
   static EtcdServer listen(
-      InetSocketAddress address, EtcdApi api, Optional<SSLContext> tls, PortLimits limits)
+      InetSocketAddress address, EtcdApi api, Optional<Supplier<SSLContext>> tls, PortLimits limits)
       throws IOException {
     EtcdServer server = new EtcdServer(api, tls, limits);
     ChannelFuture bound =
@@ -95,7 +100,7 @@ public final class EtcdServer implements AutoCloseable {
   private void accept(Channel channel) {
     Connection connection = connections.add(channel);
     channel.pipeline().addLast(new SharedFlushes(), new Backlog(connection));
-    tls.ifPresent(context -> channel.pipeline().addLast(new SslHandler(engine(context))));
+    tls.ifPresent(context -> channel.pipeline().addLast(new SslHandler(engine(context.get()))));
     channel.pipeline().addLast(new Choice(connection), new Failures());
   }
 

@@ -27,8 +27,11 @@ final class AdministrationRequests implements AutoCloseable {
   private final StoreServer server;
   private final StoreTransfers transfers;
   private final Platform.Worker worker;
+  private final Optional<EtcdPort> port;
 
-  AdministrationRequests(RoleContext context, StoreServer server, long maxBytes) {
+  AdministrationRequests(
+      RoleContext context, StoreServer server, long maxBytes, Optional<EtcdPort> port) {
+    this.port = port;
     this.context = context;
     this.server = server;
     this.transfers = new StoreTransfers(maxBytes);
@@ -61,6 +64,11 @@ final class AdministrationRequests implements AutoCloseable {
     return answer.isPresent();
   }
 
+  private Element status() {
+    Element store = StoreReports.status(server.condition(), ownCopy());
+    return port.map(open -> open.describe(store)).orElse(store);
+  }
+
   @Override
   public void close() {
     worker.close();
@@ -69,10 +77,7 @@ final class AdministrationRequests implements AutoCloseable {
   private Optional<CompletableFuture<Element>> answer(Element body, Peer peer) {
     Duration now = server.now();
     return switch (body.name()) {
-      case "store-status" ->
-          Optional.of(
-              CompletableFuture.completedFuture(
-                  StoreReports.status(server.condition(), ownCopy())));
+      case "store-status" -> Optional.of(CompletableFuture.completedFuture(status()));
       case "store-usage" ->
           Optional.of(
               CompletableFuture.completedFuture(ownCopy())

@@ -52,7 +52,7 @@ public final class CoordinationRole implements Role {
             new Parts(
                 group,
                 new LocalRequests(calls),
-                new AdministrationRequests(context, server, settings.maxBytes()),
+                new AdministrationRequests(context, server, settings.maxBytes(), port),
                 new FencingSubscriber(context, server),
                 port));
     group.join();

@@ -1,5 +1,6 @@
 package io.systole.daemons.coordination;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
@@ -8,17 +9,22 @@ import io.systole.coordination.etcd.EtcdApi;
 import io.systole.coordination.etcd.EtcdServer;
 import io.systole.coordination.etcd.Logins;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.access.CertificateFile;
 import io.systole.node.access.RemoteAccounts;
-import io.systole.node.access.RemoteTls;
+import io.systole.node.access.RenewingContext;
 import io.systole.node.config.CoordinationSettings;
+import io.systole.xml.Element;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.FileSystemException;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.logging.Logger;
-import javax.net.ssl.SSLContext;
 
 /** Opens the etcd interface as it is configured, and again if that fails. */
 final class EtcdPort {
@@ -26,6 +32,8 @@ final class EtcdPort {
   private final CoordinationSettings settings;
   private final StoreCalls calls;
   private Optional<EtcdServer> server = Optional.empty();
+  private Optional<RenewingContext> tls = Optional.empty();
+  private String whyClosed = "it was not opened yet";
 
   EtcdPort(RoleContext context, CoordinationSettings settings, StoreCalls calls) {
     this.context = context;
@@ -37,18 +45,52 @@ final class EtcdPort {
     try {
       InetAddress address = InetAddress.getByName(settings.address());
       check(address);
-      Optional<SSLContext> tls =
+      tls =
           settings.certificates().isEmpty()
               ? Optional.empty()
-              : Optional.of(RemoteTls.context(settings.certificates().get()));
+              : Optional.of(new RenewingContext(settings.certificates().get()));
       EtcdApi.Site site = new EtcdApi.Site(() -> urls(address), settings.maxBytes());
       EtcdApi api = new EtcdApi(calls, task -> context.loop().handle("call", task), site, logins());
       server =
-          Optional.of(EtcdServer.listen(new InetSocketAddress(address, settings.port()), api, tls));
+          Optional.of(
+              EtcdServer.listen(
+                  new InetSocketAddress(address, settings.port()), api, tls.map(one -> one)));
     } catch (IOException | GeneralSecurityException e) {
-      context.log().severe("the etcd interface stays closed: " + e.getMessage());
+      whyClosed = e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
+      context.log().severe("the etcd interface stays closed: " + whyClosed);
       var _ = context.loop().after(StoreGroup.RETRY, "etcd interface", this::open);
     }
+  }
+
+  /** Adds the condition of the port and of its certificates to that of the store. */
+  Element describe(Element store) {
+    Element.Builder described = store.toBuilder();
+    if (server.isEmpty()) {
+      return described
+          .attribute("closed-port", "the port " + settings.port() + " is closed: " + whyClosed)
+          .build();
+    }
+    warnings().forEach(text -> described.child(Element.of("warning", "text", text)));
+    return described.build();
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    tls.flatMap(RenewingContext::fault).ifPresent(warnings::add);
+    Instant now = Instant.ofEpochMilli(context.platform().nowMillis());
+    for (CertificateFile file :
+        settings
+            .certificates()
+            .map(all -> CertificateFile.of("store", all))
+            .orElse(ImmutableList.of())) {
+      try {
+        file.warning(now)
+            .ifPresent(text -> warnings.add("The port needs a renewal: " + text + "."));
+      } catch (IOException e) {
+        warnings.add("The end of " + file.file() + " is not known: " + e);
+      }
+    }
+    return warnings;
   }
 
   void close() {

@@ -2,6 +2,7 @@ package io.systole.daemons.remote;
 
 import com.google.common.primitives.Ints;
 import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MessageGrammar;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcRequest;
@@ -18,6 +19,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -28,6 +30,10 @@ import java.util.Optional;
 public final class RemoteAccess implements AutoCloseable {
 
   private static final int BACKLOG = 64;
+
+  /** A port stays closed for so long before its files and its address are tried again. */
+  private static final Duration RETRY = Duration.ofSeconds(10);
+
   private static final int MAX_PORT = 65_535;
 
   private final RoleContext context;
@@ -44,6 +50,8 @@ public final class RemoteAccess implements AutoCloseable {
     private final String attribute;
     private String asked = "";
     private Optional<RemoteListener> listener = Optional.empty();
+    private Optional<EventLoop.Timer> retry = Optional.empty();
+    private String failure = "";
 
     Port(ClusterOption option) {
       this.attribute = option.word();
@@ -58,6 +66,9 @@ public final class RemoteAccess implements AutoCloseable {
     }
 
     void close() {
+      retry.ifPresent(EventLoop.Timer::cancel);
+      retry = Optional.empty();
+      failure = "";
       listener.ifPresent(RemoteListener::close);
       listener = Optional.empty();
     }
@@ -118,6 +129,10 @@ public final class RemoteAccess implements AutoCloseable {
       return;
     }
     port.close();
+    open(port, opener);
+  }
+
+  private void open(Port port, Opener opener) {
     Integer number = Ints.tryParse(port.asked);
     if (port.asked.isEmpty() || (number != null && number == 0)) {
       return;
@@ -142,7 +157,12 @@ public final class RemoteAccess implements AutoCloseable {
                       login.get(), this::judged, manager::closed, schema, context.log())));
       context.log().info(port.attribute + ": listens at " + server.getLocalSocketAddress());
     } catch (IOException e) {
-      warn(port, "can't listen there: " + e + "; choose another, or see <remote> of this node");
+      if (!e.toString().equals(port.failure)) {
+        warn(port, "can't listen there: " + e + "; choose another, or see <remote> of this node");
+      }
+      port.failure = e.toString();
+      port.retry =
+          Optional.of(context.loop().after(RETRY, "remote access", () -> open(port, opener)));
     }
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.remote.TestCertificates;
 import io.systole.node.access.RemoteTls;
+import io.systole.xml.Element;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +41,7 @@ class EtcdPortTest {
   @Test
   void aTakenPortIsOpenedLaterAndEachClientNeedsACertificate(@TempDir Path folder)
       throws Exception {
-    TestCertificates certificates = TestCertificates.make(folder, "node");
+    TestCertificates certificates = TestCertificates.make(folder, "node", "next");
     ServerSocket other = new ServerSocket(0, 1, LOOPBACK);
     int number = other.getLocalPort();
     String element =
@@ -49,6 +51,7 @@ class EtcdPortTest {
         StoreNode node = new StoreNode(bus, "n1", folder, element)) {
       EtcdPort port = open(node);
       node.timers.await("etcd interface");
+      assertTrue(node.onLoop(() -> condition(port).attribute("closed-port").isPresent()));
       other.close();
       node.timers.end("etcd interface");
       assertTrue(node.onLoop(() -> true));
@@ -56,6 +59,11 @@ class EtcdPortTest {
           "HTTP/1.1 200", version(RemoteTls.context(certificates.of("node", "node")), number));
       SSLContext anonymous = trusting(folder.resolve("node.crt"));
       assertThrows(IOException.class, () -> version(anonymous, number));
+
+      certificates.replace("node", "next");
+      assertEquals(
+          "HTTP/1.1 200", version(RemoteTls.context(certificates.of("next", "next")), number));
+      assertEquals(Optional.empty(), node.onLoop(() -> condition(port)).attribute("closed-port"));
       port.close();
     }
   }
@@ -104,6 +112,10 @@ class EtcdPortTest {
               "POST /v3/maintenance/defragment"));
       port.close();
     }
+  }
+
+  private static Element condition(EtcdPort port) {
+    return port.describe(Element.of("store"));
   }
 
   private static EtcdPort open(StoreNode node) {

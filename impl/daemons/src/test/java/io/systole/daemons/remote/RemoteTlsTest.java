@@ -94,6 +94,14 @@ final class RemoteTlsTest {
   }
 
   @Test
+  void theNextClientGetsARenewedCertificate() throws Exception {
+    certificates.replace("server", "stranger");
+    try (SSLSocket socket = connect(certificates.of("client", "stranger"))) {
+      assertEquals("cib_result", ask(socket, LOGIN).name());
+    }
+  }
+
+  @Test
   void aStrangersCertificateIsRefused() throws Exception {
     try (SSLSocket socket = connect(certificates.of("stranger", "server"))) {
       assertThrows(IOException.class, () -> ask(socket, LOGIN));

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.List;
 
 /** Certificates that are their own authorities, as files in PEM. */
 public final class TestCertificates {
@@ -21,7 +23,7 @@ public final class TestCertificates {
   public static TestCertificates make(Path folder, String... names) throws Exception {
     TestCertificates certificates = new TestCertificates(folder);
     for (String name : names) {
-      certificates.makeCertificate(name);
+      certificates.with(name, "EC");
     }
     return certificates;
   }
@@ -35,7 +37,7 @@ public final class TestCertificates {
   }
 
   /** A certificate that is its own authority, as two files in PEM. */
-  private void makeCertificate(String name) throws Exception {
+  TestCertificates with(String name, String algorithm) throws Exception {
     Path store = folder.resolve(name + ".p12");
     Process keytool =
         new ProcessBuilder(
@@ -46,7 +48,7 @@ public final class TestCertificates {
                 "-alias",
                 name,
                 "-keyalg",
-                "EC",
+                algorithm,
                 "-dname",
                 "CN=" + name,
                 "-keystore",
@@ -60,14 +62,25 @@ public final class TestCertificates {
             .start();
     assertEquals(0, keytool.waitFor(), () -> name);
     KeyStore keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
-    pem(name + ".crt", "CERTIFICATE", keys.getCertificate(name).getEncoded());
-    pem(name + ".key", "PRIVATE KEY", keys.getKey(name, "secret".toCharArray()).getEncoded());
+    write(name + ".crt", "CERTIFICATE", keys.getCertificate(name).getEncoded());
+    write(name + ".key", "PRIVATE KEY", keys.getKey(name, "secret".toCharArray()).getEncoded());
+    return this;
   }
 
-  private void pem(String file, String kind, byte[] content) throws IOException {
+  /** Renews a certificate and its key with those of another name. */
+  public void replace(String name, String by) throws IOException {
+    for (String suffix : List.of(".crt", ".key")) {
+      PrivateFiles.replace(
+          folder.resolve(name + suffix), Files.readString(folder.resolve(by + suffix)));
+    }
+  }
+
+  static String pem(String kind, byte[] content) {
     String base64 = Base64.getMimeEncoder().encodeToString(content);
-    PrivateFiles.write(
-        folder.resolve(file),
-        "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n");
+    return "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n";
+  }
+
+  private void write(String file, String kind, byte[] content) throws IOException {
+    PrivateFiles.write(folder.resolve(file), pem(kind, content));
   }
 }

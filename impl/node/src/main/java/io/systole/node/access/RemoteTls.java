@@ -8,28 +8,23 @@ import io.systole.remote.CertificateHandshake;
 import io.systole.remote.Handshake;
 import io.systole.remote.SharedKeyHandshake;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.Security;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
@@ -55,10 +50,7 @@ public final class RemoteTls {
       if (remote.certificates().isEmpty()) {
         throw new IOException("<remote> has no certificate, key and ca, and is not anonymous");
       }
-      SSLServerSocket server = server(context(remote.certificates().get()), address, port);
-      server.setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
-      server.setNeedClientAuth(true);
-      return server;
+      return new RenewingServer(new RenewingContext(remote.certificates().get()), address, port);
     } catch (GeneralSecurityException e) {
       throw new IOException("the certificates can't be used: " + e.getMessage(), e);
     }
@@ -110,16 +102,17 @@ public final class RemoteTls {
   public static SSLContext context(NodeConfiguration.Certificates files)
       throws IOException, GeneralSecurityException {
     KeyStore own = empty();
+    List<X509Certificate> chain = PemFiles.certificates(files.certificate());
     own.setKeyEntry(
         "own",
-        key(files.key()),
+        PemFiles.key(files.key(), chain.getFirst()),
         IN_MEMORY,
-        certificates(files.certificate()).toArray(Certificate[]::new));
+        chain.toArray(Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(own, IN_MEMORY);
     KeyStore trusted = empty();
     int number = 0;
-    for (Certificate authority : certificates(files.authority())) {
+    for (Certificate authority : PemFiles.certificates(files.authority())) {
       trusted.setCertificateEntry("ca" + number++, authority);
     }
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
@@ -134,34 +127,6 @@ public final class RemoteTls {
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, IN_MEMORY);
     return store;
-  }
-
-  private static Collection<? extends Certificate> certificates(Path file)
-      throws IOException, GeneralSecurityException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return CertificateFactory.getInstance("X.509").generateCertificates(in);
-    }
-  }
-
-  /** A private key in PKCS#8, as {@code openssl} writes it. */
-  private static PrivateKey key(Path file) throws IOException, GeneralSecurityException {
-    Optional<String> exposure = PrivateFiles.exposure(file);
-    if (exposure.isPresent()) {
-      throw new IOException("the private key is not used, since " + exposure.get());
-    }
-    String text = Files.readString(file);
-    String base64 = text.replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
-    PKCS8EncodedKeySpec spec;
-    try {
-      spec = new PKCS8EncodedKeySpec(Base64.getDecoder().decode(base64));
-    } catch (IllegalArgumentException e) {
-      throw new IOException(file + " is no private key in PEM", e);
-    }
-    try {
-      return KeyFactory.getInstance("EC").generatePrivate(spec);
-    } catch (InvalidKeySpecException e) {
-      return KeyFactory.getInstance("RSA").generatePrivate(spec);
-    }
   }
 
   /** The handshake with remote nodes. It reads the files anew, so that they can be replaced. */
@@ -188,6 +153,32 @@ public final class RemoteTls {
     }
     if (exposure.isPresent()) {
       throw new Handshake.RejectedException("the key is not used, since " + exposure.get(), null);
+    }
+  }
+
+  /** Gives each connection the certificates of its time. */
+  private static final class RenewingServer extends ServerSocket {
+
+    private final RenewingContext context;
+
+    RenewingServer(RenewingContext context, InetAddress address, int port) throws IOException {
+      super(port, BACKLOG, address);
+      this.context = context;
+    }
+
+    @Override
+    public Socket accept() throws IOException {
+      Socket plain = super.accept();
+      try {
+        SSLSocket tls =
+            (SSLSocket) context.get().getSocketFactory().createSocket(plain, null, true);
+        tls.setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
+        tls.setNeedClientAuth(true);
+        return tls;
+      } catch (IOException e) {
+        plain.close();
+        throw e;
+      }
     }
   }
 }

@@ -35,6 +35,9 @@ public record StoreText(Terminal terminal) {
       boolean leads = status.leader().equals(Optional.of(one.node()));
       lines.add(name(one.node()) + standing(one) + (leads ? ", leads" : "") + numbers(one));
     }
+    status
+        .closedPort()
+        .ifPresent(why -> lines.add("  " + terminal.bad("ERROR") + ": " + PlainText.line(why)));
     status.warnings().forEach(text -> lines.add("  " + PlainText.line(text)));
     return lines;
   }
