@@ -17,7 +17,8 @@ public final class StoreStatusCommand implements ReadingCommand<StoreReport> {
         .description(
             "Shows whether this node's replica serves, or why it waits. Each replica has its lag in"
                 + " entries, its revision and its size. The largest applications and the shortest"
-                + " leases follow. The status is 69 while this replica waits, or while its port is closed.")
+                + " leases follow. The status is 69 while this replica waits, or while its port is"
+                + " closed.")
         .example("", "shows the store for applications")
         .build();
   }
