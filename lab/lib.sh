@@ -10,8 +10,8 @@ readonly lab_packages=(corosync iproute2 socat tini python3 resource-agents)
 # This library fakes the clock of a process.
 # shellcheck disable=SC2034 # lab/trials/faults reads it
 lab_clock=/usr/lib/$(uname -m)-linux-gnu/faketime/libfaketimeMT.so.1
-# The trials are Python packages. They use the example client of docs/clients.
-export PYTHONPATH=$top/lab/trials:$top/docs/clients PYTHONDONTWRITEBYTECODE=1
+# The harness and the trials are Python packages. They use the example client of docs/clients.
+export PYTHONPATH=$top/lab:$top/lab/trials:$top/docs/clients PYTHONDONTWRITEBYTECODE=1
 
 # Installs the lab's packages and the packages $@. Prints why this machine cannot have nodes and fails, or prints nothing.
 machine_obstacle() {
@@ -88,7 +88,7 @@ lab_deploy() {
 # $1 is an image, a package, the commit of a release, or empty for the last release.
 lab_deploy_release() {
   local old=$1
-  [ -e "$old" ] || old=$(python3 -m machines.releases ${old:+"$old"}) || exit
+  [ -e "$old" ] || old=$(python3 -m harness.releases ${old:+"$old"}) || exit
   if [ -f "$old" ]; then
     dpkg-deb -x "$old" "$lab_stack/package"
     mv "$lab_stack/package/usr/lib/systole" "$lab_stack/release"

@@ -7,11 +7,11 @@ import re
 import shlex
 import subprocess
 import sys
-import time
 import xml.etree.ElementTree as ET
 from pathlib import Path
 
 from effects import LAB, Answer, missing_element, on_node, squeeze, wrong_effect
+from harness.waiting import comes_true
 
 EFFECTS = ("runs", "cib", "nocib", "then")
 EFFECT_SECONDS = 60
@@ -34,10 +34,9 @@ def wrong_output(answer: Answer, expected: str) -> str | None:
 
 def await_effect(expected: str) -> str | None:
     kind, _, value = expected.partition(":")
-    end = time.monotonic() + EFFECT_SECONDS
-    while (problem := wrong_effect(kind, value)) and time.monotonic() < end:
-        time.sleep(0.3)
-    return problem
+    if comes_true(lambda: not wrong_effect(kind, value), EFFECT_SECONDS, 0.3):
+        return None
+    return wrong_effect(kind, value) or f"{expected} came later than {EFFECT_SECONDS} s"
 
 
 def problems(answer: Answer, expectations: list[str]) -> list[str]:

@@ -13,8 +13,10 @@ from pathlib import Path
 from typing import Any
 
 from expectations import check, matching, since
+from harness.processes import ANSWER_SECONDS, PAUSE_SECONDS
+from harness.waiting import comes_true
 from short_cib import configuration, repeated
-from small_cluster import COMMAND_SECONDS, PAUSE_SECONDS, Cluster, Difference
+from small_cluster import Cluster, Difference
 
 JOIN_SECONDS = 120
 
@@ -36,12 +38,16 @@ def wrong_answer(step: Step, status: int, text: str) -> str | None:
 
 def run_command(cluster: Cluster, step: Step, node: str) -> None:
     """Repeats the command for `within` seconds, until its answer is right."""
-    end = time.monotonic() + float(step.get("within", 0))
-    limit = float(step.get("limit", COMMAND_SECONDS))
-    while wrong := wrong_answer(step, *cluster.run(step["run"], node, limit)):
-        if time.monotonic() > end:
-            raise Difference(f"'{step['run']}' {wrong}")
-        time.sleep(PAUSE_SECONDS)
+    limit = float(step.get("limit", ANSWER_SECONDS))
+    wrong: str | None = None
+
+    def is_right() -> bool:
+        nonlocal wrong
+        wrong = wrong_answer(step, *cluster.run(step["run"], node, limit))
+        return not wrong
+
+    if not comes_true(is_right, float(step.get("within", 0)), PAUSE_SECONDS):
+        raise Difference(f"'{step['run']}' {wrong}")
 
 
 def load(cluster: Cluster, sections: dict[str, list[str]], node: str) -> None:
@@ -55,7 +61,7 @@ def load(cluster: Cluster, sections: dict[str, list[str]], node: str) -> None:
 def take(cluster: Cluster, step: Step) -> None:
     """The first key of a step names its kind."""
     kind, value = next(iter(step.items()))
-    node, limit = step.get("on", cluster.nodes[0]), float(step.get("limit", COMMAND_SECONDS))
+    node, limit = step.get("on", cluster.nodes[0]), float(step.get("limit", ANSWER_SECONDS))
     if kind != "until":
         cluster.note(f"{kind} {value if isinstance(value, str) else ''}".strip())
     match kind:

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from case_file import Case, Command, read_case
-from small_cluster import tool_environment
+from harness.processes import tool_environment
 
 PATIENCE = 20  # a command is ended after so many times the processor time that it may use
 CRASH = re.compile(r"^Exception in thread.*|^.*\n\s+at [\w.$/@<>-]+\(.*\)$"

@@ -13,8 +13,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from campaign.lab import Failure, lab
-from campaign.nodes import state_file
+from harness.namespaces import lab, state_file
+from harness.waiting import Failure
 from measured_cluster import MeasuredCluster, idle_share, poll
 
 IDLE_SECONDS = 60
@@ -32,7 +32,7 @@ def failover(cluster: MeasuredCluster, of_dc: bool) -> Row:
     victim = dc if of_dc else next(node for node in cluster.names if node not in (dc, "node1"))
     others = [node for node in cluster.names if node != victim]
     cluster.place("r1", victim)
-    pid, idle, begun = cluster.pid(victim), idle_share(), time.time()
+    pid, idle, begun = cluster.backend.pid(victim), idle_share(), time.time()
     if pid is None:
         raise Failure(f"{victim} is off")
     os.kill(pid, signal.SIGKILL)
@@ -63,7 +63,7 @@ def failed_stop(cluster: MeasuredCluster) -> Row:
 
 
 def move(cluster: MeasuredCluster, by_ban: bool) -> Row:
-    others = [node for node in cluster.names if node not in cluster.places("r1")]
+    others = [node for node in cluster.names if node not in cluster.backend.places("r1")]
     how = ["--ban"] if by_ban else ["--move", "-N", others[int(time.time()) % len(others)]]
     idle, begun = idle_share(), time.time()
     cluster.must("node1", "crm_resource", "-r", "r1", *how)

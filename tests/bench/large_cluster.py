@@ -6,7 +6,8 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from campaign.lab import LAB, lab, wait_until
+from harness.namespaces import LAB, lab
+from harness.waiting import wait_until
 from measured_cluster import MeasuredCluster, idle_share
 
 AGENT = "/usr/lib/ocf/resource.d/lab/Tiny"

@@ -4,9 +4,9 @@ import time
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from campaign.lab import lab
+from harness.namespaces import lab
+from harness.waiting import expect
 from measured_cluster import MeasuredCluster, idle_share, poll
-from services.cluster import expect
 
 # Counts the messages of all process groups that Corosync has delivered on a node.
 DELIVERED = "runtime.services.cpg.3.rx"

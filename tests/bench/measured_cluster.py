@@ -1,26 +1,20 @@
 """The lab's cluster as a measurement sees it. It uses only commands that both managers have."""
 import os
 import re
-import subprocess
 import time
-import xml.etree.ElementTree as ET
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from campaign.corosync_log import ring_times
-from campaign.lab import LAB, POWER_LOG, Failure, run
-from campaign.nodes import state_file
-from services.cluster import Cluster
-from services.configuration import pairs
+from harness.cluster import Cluster
+from harness.commands import Result, run
+from harness.configuration import pairs
+from harness.corosync_log import ring_times
+from harness.namespaces import LAB, Namespaces, Switching, power_log, state_file
+from harness.waiting import Failure, wait_until
 
 LIMIT_SECONDS = 120
-
-
-class Switching(NamedTuple):
-    time: float
-    request: str
 
 
 class Usage(NamedTuple):
@@ -30,11 +24,7 @@ class Usage(NamedTuple):
 
 
 def poll(condition: Callable[[], object], what: str, pause: float = 0.05) -> None:
-    end = time.monotonic() + LIMIT_SECONDS
-    while not condition():
-        if time.monotonic() > end:
-            raise Failure(f"waited {LIMIT_SECONDS} s in vain for {what}")
-        time.sleep(pause)
+    wait_until(condition, LIMIT_SECONDS, what, pause=pause)
 
 
 def idle_share() -> float:
@@ -66,13 +56,15 @@ def dummy(name: str, provider: str = "pacemaker") -> str:
             + f"<operations>{operations}</operations></primitive>")
 
 
-class MeasuredCluster(Cluster):
-    def exec(self, node: str, *command: str,
-             timeout: float = LIMIT_SECONDS) -> subprocess.CompletedProcess[str]:
+class MeasuredCluster(Cluster[Namespaces]):
+    def __init__(self, count: int) -> None:
+        super().__init__(Namespaces(count))
+
+    def exec(self, node: str, *command: str, timeout: float = LIMIT_SECONDS) -> Result:
         """Enters the node directly, because the start of cluster.sh would be measured too."""
-        return run("nsenter", "-t", str(self.pid(node)), "-m", "-u", "-i", "-n", "-p", "--wd=/",
-                   "env", "-i", "HOME=/root", "LANG=C.UTF-8", f"PATH={os.environ['LAB_PATH']}",
-                   *command, timeout=timeout)
+        return run("nsenter", "-t", str(self.backend.pid(node)), "-m", "-u", "-i", "-n", "-p",
+                   "--wd=/", "env", "-i", "HOME=/root", "LANG=C.UTF-8",
+                   f"PATH={os.environ['LAB_PATH']}", *command, timeout=timeout)
 
     def configure(self) -> None:
         """A fence device, six single resources, a group of three, and a clone."""
@@ -80,7 +72,7 @@ class MeasuredCluster(Cluster):
                    # One node is fenced again and again, and has to take the resource back.
                    "fencing-hold-limit": "0"}
         for name, value in options.items():
-            self.must("node1", "crm_attribute", "-n", name, "-v", value)
+            self.option(name, value)
         self.must("node1", "crm_attribute", "-t", "rsc_defaults", "-n", "resource-stickiness",
                   "-v", "100")
         self.add("<primitive id='st' class='stonith' type='fence_lab'>"
@@ -94,14 +86,6 @@ class MeasuredCluster(Cluster):
                  "<rsc_location id='loc-r1' rsc='r1' node='node2' score='50'/>")
         self.settle()
 
-    def online(self, asked: str) -> set[str]:
-        try:
-            status = ET.fromstring(self.exec(asked, "crm_mon", "-1", "--output-as=xml").stdout)
-        except ET.ParseError:  # the node's daemons do not answer yet
-            return set()
-        return {node.attrib["name"] for node in status.findall(
-            "./nodes/node[@online='true'][@pending='false'][@unclean='false']")}
-
     def rest(self, nodes: Sequence[str] = ()) -> None:
         """Waits until these nodes, by default all, are online and nothing is left to do."""
         wanted = set(nodes or self.names)
@@ -112,9 +96,9 @@ class MeasuredCluster(Cluster):
         return self.must(self.up()[0], "crmadmin", "-D").split()[-1]
 
     def place(self, resource: str, node: str) -> None:
-        if self.places(resource) != [node]:
+        if self.backend.places(resource) != [node]:
             self.must("node1", "crm_resource", "--move", "-r", resource, "-N", node)
-            poll(lambda: self.places(resource) == [node], f"{resource} on {node}")
+            poll(lambda: self.backend.places(resource) == [node], f"{resource} on {node}")
             self.must("node1", "crm_resource", "--clear", "-r", resource)
         self.rest()
 
@@ -134,9 +118,7 @@ class MeasuredCluster(Cluster):
         return starts[0]
 
     def switchings(self, node: str, since: float) -> list[Switching]:
-        rows = (line.split("\t") for line in Path(POWER_LOG).read_text().splitlines())
-        return [Switching(float(row[0]), row[1]) for row in rows
-                if float(row[0]) >= since and row[2] == node and row[1] != "status"]
+        return [row for row in power_log(since) if row.node == node and row.request != "status"]
 
     def ring_formed_at(self, node: str, since: float) -> float:
         log = Path(LAB, "nodes", node, "var/log/corosync/corosync.log").read_text()
@@ -152,7 +134,7 @@ class MeasuredCluster(Cluster):
 
     def usage(self, node: str) -> dict[int, Usage]:
         """For each process of the cluster manager on a node."""
-        namespace, found = os.readlink(f"/proc/{self.pid(node)}/ns/pid"), {}
+        namespace, found = os.readlink(f"/proc/{self.backend.pid(node)}/ns/pid"), {}
         for process in Path("/proc").glob("[0-9]*"):
             with suppress(OSError):  # the process has just ended
                 name = (process / "comm").read_text().strip()

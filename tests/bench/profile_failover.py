@@ -4,7 +4,7 @@
     profile_failover.py FOLDER      the folder has power.log and node*/*.log
 
 Prints per phase its name, how often it occurred, and its median, minimum and maximum in
-milliseconds, separated by tabs. It needs lab/trials in PYTHONPATH.
+milliseconds, separated by tabs. It needs lab in PYTHONPATH.
 """
 import calendar
 import re
@@ -14,7 +14,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from campaign.corosync_log import ring_times
+from harness.corosync_log import ring_times
 
 Event = tuple[float, str]  # seconds, line
 

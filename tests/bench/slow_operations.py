@@ -9,8 +9,8 @@ import time
 from itertools import product
 from pathlib import Path
 
-from campaign.lab import Failure, lab
-from campaign.nodes import state_file
+from harness.namespaces import lab, state_file
+from harness.waiting import Failure
 from measured_cluster import MeasuredCluster, poll
 from slow import agent
 from slow_operations_page import FAULTS, NOTHING, OPERATIONS, SLOW_SECONDS, Sample, read
@@ -31,8 +31,8 @@ def configure(cluster: MeasuredCluster, victim: str, operation: str, begun: bool
 
 def recovery(cluster: MeasuredCluster, victim: str, fault: str) -> tuple[float, float]:
     """When the fault was noticed, and when the service ran again."""
-    if cluster.places("web") != [victim]:
-        raise Failure(f"web runs on {cluster.places('web')}, not on {victim}")
+    if cluster.backend.places("web") != [victim]:
+        raise Failure(f"web runs on {cluster.backend.places('web')}, not on {victim}")
     since = time.time()
     if fault == "monitor":
         state_file(victim, "web").unlink()

@@ -21,7 +21,8 @@ from pathlib import Path
 from typing import Any
 
 import released_api
-from small_cluster import Difference, Nodes, free_ports
+from harness.processes import Processes
+from small_cluster import Difference, free_ports
 
 NODE = "node1"
 START_SECONDS = 120
@@ -54,14 +55,14 @@ def stored_keys(port: int) -> list[list[object]]:
              int(entry["mod_revision"])] for entry in entries]
 
 
-def checked(nodes: Nodes, command: str) -> str:
+def checked(nodes: Processes, command: str) -> str:
     status, text = nodes.run(f"{command} 2>errors", NODE)
     if status:
         raise Difference(f"{command}: {text} {(nodes.folder / 'errors').read_text()}")
     return text
 
 
-def comparisons(nodes: Nodes, wanted: dict[str, Any], port: int) -> Iterator[Comparison]:
+def comparisons(nodes: Processes, wanted: dict[str, Any], port: int) -> Iterator[Comparison]:
     output = partial(checked, nodes)
 
     def values(path: str) -> list[str | None]:
@@ -93,7 +94,7 @@ def comparisons(nodes: Nodes, wanted: dict[str, Any], port: int) -> Iterator[Com
         yield from made_files(nodes, wanted, port)
 
 
-def console(nodes: Nodes) -> Iterator[Comparison]:
+def console(nodes: Processes) -> Iterator[Comparison]:
     """The token still works, and the API has the released routes and fields."""
     # Only the date changes, so that the test outlasts the token.
     tokens = nodes.folder / NODE / "state/console-tokens.xml"
@@ -107,7 +108,7 @@ def console(nodes: Nodes) -> Iterator[Comparison]:
     yield "loss of the API", list(released_api.breaks(released, get("/openapi.json")[1])), []
 
 
-def made_files(nodes: Nodes, wanted: dict[str, Any], port: int) -> Iterator[Comparison]:
+def made_files(nodes: Processes, wanted: dict[str, Any], port: int) -> Iterator[Comparison]:
     """Each file that the release has made keeps its meaning."""
     output = partial(checked, nodes)
     made = nodes.folder / "made"
@@ -143,7 +144,7 @@ def opens(image: Path, folder: Path) -> bool:
     file.write_text(re.sub(r'(<(member|coordination)\b[^>]*port=")\d+',
                            lambda found: f"{found[1]}{ports[found[2]]}", file.read_text()))
     wanted = json.loads((folder / "expected.json").read_text(encoding="utf-8"))
-    nodes = Nodes(image, folder)
+    nodes = Processes(image, folder, [NODE])
     try:
         nodes.start(NODE)
         nodes.wait("the node leads", START_SECONDS, lambda: nodes.has_ended(NODE)

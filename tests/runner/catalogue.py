@@ -15,6 +15,7 @@ TOOLS = "impl/tools/src/main/java/io/systole/tools/"
 ADMIN = "impl/admin/src/main/java/io/systole/admin/"
 PROTOCOLS = "impl/protocols/src/main/java/io/systole/protocol/"
 MACHINES = ("lab/nodes/debian-node", "lab/trials/machines/", "ci/package", "impl/dist/src/package/",
+            *(f"lab/harness/{name}" for name in ("machines", "debian", "software", "web_cluster")),
             "impl/dist/src/libexec/", "impl/dist/src/units/")
 
 # A trial is chosen if the path of a changed file begins with one of these.

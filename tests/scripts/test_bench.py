@@ -14,7 +14,7 @@ from unittest import mock
 import cluster_page
 import profile_failover
 import readme_figures
-from campaign import corosync_log
+from harness import corosync_log
 
 STEPS = [
     ("controller", "00.100", "view 7: [node1, node3]"),

@@ -7,14 +7,15 @@ import xml.etree.ElementTree as ET
 from campaign import cluster, evidence, results
 from campaign.__main__ import Campaign
 from campaign.actions import Actions, Undo
-from campaign.lab import Failure, wait_until
 from campaign.lasting_faults import KEEP_THE_VOTE, LASTING
 from campaign.options import Options, parse
 from campaign.plan import Planned, draw_faults, kinds_for, may_follow
 from campaign.registry import FAULTS, Fault
 from campaign.results import Results
 from campaign.wiring import wire
-from campaign.witness import Event, Span, check_once, spans_of
+from harness.promises import Event, Span, spans_of
+from harness.waiting import Failure, wait_until
+from harness.witness import check_witnesses
 
 
 class OptionsTest(unittest.TestCase):
@@ -125,20 +126,20 @@ class WitnessTest(unittest.TestCase):
                   Event(2, "node1", "cut", ""), Event(4, "node1", "access", ""),
                   Event(5, "node1", "power", ""), Event(6, "node1", "access", "")]
         self.assertEqual([Span("w1", "node1", 1, 2), Span("w1", "node1", 4, 5),
-                          Span("wc", "node1", 1, 5)], spans_of(events, 9))
+                          Span("wc", "node1", 1, 5)], spans_of(events, 9, on_storage=["w1"]))
 
     def test_a_resource_on_two_nodes_is_found(self) -> None:
         with self.assertRaisesRegex(Failure, "once: w1 ran on node1 until 5.000 and on node2 from"):
-            check_once([Span("w1", "node1", 1, 5), Span("w1", "node2", 4, 6)])
+            check_witnesses([Span("w1", "node1", 1, 5), Span("w1", "node2", 4, 6)])
 
     def test_a_long_run_is_compared_with_all_that_begin_in_it(self) -> None:
         with self.assertRaises(Failure):
-            check_once([Span("w1", "node1", 1, 9), Span("w1", "node1", 2, 3),
-                        Span("w1", "node2", 5, 6)])
+            check_witnesses([Span("w1", "node1", 1, 9), Span("w1", "node1", 2, 3),
+                             Span("w1", "node2", 5, 6)])
 
     def test_a_clone_and_a_move_are_no_failures(self) -> None:
-        check_once([Span("wc", "node1", 1, 9), Span("wc", "node2", 1, 9),
-                    Span("w1", "node1", 1, 5), Span("w1", "node2", 5, 6)])
+        check_witnesses([Span("wc", "node1", 1, 9), Span("wc", "node2", 1, 9),
+                         Span("w1", "node1", 1, 5), Span("w1", "node2", 5, 6)])
 
 
 class ResultsTest(unittest.TestCase):

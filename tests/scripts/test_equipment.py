@@ -6,11 +6,11 @@ import xml.etree.ElementTree as ET
 from pathlib import Path
 
 from campaign import fence_devices
-from campaign.equipment import Equipment, Loss
-from campaign.fencings import Fencing, check_fenced, successes
-from campaign.lab import EQUIPMENT_SOCKET, Failure
+from campaign.equipment import EQUIPMENT_SOCKET, Equipment
 from campaign.switchboard import Switchboard, Trouble
 from campaign.wiring import BOARD, STORAGE, UNITS, Plug, wire
+from harness.promises import Fencing, Loss, check_fenced, successes
+from harness.waiting import Failure
 
 AGENT = Path(__file__).parents[2] / "lab/agents/fence_equipment"
 NODES = ["node1", "node2", "node3"]

@@ -9,10 +9,8 @@ from campaign import cluster, evidence, guarantees, options, results
 from campaign.actions import Actions
 from campaign.attributes import Attributes
 from campaign.client import Client
-from campaign.equipment import Equipment
-from campaign.lab import EQUIPMENT_LOG, POWER_LOG, Failure, wait_until
+from campaign.equipment import EQUIPMENT_LOG, Equipment
 from campaign.lasting_faults import LASTING
-from campaign.nodes import Nodes
 from campaign.options import Options
 from campaign.plan import PAIRS, Planned, draw_faults, kinds_for
 from campaign.registry import FAULTS
@@ -20,7 +18,9 @@ from campaign.results import Results
 from campaign.sick_node import await_named, sick_node, time_to_serve
 from campaign.switchboard import Switchboard, power_switch
 from campaign.wiring import wire
-from campaign.witness import current_spans
+from harness.namespaces import POWER_LOG, Namespaces
+from harness.waiting import Failure, wait_until
+from harness.witness import current_spans
 
 # How much longer a recovery may take beside a sick node: the others wait before they give it up.
 SICK_NODE_SECONDS = 120
@@ -30,7 +30,7 @@ class Campaign:
     def __init__(self, chosen: Options, kinds: list[str]) -> None:
         self.options = chosen
         self.kinds = kinds
-        self.nodes = Nodes(chosen.nodes)
+        self.nodes = Namespaces(chosen.nodes)
         self.equipment = Equipment(wire(self.nodes.names), self.switch)
         self.switchboard = Switchboard(self.equipment, EQUIPMENT_LOG)
         self.actions = Actions(self.nodes, self.switchboard, chosen.bound)

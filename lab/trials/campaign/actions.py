@@ -9,12 +9,12 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from campaign import network, processes
 from campaign.disks import Disk
-from campaign.lab import WITNESS, Failure, lab, wait_until
-from campaign.nodes import Nodes, state_file
 from campaign.switchboard import Switchboard
 from campaign.wiring import BOARD, Plug
+from harness import daemons, network
+from harness.namespaces import WITNESS, Namespaces, lab, state_file
+from harness.waiting import Failure, wait_until
 
 # Ends a fault. It may be called when the node is off.
 Undo = Callable[[], None]
@@ -25,7 +25,7 @@ def nothing() -> None:
 
 
 class Actions:
-    def __init__(self, nodes: Nodes, switchboard: Switchboard, bound: float) -> None:
+    def __init__(self, nodes: Namespaces, switchboard: Switchboard, bound: float) -> None:
         self.nodes = nodes
         self.switchboard = switchboard
         self.bound = bound  # seconds within which the cluster has to accept a change
@@ -85,12 +85,12 @@ class Actions:
     def kill(self, node: str, name: str) -> None:
         """Kills Corosync or the process that has a role."""
         self.mark(f"kill {name} on {node}")
-        self.send(node, name, signal.SIGKILL, processes.has_ended)
+        self.send(node, name, signal.SIGKILL, daemons.has_ended)
 
     def pause(self, node: str, name: str) -> Undo:
         self.mark(f"pause {name} on {node}")
-        self.send(node, name, signal.SIGSTOP, processes.is_paused)
-        return lambda: processes.send(processes.find(self.nodes, node, name), signal.SIGCONT)
+        self.send(node, name, signal.SIGSTOP, daemons.is_paused)
+        return lambda: daemons.send(daemons.find(self.nodes, node, name), signal.SIGCONT)
 
     def send(self, node: str, name: str, number: signal.Signals,
              effect: Callable[[int], bool]) -> None:
@@ -99,9 +99,9 @@ class Actions:
         def done() -> bool:
             if any(map(effect, hit)):
                 return True
-            if all(map(processes.has_ended, hit)):
-                hit[:] = processes.find(self.nodes, node, name)
-                processes.send(hit, number)
+            if all(map(daemons.has_ended, hit)):
+                hit[:] = daemons.find(self.nodes, node, name)
+                daemons.send(hit, number)
             return False
 
         self.prove(done, f"{number.name} to reach {name} on {node}", node)
@@ -184,7 +184,7 @@ class Actions:
     def limit_files(self, node: str, size: int) -> None:
         """Limits the file size of all daemons on the node. Processes that they start inherit it."""
         def limited() -> bool:
-            pids = processes.find(self.nodes, node, processes.ALL_DAEMONS)
+            pids = daemons.find(self.nodes, node, daemons.ALL_DAEMONS)
             try:
                 for pid in pids:
                     resource.prlimit(pid, resource.RLIMIT_FSIZE, (size, resource.RLIM_INFINITY))

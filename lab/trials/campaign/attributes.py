@@ -1,16 +1,16 @@
 """A transient attribute that each node sets before a fault, and what may become of it."""
 import time
 
-from campaign.equipment import Loss
-from campaign.lab import wait_until
-from campaign.nodes import Nodes
+from harness.namespaces import Namespaces
+from harness.promises import Loss
+from harness.waiting import wait_until
 
 NAME = "before-fault"
 GUARANTEE = "attributes"
 
 
 class Attributes:
-    def __init__(self, nodes: Nodes, number: int) -> None:
+    def __init__(self, nodes: Namespaces, number: int) -> None:
         self.nodes = nodes
         self.value = str(number)
         self.since = time.time()

@@ -3,13 +3,13 @@ import random
 import threading
 import time
 
-from campaign.nodes import Nodes
+from harness.namespaces import Namespaces
 
 
 class Client(threading.Thread):
     """Changes the CIB five times per second and remembers which changes were acknowledged."""
 
-    def __init__(self, nodes: Nodes, draw: random.Random) -> None:
+    def __init__(self, nodes: Namespaces, draw: random.Random) -> None:
         super().__init__(daemon=True)
         self.nodes = nodes
         self.draw = draw

@@ -1,38 +1,32 @@
 """Starts and configures the cluster, and tells when it has recovered."""
 import os
 import shutil
-import subprocess
 import time
-from pathlib import Path
 
 from campaign import fence_devices, watchdogs
-from campaign.lab import CLONE, EQUIPMENT_SOCKET, LAB, RESOURCES, WITNESS, Failure, wait_until
-from campaign.nodes import Nodes
+from campaign.equipment import EQUIPMENT_SOCKET
 from campaign.options import Options
 from campaign.switchboard import Switchboard
 from campaign.wiring import Wiring
+from harness.commands import TOP
+from harness.namespaces import LAB, Namespaces
+from harness.waiting import Failure, comes_true, wait_until
+from harness.witness import CLONE, RESOURCES, begin_record
 
 # The values with which a node's state says that the node is not a member.
 ABSENT = ("", "0", "false", "offline", None)
 
 
-def start(nodes: Nodes, switchboard: Switchboard, options: Options) -> None:
+def start(nodes: Namespaces, switchboard: Switchboard, options: Options) -> None:
     """Starts the nodes with an empty CIB and configures fencing and the resources."""
-    shutil.rmtree(WITNESS, ignore_errors=True)
-    os.makedirs(WITNESS)
-    for name in ("log", "kills"):
-        Path(WITNESS, name).touch()
+    begin_record()
     os.makedirs(f"{LAB}/stack/fence", exist_ok=True)
     for agent in ("fence_outlet", "fence_storage"):
-        shutil.copy(Path(__file__).parents[2] / "agents/fence_equipment",
-                    f"{LAB}/stack/fence/{agent}")
+        shutil.copy(TOP / "lab/agents/fence_equipment", f"{LAB}/stack/fence/{agent}")
     switchboard.serve(EQUIPMENT_SOCKET)
     if options.watchdog:
         watchdogs.install(nodes, switchboard.equipment)
-    subprocess.run([os.environ["LAB_FOLDER"] + "/cluster.sh", "up", str(options.nodes)],
-                   check=True, stdout=subprocess.DEVNULL,
-                   env=os.environ | {"LAB_TOKEN": str(options.token),
-                                     "LAB_LINKS": str(options.links)})
+    nodes.start(options.nodes, token=options.token, links=options.links)
     wait_until(lambda: all_online(nodes), 180, "the first start")
     configure(nodes, "crm_config", cluster_options(options), "--modify", "--allow-create")
     wiring = switchboard.equipment.wiring
@@ -42,7 +36,7 @@ def start(nodes: Nodes, switchboard: Switchboard, options: Options) -> None:
     wait_until(lambda: all_running(nodes), 60, "the first start of resources")
 
 
-def configure(nodes: Nodes, section: str, text: str, *verb: str) -> None:
+def configure(nodes: Namespaces, section: str, text: str, *verb: str) -> None:
     out = nodes.exec(nodes.names[0], "cibadmin", *verb, "-o", section, "-X", text)
     if out.returncode != 0:
         raise Failure(f"the configuration was refused: {out.stdout}")
@@ -74,7 +68,7 @@ def primitive(name: str, requires: str) -> str:
             f"<op id='{name}-t' name='stop' interval='0' timeout='15s'/></operations></primitive>")
 
 
-def all_online(nodes: Nodes) -> bool:
+def all_online(nodes: Namespaces) -> bool:
     status = nodes.status()
     if status is None:
         return False
@@ -85,22 +79,22 @@ def all_online(nodes: Nodes) -> bool:
     return online == set(nodes.names) and all(has_joined(nodes, node) for node in nodes.names)
 
 
-def has_joined(nodes: Nodes, node: str) -> bool:
+def has_joined(nodes: Namespaces, node: str) -> bool:
     answer = nodes.ask(node, "controller", "<controller-state/>")
     return answer is not None and any(state.get("phase") == "confirmed"
                                       for state in answer.iter("controller-state"))
 
 
-def run_once(nodes: Nodes) -> bool:
+def run_once(nodes: Namespaces) -> bool:
     return all(len(nodes.places(name)) == 1 for name in RESOURCES)
 
 
-def all_running(nodes: Nodes) -> bool:
+def all_running(nodes: Namespaces) -> bool:
     """Whether the agents' state files are on the nodes where they have to be."""
     return run_once(nodes) and nodes.places(CLONE) == nodes.names
 
 
-def release(nodes: Nodes) -> None:
+def release(nodes: Namespaces) -> None:
     """Releases the nodes that are held back, as an administrator does once the services run."""
     status = nodes.status()
     for state in [] if status is None else status.iter("node_state"):
@@ -109,26 +103,32 @@ def release(nodes: Nodes) -> None:
             nodes.exec(node, "systole", "node", "unstandby", node)
 
 
-def recovery_time(nodes: Nodes, options: Options, begin: float, clean_up: bool = False) -> float:
+def recovery_time(nodes: Namespaces, options: Options, begin: float,
+                  clean_up: bool = False) -> float:
     """The seconds from `begin` until the cluster was complete and stayed so.
 
     It has to stay complete for longer than Corosync takes to notice a loss. With `clean_up` the
     failures of resources are cleared, as an administrator does after the repair of a disk.
     """
-    lasting = options.token / 1000 + 1
-    since = None
-    cleaned = begin
-    while since is None or time.time() - since < lasting:
+    lasting, end = options.token / 1000 + 1, begin + options.bound
+    cleaned, missing = begin, ""
+
+    def is_complete() -> bool:
+        nonlocal cleaned, missing
         missing = ("all nodes to be online" if not all_online(nodes)
-                   else "all resources to run" if not all_running(nodes) else None)
-        since = None if missing else since or time.time()
+                   else "all resources to run" if not all_running(nodes) else "")
         if clean_up and missing and time.time() > cleaned + 10:
             any(nodes.exec(node, "crm_resource", "--cleanup").returncode == 0
                 for node in nodes.up())
             cleaned = time.time()
         if missing and run_once(nodes):
             release(nodes)
-        if missing and time.time() > begin + options.bound:
-            raise Failure(f"recovered: waited {options.bound:.0f} s in vain for {missing}")
-        time.sleep(0.1)
-    return since - begin
+        return not missing
+
+    while comes_true(is_complete, end - time.time()):
+        since = time.time()
+        if not comes_true(lambda: not is_complete(), lasting):
+            return since - begin
+        if time.time() > end:
+            break
+    raise Failure(f"recovered: waited {options.bound:.0f} s in vain for {missing}")

@@ -8,7 +8,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from campaign.lab import LAB, Failure, run
+from harness.commands import output_of, run
+from harness.namespaces import LAB
+from harness.waiting import Failure
 
 HOME = Path(LAB, "stack", "disks")  # known to stack-systole.sh, too
 SIZE = 2 << 30  # bytes; the image is sparse
@@ -16,10 +18,7 @@ BLOCK = 4096
 
 
 def must(*command: str | Path) -> str:
-    out = run(*map(str, command))
-    if out.returncode != 0:
-        raise Failure(f"effect: {' '.join(map(str, command))} failed: {out.stdout.strip()}")
-    return out.stdout.strip()
+    return output_of(run(*map(str, command)), f"effect: {' '.join(map(str, command))}").strip()
 
 
 class Disk:

@@ -2,25 +2,16 @@
 import threading
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 
 from campaign.wiring import Plug, Wiring
+from harness.namespaces import WITNESS
+from harness.promises import Loss
+
+EQUIPMENT_LOG = f"{WITNESS}/equipment.log"
+EQUIPMENT_SOCKET = f"{WITNESS}/equipment.sock"  # known to fence_equipment, too
 
 # Asks the lab's power switch for a verb (on, off) and a node. It raises OSError if that fails.
 PowerSwitch = Callable[[str, str], None]
-
-
-@dataclass
-class Loss:
-    """A time during which a node had no power or no storage. `end` is None while that lasts."""
-
-    node: str
-    what: str  # power or storage
-    begin: float
-    end: float | None = None
-
-    def overlaps(self, begin: float, end: float) -> bool:
-        return self.begin <= end and (self.end is None or self.end >= begin)
 
 
 class Equipment:

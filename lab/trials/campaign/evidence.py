@@ -1,37 +1,21 @@
 """What a failure leaves for its analysis: logs, states of the daemons and a timeline."""
 import json
-import os
 import shutil
 import time
-import xml.etree.ElementTree as ET
+from pathlib import Path
 from xml.sax.saxutils import escape
 
-from campaign.lab import CLONE, EQUIPMENT_LOG, LAB, POWER_LOG, RESOURCES, WITNESS
-from campaign.nodes import Nodes
-from campaign.witness import Span
+from harness.namespaces import Namespaces
+from harness.promises import Span
+from harness.witness import CLONE, RESOURCES
 
 Mark = tuple[float, str]
 
-QUESTIONS = {"controller": "<controller-state/>", "cib": "<state/>", "fencer": "<fence-history/>"}
 
-
-def leave(folder: str, nodes: Nodes, spans: list[Span], marks: list[Mark], why: str) -> None:
+def leave(folder: str, nodes: Namespaces, spans: list[Span], marks: list[Mark], why: str) -> None:
     """Fills the folder anew."""
     shutil.rmtree(folder, ignore_errors=True)
-    os.makedirs(folder)
-    for node in nodes.names:
-        logs = f"{LAB}/nodes/{node}/var/log"
-        if os.path.isdir(logs):  # a failed start may have made no node
-            shutil.copytree(logs, f"{folder}/{node}")
-    with open(f"{folder}/states", "w") as page:
-        for node in nodes.up():
-            for role, question in QUESTIONS.items():
-                answer = nodes.ask(node, role, question)
-                text = "no answer" if answer is None else ET.tostring(answer, encoding="unicode")
-                page.write(f"{node} {role}: {text}\n")
-    for name in (f"{WITNESS}/log", f"{WITNESS}/kills", EQUIPMENT_LOG, POWER_LOG):
-        if os.path.exists(name):
-            shutil.copy(name, folder)
+    nodes.keep_logs(Path(folder))
     with open(f"{folder}/why", "w") as page:
         page.write(f"{why}\n{json.dumps(marks, indent=1)}\n")
     with open(f"{folder}/timeline.svg", "w") as picture:

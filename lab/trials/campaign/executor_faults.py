@@ -5,8 +5,10 @@ import time
 from pathlib import Path
 
 from campaign.actions import Actions, Undo
-from campaign.lab import RESOURCES, WITNESS, wait_until
 from campaign.registry import fault
+from harness.namespaces import WITNESS
+from harness.waiting import wait_until
+from harness.witness import RESOURCES
 
 # Bytes that a file may have: enough for the lock of a socket, too few for a journal. With none
 # /run is full as well, and no executor can start.

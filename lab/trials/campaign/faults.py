@@ -6,15 +6,15 @@ import errno
 import random
 import time
 
-from campaign import network, processes
 from campaign.actions import Actions, Undo, nothing
-from campaign.lab import RESOURCES
-from campaign.processes import COROSYNC, ROLES
 from campaign.registry import fault
+from harness import daemons, network
+from harness.daemons import COROSYNC, ROLES
+from harness.witness import RESOURCES
 
 
 def node_with(on: Actions, draw: random.Random, process: str) -> str:
-    return on.victim(draw, lambda node: processes.find(on.nodes, node, process))
+    return on.victim(draw, lambda node: daemons.find(on.nodes, node, process))
 
 
 def dc_or_any(on: Actions, draw: random.Random) -> str:
@@ -135,9 +135,9 @@ def clock_step(on: Actions, draw: random.Random) -> Undo:
     on.set_clock(node, step)
 
     def is_set() -> bool:
-        return any("libfaketime" in processes.read(pid, "maps")
-                   and processes.read(pid, "root/run/systole/clock") == f"{step:+d}\n"
-                   for pid in processes.find(on.nodes, node, "executor"))
+        return any("libfaketime" in daemons.read(pid, "maps")
+                   and daemons.read(pid, "root/run/systole/clock") == f"{step:+d}\n"
+                   for pid in daemons.find(on.nodes, node, "executor"))
 
     on.prove(is_set, f"the daemons of {node} to read the new time", node)
     if draw.random() < 0.5:

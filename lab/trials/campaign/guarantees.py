@@ -1,9 +1,7 @@
 """The guarantees that are checked after each fault.
 
-  once       a resource that may run once never ran on two nodes at the same time
-  fenced     a node that counts as fenced had lost its power or its storage
+  once, fenced and kept (see harness.promises)
   storage    a resource that needs the storage runs only where the node can use it
-  kept       each acknowledged change is in the CIB of every node
   alike      all nodes have the same CIB
   history    all nodes report the same completed fencings
   recovered  all nodes are online and all resources run (see campaign.cluster)
@@ -16,16 +14,17 @@ import xml.etree.ElementTree as ET
 
 from campaign.client import Client
 from campaign.equipment import Equipment
-from campaign.fencings import check_ended, check_fenced, current_successes
-from campaign.lab import LAB, RESOURCES, WITNESS, Failure, run, wait_until
-from campaign.nodes import Nodes
 from campaign.options import Options
-from campaign.witness import check_once, current_spans
+from harness.commands import run
+from harness.namespaces import LAB, WITNESS, Namespaces
+from harness.promises import Fencing, check_ended, check_fenced, check_kept, successes
+from harness.waiting import Failure, wait_until
+from harness.witness import RESOURCES, check_witnesses, current_spans
 
 
-def check(nodes: Nodes, client: Client, equipment: Equipment, options: Options) -> None:
+def check(nodes: Namespaces, client: Client, equipment: Equipment, options: Options) -> None:
     losses = equipment.all_losses()
-    check_once(current_spans(losses))
+    check_witnesses(current_spans(losses))
     # With --clock the times in the history are not the observer's.
     fencings = set() if options.clock else current_successes(nodes)
     if options.watchdog:
@@ -40,40 +39,45 @@ def check(nodes: Nodes, client: Client, equipment: Equipment, options: Options) 
             wait_until(comparison.cibs_are_alike, 30, "the same CIB on all nodes", "alike")
         except Failure:
             # A node that was away may be behind for a moment. A lost change does not come back.
-            if comparison.missing:
-                raise Failure(f"kept: {comparison.missing}, which had been acknowledged") from None
+            check_kept(comparison.acknowledged, comparison.found, comparison.asked)
             raise
     wait_until(lambda: histories_are_alike(nodes), 10, "the same fencings on all nodes", "history")
 
 
-def can_use_storage(nodes: Nodes, equipment: Equipment) -> bool:
+def current_successes(nodes: Namespaces) -> set[Fencing]:
+    """From the history of each node that answers."""
+    histories = (nodes.ask(node, "fencer", "<fence-history/>") for node in nodes.names)
+    return {fencing for history in histories if history is not None
+            for fencing in successes(history)}
+
+
+def can_use_storage(nodes: Namespaces, equipment: Equipment) -> bool:
     return all(equipment.has_storage(node) for name in RESOURCES for node in nodes.places(name))
 
 
 class Comparison:
     """Compares the CIBs of all nodes with each other and with the acknowledged changes."""
 
-    def __init__(self, nodes: Nodes, acknowledged: set[str]) -> None:
+    def __init__(self, nodes: Namespaces, acknowledged: set[str]) -> None:
         self.nodes = nodes
         self.acknowledged = acknowledged
-        self.missing = ""  # what the last comparison did not find
+        self.asked, self.found = "", acknowledged  # the last node that was compared, and its ids
 
     def cibs_are_alike(self) -> bool:
-        self.missing = ""
         digests = set()
         for node in self.nodes.names:
             root = self.nodes.ask(node, "cib", "<query section='configuration'/>")
             if root is None:
+                self.found = self.acknowledged
                 return False
-            lost = sorted(self.acknowledged - {pair.get("id") for pair in root.iter("nvpair")})
-            if lost:
-                self.missing = f"{node} has lost {', '.join(lost[:5])}"
+            self.asked, self.found = node, {str(pair.get("id")) for pair in root.iter("nvpair")}
+            if self.acknowledged - self.found:
                 return False
             digests.add(ET.canonicalize(ET.tostring(root, encoding="unicode"), strip_text=True))
         return len(digests) == 1
 
 
-def histories_are_alike(nodes: Nodes) -> bool:
+def histories_are_alike(nodes: Namespaces) -> bool:
     histories = set()
     for node in nodes.names:
         answer = nodes.ask(node, "fencer", "<fence-history/>")
@@ -86,7 +90,7 @@ def histories_are_alike(nodes: Nodes) -> bool:
     return len(histories) == 1
 
 
-def check_traces(nodes: Nodes) -> None:
+def check_traces(nodes: Namespaces) -> None:
     """Checks the traces of all nodes as one, and against the specifications."""
     folders = [f"{LAB}/nodes/{node}/var/lib/pacemaker/systole/trace" for node in nodes.names]
     record = ["record", "-o", f"{WITNESS}/trace.ndjson", *folders]

@@ -5,13 +5,14 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-from campaign import device_faults, processes
+from campaign import device_faults
 from campaign.actions import Actions, Undo, nothing
 from campaign.faults import fill_disk, mute, protect_disk
-from campaign.lab import WITNESS
-from campaign.processes import COROSYNC
 from campaign.switchboard import Trouble
 from campaign.wiring import UNITS
+from harness import daemons
+from harness.daemons import COROSYNC
+from harness.namespaces import WITNESS
 
 
 class Sickness(NamedTuple):
@@ -38,7 +39,7 @@ def disk_hangs(on: Actions, node: str, draw: random.Random) -> Sickness:
 
     def keep() -> None:
         with disk.lock:
-            if processes.find(on.nodes, node, "executor"):  # the node has booted
+            if daemons.find(on.nodes, node, "executor"):  # the node has booted
                 disk.freeze()
 
     on.mark(f"the disk of {node} hangs")
@@ -59,7 +60,7 @@ def disk_stays_read_only(on: Actions, node: str, draw: random.Random) -> Sicknes
 
 def stays_paused(on: Actions, node: str, name: str) -> Sickness:
     def keep() -> None:
-        processes.send(processes.find(on.nodes, node, name), signal.SIGSTOP)
+        daemons.send(daemons.find(on.nodes, node, name), signal.SIGSTOP)
 
     return Sickness(on.pause(node, name), keep)
 
@@ -71,13 +72,13 @@ def corosync_stays_paused(on: Actions, node: str, draw: random.Random) -> Sickne
 
 @lasting
 def daemon_stays_paused(on: Actions, node: str, draw: random.Random) -> Sickness:
-    return stays_paused(on, node, draw.choice(processes.ROLES))
+    return stays_paused(on, node, draw.choice(daemons.ROLES))
 
 
 @lasting
 def daemon_cannot_start(on: Actions, node: str, draw: random.Random) -> Sickness:
     """A folder stands in the place of the daemon's socket."""
-    role = draw.choice(processes.ROLES[:-1])
+    role = draw.choice(daemons.ROLES[:-1])
     socket = f"/run/systole/{role}.sock"
     seen: set[int] = set()
 
@@ -86,8 +87,8 @@ def daemon_cannot_start(on: Actions, node: str, draw: random.Random) -> Sickness
             on.shell(node, f"rm -f {socket}; mkdir -p {socket}/content")
 
     def successor_has_ended() -> bool:
-        seen.update(processes.find(on.nodes, node, role))
-        return any(map(processes.has_ended, seen))
+        seen.update(daemons.find(on.nodes, node, role))
+        return any(map(daemons.has_ended, seen))
 
     on.mark(f"the {role} of {node} cannot start")
     keep()

@@ -7,11 +7,14 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Protocol, TypeVar
 
-from campaign.lab import LAB, Failure
+from harness.namespaces import LAB
+from harness.waiting import Failure
 
 
 class Site(Protocol):
-    names: list[str]
+    @property
+    def names(self) -> list[str]:
+        """The nodes."""
 
     def down(self) -> None:
         """Switches the nodes off."""

@@ -7,9 +7,10 @@ from contextlib import contextmanager
 
 from campaign import cluster
 from campaign.actions import Actions
-from campaign.lab import RESOURCES, wait_until
 from campaign.lasting_faults import LASTING, Sickness
 from campaign.plan import Planned
+from harness.waiting import wait_until
+from harness.witness import RESOURCES
 
 GUARANTEE = "served"
 RENEWAL_SECONDS = 0.2

@@ -11,8 +11,8 @@ import time
 from dataclasses import dataclass
 
 from campaign.equipment import Equipment
-from campaign.lab import POWER_SOCKET
 from campaign.wiring import DEVICES, Plug
+from harness.namespaces import POWER_SOCKET
 
 ORDERS = ("on", "off", "reboot")
 

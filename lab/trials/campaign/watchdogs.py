@@ -4,15 +4,14 @@ import threading
 from pathlib import Path
 
 from campaign.equipment import Equipment
-from campaign.lab import LAB, WITNESS
-from campaign.nodes import Nodes
-from campaign.pipes import watch_pipe
 from campaign.wiring import BOARD, Plug
+from harness.namespaces import LAB, WITNESS, Namespaces
+from harness.pipes import watch_pipe
 
 TIMEOUT_SECONDS = 15
 
 
-def install(nodes: Nodes, equipment: Equipment) -> None:
+def install(nodes: Namespaces, equipment: Equipment) -> None:
     """Has to be called before the nodes boot."""
     with open(f"{LAB}/stack/stack.env", "a") as settings:
         settings.write(f"SYSTOLE_ELEMENTS=\"<supervision watchdog='{WITNESS}/$(hostname).watchdog'"
@@ -22,7 +21,7 @@ def install(nodes: Nodes, equipment: Equipment) -> None:
         threading.Thread(target=watch, args=(nodes, node, equipment), daemon=True).start()
 
 
-def watch(nodes: Nodes, node: str, equipment: Equipment) -> None:
+def watch(nodes: Namespaces, node: str, equipment: Equipment) -> None:
     """Runs until the process ends. It also boots a node that has crashed while it was armed."""
     boot = None
 

@@ -1,50 +1,35 @@
 """A cluster with the service `db`, its equipment, and an observer of where the service runs."""
 import os
-import select
-import subprocess
 import threading
-import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 
-from campaign.lab import LAB, Failure, lab, run
-from services.cluster import Cluster, must
+from harness.cluster import Cluster
+from harness.commands import must, run
+from harness.namespaces import LAB, Namespaces, lab
+from harness.pipes import watch_pipe
+from harness.promises import Observer
+from harness.waiting import Failure, comes_true, wait_until
 
 STACK = Path(LAB, "stack")
 DISK = STACK / "disk"
 WATCHDOG_SECONDS = 15
+PAUSE = 0.5
 DB = ("<primitive id='db' class='ocf' provider='lab' type='Held'><operations>"
       "<op id='db-monitor' name='monitor' interval='5s' timeout='30s'/></operations></primitive>")
 
 
-def comes_true(condition: Callable[[], object], seconds: float) -> bool:
-    end = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() > end:
-            return False
-        time.sleep(0.5)
-    return True
-
-
-class Site(Cluster):
+class Site(Cluster[Namespaces]):
     def __init__(self) -> None:
-        super().__init__(0)
-        self.begun = time.monotonic()
-        self.seconds_twice = 0.0
+        super().__init__(Namespaces())
         self.device = ""  # of the one node with a disk of its own
-        self.over = threading.Event()
+        self.seen: tuple[list[str], list[str]] | None = None
+        self.observer = Observer(self.runs_twice, 0.1)
         self.settings = (STACK / "stack.env").read_text()
-
-    def note(self, text: str) -> None:
-        print(f"{time.monotonic() - self.begun:6.1f} s  {text}", flush=True)
 
     def do(self, node: str, command: str) -> None:
         self.note(f"{node}# {command}")
         self.script(node, command)
-
-    def switch(self, verb: str, node: str) -> None:
-        self.note(f"{verb} {node}")
-        must(f"{LAB}/cluster.sh", verb, node)
 
     def holders(self) -> list[str]:
         return [node for node in self.up() if Path(LAB, "nodes", node, "state/db").exists()]
@@ -60,15 +45,12 @@ class Site(Cluster):
 
     def watchdog(self, node: str) -> None:
         """Unlike the campaign's watchdog, this one leaves the node off."""
-        pipe, armed = os.open(STACK / f"{node}.watchdog", os.O_RDWR), False
-        while not self.over.is_set():
-            if select.select([pipe], [], [], WATCHDOG_SECONDS)[0]:
-                armed = not os.read(pipe, 4096).endswith(b"V")
-            elif armed and not self.over.is_set():
-                armed = False
-                self.note(f"the watchdog of {node} was not fed for {WATCHDOG_SECONDS} s")
-                lab("off", node)
-        os.close(pipe)
+        def starved() -> None:
+            self.note(f"the watchdog of {node} was not fed for {WATCHDOG_SECONDS} s")
+            lab("off", node)
+
+        watch_pipe(STACK / f"{node}.watchdog", WATCHDOG_SECONDS, lambda: None, starved,
+                   self.observer.over)
 
     def add_disk(self, node: str) -> None:
         """Gives a node a file system for its state. Has to be called before `start`."""
@@ -81,13 +63,9 @@ class Site(Cluster):
 
     def start(self, count: int, db_on: str, resources: str = "", nodes: str = "") -> None:
         """Starts the nodes and the service. `resources` and `nodes` are more XML for the CIB."""
-        self.names = [f"node{number}" for number in range(1, count + 1)]
-        subprocess.run([f"{os.environ['LAB_FOLDER']}/cluster.sh", "up", str(count)], check=True,
-                       stdout=subprocess.DEVNULL,
-                       env=os.environ | {"LAB_INIT": "systemd", "LAB_TOKEN": "5000"})
-        threading.Thread(target=self.observe, daemon=True).start()
-        if not comes_true(self.all_joined, 300):
-            raise Failure("the nodes did not join")
+        self.backend.start(count, init="systemd", token=5000)
+        self.observer.thread.start()
+        wait_until(self.all_joined, 300, "the nodes to join", pause=PAUSE)
         if (STACK / "node1.watchdog").exists():
             self.do("node1", "crm_attribute -n fencing-watchdog-timeout -v 30s")
         else:
@@ -96,30 +74,26 @@ class Site(Cluster):
                       f"<configuration>{nodes}<resources>{resources}{DB}</resources><constraints>"
                       f"<rsc_location id='db-at' rsc='db' node='{db_on}' score='100'/>"
                       "</constraints></configuration>")
-        if not comes_true(lambda: self.holders() == [db_on], 120):
-            raise Failure("db did not start")
+        wait_until(lambda: self.holders() == [db_on], 120, "the start of db", pause=PAUSE)
         self.settle()
 
     def all_joined(self) -> bool:
-        status = self.status()
+        status = self.backend.status()
         return status is not None and len(self.names) == sum(
             state.get("join") == "member" for state in status.iter("node_state"))
 
-    def observe(self) -> None:
-        before, then = None, time.monotonic()
-        while not self.over.wait(0.1):
-            seen, now = (self.holders(), self.up()), time.monotonic()
-            if len(seen[0]) > 1:
-                self.seconds_twice += now - then
-            if seen != before:
-                self.note(f"db runs on {seen[0]}; {seen[1]} have power")
-            before, then = seen, now
+    def runs_twice(self) -> list[str]:
+        before, self.seen = self.seen, (self.holders(), self.up())
+        if self.seen != before:
+            self.note(f"db runs on {self.seen[0]}; {self.seen[1]} have power")
+        return ["db"] if len(self.seen[0]) > 1 else []
 
     def moves_from(self, lost: str, seconds: float) -> bool:
         """Whether db runs on another node in time. Fails if it has run on two."""
-        moved = comes_true(lambda: set(self.holders()) - {lost}, seconds)
-        if len(self.holders()) > 1 or self.seconds_twice:
-            raise Failure("db ran on two nodes")
+        moved = comes_true(lambda: set(self.holders()) - {lost}, seconds, PAUSE)
+        if len(self.holders()) > 1:
+            raise Failure("once: db runs on two nodes")
+        self.observer.check()
         return moved
 
     def expect_move(self, lost: str, seconds: float) -> None:
@@ -129,14 +103,13 @@ class Site(Cluster):
     def expect_restart(self, node: str, seconds: float) -> None:
         """Lets db crash on its node."""
         self.do(node, "rm /run/lab-state/db")
-        if not comes_true(self.holders, seconds):
-            raise Failure(f"db was not recovered within {seconds} s")
+        wait_until(self.holders, seconds, "the recovery of db", pause=PAUSE)
 
     def down(self) -> None:
-        self.over.set()
+        self.observer.over.set()
         if self.device:
             run("fsfreeze", "--unfreeze", str(DISK))  # fails if the disk is not frozen
-        lab("down")
+        self.backend.down()
         if self.device:
             must("umount", str(DISK))
             must("losetup", "--detach", self.device)

@@ -3,9 +3,10 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
-from campaign.lab import LAB, Failure
-from lasting.site import DISK, Site, comes_true
-from services.cluster import expect, must
+from harness.commands import must
+from harness.namespaces import LAB
+from harness.waiting import Failure, comes_true, expect, wait_until
+from lasting.site import DISK, PAUSE, Site
 
 TRIALS: dict[str, Callable[[Site], None]] = {}
 THREE = ("node1", "node2", "node3")
@@ -71,8 +72,8 @@ def executor_cannot_start(site: Site) -> None:
     site.do("node3", "cd /run/systole; rm executor.sock; mkdir -p executor.sock/content;"
                      " kill -KILL $(cut -d' ' -f1 executor.sock.lock)")
     log = Path(LAB, "nodes/node3/var/log/pacemaker/systole/supervisor.log")
-    if not comes_true(lambda: log.read_text().count("ended: exit status") >= 5, 60):
-        raise Failure("effect: the executor has not failed five times")
+    wait_until(lambda: log.read_text().count("ended: exit status") >= 5, 60,
+               "the executor to fail five times", "effect", pause=PAUSE)
     site.expect_restart("node1", 300)
 
 
@@ -83,8 +84,8 @@ def disk_turns_read_only(site: Site) -> None:
     site.start(3, db_on="node3")
     site.note("the disk of node3 is read-only")
     Path("/sys/fs/ext4", os.path.basename(site.device), "trigger_fs_error").write_text("trial")
-    if not comes_true(lambda: site.exec("node3", "touch", "/var/lib/pacemaker/x").returncode, 30):
-        raise Failure("effect: the disk still takes writes")
+    wait_until(lambda: site.exec("node3", "touch", "/var/lib/pacemaker/x").returncode, 30,
+               "the disk to refuse writes", "effect", pause=PAUSE)
     site.expect_restart("node3", 80)
 
 
@@ -97,7 +98,7 @@ def stop_with_a_systemd_resource(site: Site) -> None:
     site.add("", "<rsc_location id='unit-at' rsc='unit' node='node2' score='INFINITY'/>")
     site.settle()
     expect(site.script("node2", "systemctl is-active lab-demo").strip(), "active", "the unit")
-    boot = site.pid("node2")
+    boot = site.backend.pid("node2")
     site.do("node2", "systemctl stop systole")
-    if comes_true(lambda: site.pid("node2") != boot, 15):
+    if comes_true(lambda: site.backend.pid("node2") != boot, 15, PAUSE):
         raise Failure("node2 was fenced")

@@ -3,7 +3,8 @@ import json
 import shlex
 from typing import Any
 
-from machines.nodes import Failure, Node
+from harness.debian import Node
+from harness.waiting import Failure
 
 PAGES = ["/", "/services/unit", "/nodes/{node}", "/incidents", "/what-if", "/resilience",
          "/configuration", "/parts/events", "/metrics"]

@@ -2,9 +2,12 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-from machines.cluster import Cluster, table
-from machines.nodes import TOP, Failure, Machines, Node
-from machines.software import debian_archive
+from harness.commands import TOP
+from harness.debian import Machines, Node
+from harness.machines import table
+from harness.software import debian_archive
+from harness.waiting import Failure
+from harness.web_cluster import WebCluster
 from machines.pages import debian_packages, read_blocks, run_blocks
 from machines.shop import Shop, install_shop
 
@@ -22,8 +25,7 @@ class Office(Shop):
 
     def __init__(self, hardware: Machines, debian: Path) -> None:
         hardware.start(debian, [])
-        Cluster.__init__(self, hardware.nodes, units="nginx")
-        self.hardware = hardware
+        WebCluster.__init__(self, hardware, units="nginx")
         self.debian = debian
         self.name_machines(self.machines)
         self.use(3)
@@ -39,7 +41,7 @@ class Office(Shop):
 
     def wipe(self, nodes: Sequence[Node], files: Sequence[Path] = ()) -> None:
         """Replaces machines by freshly installed ones, with files in root's home."""
-        self.hardware.wipe(nodes, self.debian, files)
+        self.backend.wipe(nodes, self.debian, files)
         self.name_machines(nodes)
 
     def follow(self, page: str, *sections: str) -> None:

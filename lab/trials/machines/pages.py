@@ -11,7 +11,9 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from machines.nodes import COMMAND_SECONDS, TOP, Failure, Node, call, say
+from harness.commands import COMMAND_SECONDS, TOP, call, say
+from harness.debian import Node
+from harness.waiting import Failure, comes_true
 
 SOURCES = "the machine with the sources"
 EXPECTED_SECONDS = 300  # a boot takes long on a busy machine
@@ -68,7 +70,7 @@ def follow(block: Block, nodes: Sequence[Node]) -> None:
     chosen = [node for node in nodes if node.name in words or block.place == "every node"]
     if not chosen:
         raise Failure(f"there is no '{block.place}'")
-    end = time.monotonic() + EXPECTED_SECONDS
+    outputs: list[str] = []
 
     def run(node: Node) -> str:
         try:
@@ -78,15 +80,16 @@ def follow(block: Block, nodes: Sequence[Node]) -> None:
                 raise
             return str(e)
 
-    while True:
+    def missing() -> list[str]:
+        return [line for output in outputs for line in missing_lines(block.expected, output)]
+
+    def prints_all() -> bool:
         with ThreadPoolExecutor() as pool:
-            outputs = list(pool.map(run, chosen))
-        missing = [line for output in outputs for line in missing_lines(block.expected, output)]
-        if not missing:
-            return
-        if time.monotonic() > end:
-            raise Failure("\n".join(["it did not print:", *missing, "but:", *outputs]))
-        time.sleep(0.2)
+            outputs[:] = pool.map(run, chosen)
+        return not missing()
+
+    if not comes_true(prints_all, EXPECTED_SECONDS, 0.2):
+        raise Failure("\n".join(["it did not print:", *missing(), "but:", *outputs]))
 
 
 def run_blocks(blocks: Sequence[Block], nodes: Sequence[Node]) -> None:

@@ -1,9 +1,10 @@
 """The pieces of work of lab/trials/routine. Each begins and ends with a healthy cluster."""
 from collections.abc import Callable
 
-from machines.nodes import Failure, Node
+from harness.debian import Node
+from harness.waiting import Failure
+from harness.web_cluster import INSTALL, primitive
 from machines.shop import LEDGER, WEB_GROUP, Shop
-from machines.cluster import INSTALL, primitive
 
 STEPS: dict[str, Callable[[Shop], None]] = {}
 RECONFIGURE = "dpkg-reconfigure --frontend=noninteractive"  # runs the scripts of an upgrade

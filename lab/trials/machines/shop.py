@@ -1,12 +1,15 @@
 """The cluster of lab/trials/routine, and the checks around each piece of work."""
 import shutil
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-from machines.nodes import NODE_TOOL, TOP, Failure, Node, call, unpack
-from machines.cluster import INSTALL, WEB, Cluster, primitive
+from harness.commands import TOP, call
+from harness.debian import NODE_TOOL, Machines, Node, unpack
+from harness.promises import Event, holders
+from harness.waiting import Failure
+from harness.web_cluster import INSTALL, WEB, WebCluster, primitive
 
 NEEDED = "corosync, libvotequorum8, pcs, resource-agents, fence-agents, ipmitool, nginx-light"
 UNWANTED = "pacemaker, pacemaker-cli-utils"
@@ -47,12 +50,12 @@ class Entry(NamedTuple):
     node: str
 
 
-class Shop(Cluster):
+class Shop(WebCluster):
     """A group of an address, a unit and a resource with a secret, and a promotable clone."""
 
-    def __init__(self, machines: Sequence[Node], size: int) -> None:
+    def __init__(self, machines: Machines, size: int) -> None:
         super().__init__(machines, units="nginx corosync pcsd")
-        self.nodes = machines[:size]
+        self.nodes = self.machines[:size]
         self.form("corosync systole")
         self.create("<group id='web'>" + primitive("address", "ocf:heartbeat:IPaddr2", ip=WEB)
                     + primitive("server", "systemd:nginx", monitor="2s")
@@ -73,15 +76,10 @@ class Shop(Cluster):
 
     def holders(self) -> dict[str, str]:
         """The node of each resource that may run once; for db, of its promoted instance."""
-        holders: dict[str, str] = {}
-        for entry in self.ledger():
-            begins, ends = ("promote", "demote") if entry.resource == "db" else ("start", "stop")
-            if entry.change == begins:
-                if holders.setdefault(entry.resource, entry.node) != entry.node:
-                    raise Failure(f"{entry} while it is on {holders[entry.resource]}")
-            elif entry.change == ends and holders.get(entry.resource) == entry.node:
-                del holders[entry.resource]
-        return holders
+        roles = {"promote": "start", "demote": "stop"}
+        return holders(
+            Event(at, node, roles.get(change, "") if resource == "db" else change, resource)
+            for at, resource, change, node in self.ledger())
 
     def holder(self, resource: str) -> Node:
         name = self.holders().get(resource)

@@ -1,6 +1,6 @@
 """From Debian's Pacemaker to Systole and back. No request fails and no resource restarts."""
-from machines.nodes import Failure
-from machines.cluster import INSTALL, Cluster, primitive
+from harness.waiting import Failure
+from harness.web_cluster import INSTALL, WebCluster, primitive
 
 STEPS = ("freeze", "stop", "prepare", "start", "load", "compare", "thaw")
 # It changes with each start, stop, promotion and demotion.
@@ -9,7 +9,7 @@ TRACES = ("cat /run/nginx.pid 2>&1 || true; systemctl show -P MainPID worker;"
 KILL_CORE = "kill -9 $(cut -d' ' -f1 /run/systole/controller.sock.lock)"
 
 
-def configure(cluster: Cluster) -> None:
+def configure(cluster: WebCluster) -> None:
     """Resources that depend on all that has to be carried over."""
     cluster.each("printf '[Service]\\nExecStart=sleep infinity' "
                  ">/etc/systemd/system/worker.service; systemctl daemon-reload")
@@ -29,13 +29,13 @@ def configure(cluster: Cluster) -> None:
     expect_state(cluster)
 
 
-def expect_state(cluster: Cluster) -> None:
+def expect_state(cluster: WebCluster) -> None:
     cluster.expect("crm_ticket -t here -G granted; attrd_updater -Q -N node2 -n color;"
                    "crm_failcount -G -r site -N node3; cibsecret get site passwd",
                    "true", "dark blue", "value=2", "swordfish")
 
 
-def hand_over(cluster: Cluster, direction: str, kills: bool) -> None:
+def hand_over(cluster: WebCluster, direction: str, kills: bool) -> None:
     command = f"systole takeover --{direction}"
     before = cluster.each(TRACES)
     with cluster.load(command + (", killed in each step" if kills else ""), allowed_outage=0):
@@ -51,7 +51,7 @@ def hand_over(cluster: Cluster, direction: str, kills: bool) -> None:
     expect_state(cluster)
 
 
-def expect_refusal_without_agent(cluster: Cluster) -> None:
+def expect_refusal_without_agent(cluster: WebCluster) -> None:
     """Systole is told to look for fence agents in an empty folder."""
     cluster.each("printf %s '<systole cluster=\"c\" node=\"'$(uname -n)'\">"
                  "<engine type=\"corosync\"/><agents ocf=\"/usr/lib/ocf\" fence=\"/srv\"/>"
@@ -60,7 +60,7 @@ def expect_refusal_without_agent(cluster: Cluster) -> None:
     cluster.each("rm /etc/systole/systole.xml")
 
 
-def daily_commands(cluster: Cluster) -> None:
+def daily_commands(cluster: WebCluster) -> None:
     """What needs real nodes: ssh, systemd and its journal."""
     cluster.run("crm_resource --fail -r worker; crm_resource --wait")
     cluster.expect("systole timeline", "plans: Recover worker", "worker_start_0", "@node3")
@@ -80,7 +80,7 @@ def daily_commands(cluster: Cluster) -> None:
                    "controller@node1: view")
 
 
-def run(cluster: Cluster, rounds: list[bool]) -> None:
+def run(cluster: WebCluster, rounds: list[bool]) -> None:
     cluster.each(f"{INSTALL} ./new.deb")
     cluster.start("pacemaker")
     cluster.each("rm /etc/systole/systole.xml")

@@ -1,5 +1,5 @@
 """A rolling update from the last release, and the rest of the life of both packages."""
-from machines.cluster import INSTALL, Cluster
+from harness.web_cluster import INSTALL, WebCluster
 
 UPDATE = "systole cluster update --with new.deb"
 STEPS = ("node2: copying", "node2: draining", "node2: installing", "node3: returning")
@@ -9,7 +9,7 @@ NOTHING_LEFT = ("test ! -e /usr/lib/systole; test ! -L /usr/sbin/crm_mon;"
                 "test -z \"$(dpkg-divert --list systole; pgrep -f 'Systole[d]')\"")
 
 
-def run(cluster: Cluster, rounds: list[bool]) -> None:
+def run(cluster: WebCluster, rounds: list[bool]) -> None:
     build = cluster.run("dpkg-deb -x new.deb new; cat new/usr/lib/systole/build-id").strip()
     # Beside Pacemaker, the package would leave the commands to it.
     cluster.each("systemctl disable --now pacemaker;"

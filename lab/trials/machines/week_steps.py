@@ -3,8 +3,8 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 
-from machines.cluster import WEB
-from machines.nodes import Failure
+from harness.waiting import Failure
+from harness.web_cluster import WEB
 from machines.office import Office
 from machines.shop import LEDGER, WEB_GROUP
 
@@ -177,14 +177,14 @@ def backup(office: Office) -> None:
         office.run("systole options set batch-limit=7; cibsecret set app token second-secret")
         office.follow("backup", "Restore a running cluster")
     check_restored(office, before)
-    saved = shutil.copy(office.nodes[0].tree / "root/shop.tar.gz", office.hardware.work)
+    saved = shutil.copy(office.nodes[0].tree / "root/shop.tar.gz", office.backend.work)
     office.wipe(office.nodes, [Path(saved)])
     office.follow("backup", "Restore lost nodes")
     office.settle()
     check_restored(office, before)
     starts = sorted(entry.resource for entry in office.ledger()
                     if entry.change == "start" and entry.node != "node4")
-    if starts != sorted([*WEB_GROUP, "db", "db", "db"]) or office.power_cuts():
+    if starts != sorted([*WEB_GROUP, "db", "db", "db"]) or office.backend.power_cuts():
         raise Failure(f"a node was fenced, or the restore has started {starts}")
 
 
@@ -249,5 +249,5 @@ def uninstall(office: Office) -> None:
     office.follow("uninstall", "Stop the cluster", "Remove the package")
     office.each("! pgrep 'java|corosync$|nginx' && ! grep -rs first-secret /etc /var/lib/systole"
                 " && ! ls -d /usr/lib/systole && ! ls /var/lib/pacemaker/cib/cib.xml")
-    if office.power_cuts() or office.holders():
+    if office.backend.power_cuts() or office.holders():
         raise Failure(f"a node was fenced, or these still run: {office.holders()}")

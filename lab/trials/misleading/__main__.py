@@ -6,7 +6,7 @@ from collections import Counter
 from random import Random
 
 from campaign import evidence
-from campaign.lab import Failure
+from harness.waiting import Failure
 from misleading.site import Site
 from misleading.trials import TRIALS, WEIGHTS
 
@@ -46,7 +46,7 @@ def main() -> int:
         for number, name in enumerate(plan):
             run(site, name, Random(f"{options.seed} {number}"))
     except Failure as failure:
-        evidence.leave(options.logs, site, [], [], str(failure))
+        evidence.leave(options.logs, site.backend, [], [], str(failure))
         print(f"FAILS with --seed {options.seed}: {failure}; the logs are in {options.logs}")
         return 1
     print(f"no mistake in {len(plan)} trials:",

@@ -7,36 +7,37 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from campaign import network, processes
-from campaign.lab import WITNESS, Failure, wait_until
+from harness import daemons, network
+from harness.namespaces import WITNESS
+from harness.waiting import Failure, wait_until
 from misleading.site import Site
 
-WHOLE_NODE = (processes.COROSYNC, processes.ALL_DAEMONS)
+WHOLE_NODE = (daemons.COROSYNC, daemons.ALL_DAEMONS)
 
 
 def cut_power(site: Site, node: str) -> None:
-    pid = site.pid(node)
+    pid = site.backend.pid(node)
     if pid is None:
         raise Failure(f"effect: {node} is off already")
     os.kill(pid, signal.SIGKILL)
     with open(f"{WITNESS}/kills", "a") as kills:
         kills.write(f"{time.time()} {node}\n")
-    wait_until(lambda: site.pid(node) != pid, 10, f"the end of {node}", "effect")
+    wait_until(lambda: site.backend.pid(node) != pid, 10, f"the end of {node}", "effect")
 
 
 @contextmanager
 def paused(site: Site, node: str, parts: tuple[str, ...], seconds: float = 0) -> Iterator[None]:
     """Lasts until the block ends, and at least so many seconds."""
-    pids = [pid for part in parts for pid in processes.find(site, node, part)]
+    pids = [pid for part in parts for pid in daemons.find(site.backend, node, part)]
     end = time.monotonic() + seconds
-    processes.send(pids, signal.SIGSTOP)
+    daemons.send(pids, signal.SIGSTOP)
     try:
-        wait_until(lambda: bool(pids) and all(map(processes.is_paused, pids)), 2,
+        wait_until(lambda: bool(pids) and all(map(daemons.is_paused, pids)), 2,
                    f"the pause of {node}", "effect")
         yield
         time.sleep(max(0, end - time.monotonic()))
     finally:
-        processes.send(pids, signal.SIGCONT)
+        daemons.send(pids, signal.SIGCONT)
 
 
 @contextmanager

@@ -1,45 +1,38 @@
 """A cluster with recovery on evidence, and the records by which a trial is judged."""
-import os
 import re
-import shutil
 import time
 from datetime import datetime
 from pathlib import Path
 
-from campaign import witness
-from campaign.corosync_log import ring_times
-from campaign.lab import LAB, POWER_LOG, RESOURCES, WITNESS, Failure, wait_until
-from services.cluster import Cluster, must
-from services.configuration import pairs
+from harness.cluster import Cluster
+from harness.configuration import device
+from harness.corosync_log import ring_times
+from harness.namespaces import LAB, POWER_LOG, WITNESS, Namespaces
+from harness.waiting import Failure, wait_until
+from harness.witness import RESOURCES, begin_record, check_witnesses, current_spans
 
 TOKEN_SECONDS = 5
 ALL_ANSWER = "heartbeats arrive from all of"
 
 
-class Site(Cluster):
+class Site(Cluster[Namespaces]):
     def __init__(self, count: int) -> None:
-        super().__init__(count)
+        super().__init__(Namespaces(count))
         self.offsets: dict[Path, int] = {}
         self.settings = ""
 
     def start(self) -> None:
-        shutil.rmtree(WITNESS, ignore_errors=True)
-        os.makedirs(WITNESS)
-        for name in ("log", "kills", "queries"):
-            Path(WITNESS, name).touch()
+        begin_record("queries")
         self.set_device("honest")
-        must("env", f"LAB_TOKEN={TOKEN_SECONDS}000", "LAB_BOOT_DELAY=1.5",
-             f"{os.environ['LAB_FOLDER']}/cluster.sh", "up", str(len(self.names)))
+        self.backend.start(len(self.names), token=TOKEN_SECONDS * 1000, boot_delay=1.5)
         self.wait_until_online()
-        self.must("node1", "crm_attribute", "-n", "fencing-hold-limit", "-v", "0")
-        self.add("<primitive id='power' class='stonith' type='fence_unreliable'>"
-                 + pairs("instance_attributes", "power", {"pcmk_host_list": " ".join(self.names)})
-                 + "</primitive>"
+        self.option("fencing-hold-limit", "0")
+        self.add(device("fence_unreliable", self.names)
                  + "".join(f"<primitive id='{name}' class='ocf' provider='lab' type='Witness'/>"
                            for name in RESOURCES), "")
         self.settings = self.totem("node1")
         for value in ("false", "true", "false", "true"):
-            self.must("node1", "crm_attribute", "-n", "recovery-on-evidence", "-v", value)
+            self.option("recovery-on-evidence", value)
             wait_until(lambda: all((":5404 " in self.must(node, "ss", "-uan")) == (value == "true")
                                    for node in self.names), 30, f"the sockets to follow {value}")
         self.rest()
@@ -105,7 +98,7 @@ class Site(Cluster):
         self.wait_until_online()
         self.settle()
         wait_until(lambda: all(map(self.has_heartbeats, self.names)), 30, "all heartbeats")
-        wait_until(lambda: all(len(self.places(name)) == 1 for name in RESOURCES), 60,
+        wait_until(lambda: all(len(self.backend.places(name)) == 1 for name in RESOURCES), 60,
                    "all resources to run")
 
     def judge(self, lost: set[str]) -> None:
@@ -116,7 +109,7 @@ class Site(Cluster):
         if left != lost or self.fenced() != lost:
             raise Failure(f"healthy: {sorted(lost)} were lost, but {sorted(left)} left the ring"
                           f" and {sorted(self.fenced())} were fenced")
-        witness.check_once(witness.current_spans([]))
+        check_witnesses(current_spans([]))
         for node in healthy:
             wait_until(lambda: self.totem(node) == self.settings, 10,
                        f"Corosync's own timeouts on {node}")

@@ -7,8 +7,8 @@ import time
 from collections.abc import Callable
 from random import Random
 
-from campaign import processes
-from campaign.lab import wait_until
+from harness import daemons
+from harness.waiting import wait_until
 from misleading.faults import WHOLE_NODE, cut_power, paused, saturated, without_heartbeats
 from misleading.site import TOKEN_SECONDS, Site
 
@@ -63,7 +63,7 @@ def second_slow(site: Site, node: str, draw: Random) -> set[str]:
     slow = draw.choice([name for name in site.names if name != node])
     cut_power(site, node)
     time.sleep(draw.uniform(0, 0.55))
-    with paused(site, slow, draw.choice([WHOLE_NODE, (processes.COROSYNC,)]), pause_length(draw)):
+    with paused(site, slow, draw.choice([WHOLE_NODE, (daemons.COROSYNC,)]), pause_length(draw)):
         return {node}
 
 
@@ -87,13 +87,13 @@ def wrong_off_paused(site: Site, node: str, _: Random) -> set[str]:
 def fencer_killed(site: Site, node: str, _: Random) -> set[str]:
     """A paused Corosync holds the fencer while its own consensus time is raised."""
     first, second, *_rest = (name for name in site.names if name != node)
-    fencers = processes.find(site, first, "fencer")
-    with paused(site, second, (processes.COROSYNC,)):
+    fencers = daemons.find(site.backend, first, "fencer")
+    with paused(site, second, (daemons.COROSYNC,)):
         cut_power(site, node)
         wait_until(lambda: site.totem(first) != site.settings, LONGEST_PAUSE,
                    f"a longer consensus time on {first}", "effect")
-        processes.send(fencers, signal.SIGKILL)
-        wait_until(lambda: bool(fencers) and all(map(processes.has_ended, fencers)), 2,
+        daemons.send(fencers, signal.SIGKILL)
+        wait_until(lambda: bool(fencers) and all(map(daemons.has_ended, fencers)), 2,
                    f"the end of the fencer of {first}", "effect")
     return {node}
 

@@ -1,8 +1,10 @@
 """A third machine decides: between two nodes as a quorum device, or between two sites for booth."""
 import time
 
-from machines.cluster import primitive
-from machines.nodes import Failure, Node, call, say
+from harness.commands import call, say
+from harness.debian import Node
+from harness.waiting import Failure
+from harness.web_cluster import primitive
 from neighbourhood.site import REPLACE_PACEMAKER, Site, wait
 
 BOOTH = """site = 192.0.2.11
@@ -51,7 +53,7 @@ def quorum_device(site: Site) -> None:
     site.serves()
     lost.await_boot()
     site.settle()
-    if site.power_cuts() != 1:
+    if site.backend.power_cuts() != 1:
         raise Failure("the node without the arbiter's vote has fenced the other one")
 
     site.nodes[1].run("pcs cluster stop --force")

@@ -2,8 +2,9 @@
 import shutil
 from pathlib import Path
 
-from machines.nodes import NODE_TOOL, TOP, call, unpack
-from machines.software import debian_archive, make_packages
+from harness.commands import TOP, call
+from harness.debian import NODE_TOOL, unpack
+from harness.software import debian_archive, make_packages
 from machines.shop import NEEDED, UNWANTED
 
 NEIGHBOURS = ("pacemaker, pacemaker-cli-utils, pcs, crmsh, fping, resource-agents,"

@@ -1,7 +1,8 @@
 """A takeover of a cluster that pcs has made, with Linux-HA's plugin for IPMI, a quorum device, a
 remote node, a guest and a bundle."""
-from machines.cluster import INSTALL, primitive
-from machines.nodes import Failure, Node
+from harness.debian import Node
+from harness.waiting import Failure
+from harness.web_cluster import INSTALL, primitive
 from neighbourhood.arbiters import add_quorum_device
 from neighbourhood.site import Site
 
@@ -90,12 +91,13 @@ def run(site: Site) -> None:
     site.hand_over("go", TRACES)
     site.expect(f"attrd_updater -Q -N {far.name} -n color", "blue")
 
-    host, cuts, server = site.place(far.name), site.power_cuts(), far.run("cat /run/nginx.pid")
+    host, cuts = site.place(far.name), site.backend.power_cuts()
+    server = far.run("cat /run/nginx.pid")
     site.lose(host)
     site.until(f"stonith_admin --history {host.name} | grep successful")
     host.await_boot()
     expect_everything(site, far, guest)
-    if site.power_cuts() != cuts + 1 or far.run("cat /run/nginx.pid") != server:
+    if site.backend.power_cuts() != cuts + 1 or far.run("cat /run/nginx.pid") != server:
         raise Failure("the loss of the connection's host has disturbed another node")
     site.run("crm_resource --cleanup; crm_resource --wait")
     site.hand_over("back", TRACES)

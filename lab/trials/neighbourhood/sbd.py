@@ -4,9 +4,11 @@ import re
 import threading
 from contextlib import ExitStack
 
-from campaign.pipes import watch_pipe
-from machines.cluster import WEB, primitive
-from machines.nodes import Failure, Node, call
+from harness.commands import call
+from harness.debian import Node
+from harness.pipes import watch_pipe
+from harness.waiting import Failure
+from harness.web_cluster import WEB, primitive
 from neighbourhood.site import Site
 
 # The daemon stays in its node's cgroup, and gets no real-time priority on this machine.

@@ -2,32 +2,26 @@
 import time
 from collections.abc import Callable, Sequence
 
-from machines.cluster import INSTALL, WEB, Cluster
-from machines.nodes import Failure, Node, call, say
+from harness.commands import call, say
+from harness.debian import Machines, Node
+from harness.waiting import Failure, wait_until
+from harness.web_cluster import INSTALL, WEB, WebCluster
 
 LIMIT_SECONDS = 180
 REPLACE_PACEMAKER = f"{INSTALL} ./systole-pacemaker.deb"
 
 
 def wait(condition: Callable[[], bool], what: str) -> None:
-    end = time.monotonic() + LIMIT_SECONDS
-    while not condition():
-        if time.monotonic() > end:
-            raise Failure(f"after {LIMIT_SECONDS} s there is still no {what}")
-        time.sleep(0.2)
+    wait_until(condition, LIMIT_SECONDS, f"the {what}", pause=0.2)
 
 
-def is_off(node: Node) -> bool:
-    return node.power("status").endswith("off")
-
-
-class Site(Cluster):
-    def __init__(self, machines: Sequence[Node]) -> None:
+class Site(WebCluster):
+    def __init__(self, machines: Machines) -> None:
         super().__init__(machines, units="nginx")
 
     def use(self, nodes: Sequence[Node]) -> None:
         """These machines are the cluster, and commands run on the first."""
-        self.nodes, self.run = nodes, nodes[0].run
+        self.nodes, self.asked = nodes, nodes[0].name
 
     def authorise(self, nodes: Sequence[Node]) -> None:
         for node in nodes:
@@ -56,10 +50,10 @@ class Site(Cluster):
 
     def lose(self, node: Node) -> None:
         """Cuts a node off, and waits until the others have had it fenced."""
-        self.run = next(other for other in self.nodes if other is not node).run
+        self.asked = next(name for name in self.names if name != node.name)
         boot, begun = node.process, time.monotonic()
         node.cable("down")
-        wait(lambda: node.process is not boot or is_off(node), f"fencing of {node.name}")
+        wait(lambda: node.process is not boot or not node.is_on(), f"fencing of {node.name}")
         say(f"{node.name} was cut off, and fenced after {time.monotonic() - begun:.0f} s")
 
     def serves(self) -> None:
@@ -71,7 +65,7 @@ class Site(Cluster):
     def settle(self) -> None:
         self.await_members()
         self.run("crm_resource --wait --timeout=180s")
-        self.run = self.nodes[0].run
+        self.asked = self.names[0]
 
     def hand_over(self, direction: str, traces: str) -> None:
         """`traces` prints what changes when a resource is restarted."""

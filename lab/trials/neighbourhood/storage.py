@@ -2,8 +2,9 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from machines.cluster import primitive
-from machines.nodes import Failure, say
+from harness.commands import say
+from harness.waiting import Failure
+from harness.web_cluster import primitive
 from neighbourhood.site import Site
 
 TRACES = "cat /run/nginx.pid 2>&1 || true; pgrep dlm_controld; stat -c %Y /run/data"

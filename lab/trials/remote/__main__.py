@@ -5,7 +5,7 @@ import sys
 import time
 from collections.abc import Callable
 
-from campaign.lab import Failure
+from harness.waiting import Failure
 from remote import faults, features, guest, scale
 from remote.site import GUEST, REMOTE, Site
 

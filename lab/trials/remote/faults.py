@@ -2,10 +2,10 @@
 import os
 import time
 
-from campaign.lab import lab
+from harness.namespaces import lab
+from harness.waiting import expect
 from remote import guest
 from remote.site import Site
-from services.cluster import expect
 
 
 def resource_fails(site: Site, node: str) -> None:
@@ -30,7 +30,7 @@ def daemon_dies(site: Site, node: str, role: str) -> None:
     since, host, started = time.time(), site.host(node), site.started_at()
 
     def process() -> str | None:
-        pong = site.ask(host, role, "<ping/>")
+        pong = site.backend.ask(host, role, "<ping/>")
         return None if pong is None else pong.get("pid")
 
     first = process()

@@ -1,14 +1,14 @@
 """Tools on remote nodes, and a bundle."""
 import time
 
-from campaign.lab import lab
+from harness.configuration import pairs
+from harness.namespaces import lab
+from harness.waiting import expect
 from remote.site import REMOTE, Site, location, resource
-from services.cluster import expect
-from services.configuration import pairs
 
 
 def count(site: Site, path: str) -> int:
-    status = site.status()
+    status = site.backend.status()
     return 0 if status is None else len(status.findall(path))
 
 

@@ -3,10 +3,10 @@ import os
 import time
 from collections.abc import Callable
 
-from campaign.lab import LAB, lab
+from harness.configuration import pairs
+from harness.namespaces import LAB, lab
+from harness.waiting import expect
 from remote.site import GUEST, REMOTE, Site, location, resource
-from services.cluster import expect
-from services.configuration import pairs
 
 
 def hosts(site: Site) -> list[str]:
@@ -28,9 +28,9 @@ def add(site: Site) -> None:
 
 def recovers(site: Site, fault: Callable[[str], object], fences_host: bool = False) -> None:
     """After a fault on its host the machine boots again, and the connection is where it runs."""
-    since, host, boot = time.time(), hosts(site)[0], site.pid(GUEST)
+    since, host, boot = time.time(), hosts(site)[0], site.backend.pid(GUEST)
     fault(host)
-    site.wait(lambda: site.pid(GUEST) not in (None, boot), "the next boot of the guest")
+    site.wait(lambda: site.backend.pid(GUEST) not in (None, boot), "the next boot of the guest")
     site.heal()
     expect([site.host(GUEST)], hosts(site), "the host of the connection")
     expect(site.fenced(since), [host] * fences_host, "fenced")

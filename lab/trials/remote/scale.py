@@ -2,7 +2,7 @@
 import os
 import time
 
-from campaign.lab import LAB
+from harness.namespaces import LAB
 from remote.features import count
 from remote.site import Site, resource
 
@@ -15,9 +15,9 @@ def usage(site: Site) -> tuple[float, float]:
     seconds = megabytes = 0.0
     for node in site.names:
         for role in ("supervisor", "executor", "controller"):
-            pong = site.ask(node, role, "<ping/>")
+            pong = site.backend.ask(node, role, "<ping/>")
             assert pong is not None
-            folder = site.path(node, f"/proc/{pong.get('pid')}")
+            folder = site.backend.path(node, f"/proc/{pong.get('pid')}")
             with open(f"{folder}/stat") as stat, open(f"{folder}/smaps_rollup") as memory:
                 seconds += sum(map(int, stat.read().split()[13:15])) / os.sysconf("SC_CLK_TCK")
                 megabytes += int(memory.read().partition("Pss:")[2].split()[0]) / 1024
@@ -36,8 +36,8 @@ def measure(site: Site, nodes: int) -> None:
     done </dev/null >/dev/null 2>&1""")
 
     def listening(port: int) -> bool:
-        with open(site.path("node4", f"/run/remote-{port}.pid")) as pid:
-            folder = site.path("node4", f"/proc/{int(pid.read())}/net")
+        with open(site.backend.path("node4", f"/run/remote-{port}.pid")) as pid:
+            folder = site.backend.path("node4", f"/proc/{int(pid.read())}/net")
         with open(f"{folder}/tcp") as old, open(f"{folder}/tcp6") as new:
             return ":0C31 " in old.read() + new.read()
 

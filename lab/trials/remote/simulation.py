@@ -4,8 +4,6 @@ import asyncio
 import os
 import secrets
 import signal
-import socket
-import subprocess
 import sys
 import tempfile
 import threading
@@ -15,30 +13,31 @@ from pathlib import Path
 
 import ask  # the example client of docs/clients
 
-from campaign.lab import Failure, wait_until
+from harness.cluster import Cluster
+from harness.commands import must
+from harness.configuration import pairs
+from harness.processes import Processes, free_ports
+from harness.waiting import Failure, expect, wait_until
 from remote.simulated_nodes import SimulatedNodes
 from remote.site import location, resource
-from services.cluster import expect, must
-from services.configuration import pairs
 
 LIMIT = 900
 INTERVAL = 60
 
 
-def prepare(folder: Path) -> Path:
+def prepare(folder: Path) -> None:
     """Writes keys and systole.xml."""
     os.umask(0o077)
+    folder.mkdir()
     must("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
          "-nodes", "-keyout", f"{folder}/key", "-out", f"{folder}/crt", "-subj", "/CN=simulation")
     (folder / "secret").write_text(secrets.token_hex(32))
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port, = free_ports(1)
     (folder / "systole.xml").write_text(
         "<systole cluster='simulation' node='host' state='state' run='run' log='log'>"
         "<engine type='jgroups' expected-votes='1' key-file='secret'>"
         f"<member node='host' id='1' address='127.0.0.1' port='{port}'/></engine>"
         "<remote-nodes certificate='crt' key='key' ca='crt'/></systole>")
-    return folder / "systole.xml"
 
 
 def configuration(nodes: int, each: int, port: int) -> str:
@@ -58,9 +57,10 @@ def configuration(nodes: int, each: int, port: int) -> str:
             + "</constraints></configuration>")
 
 
-class Host:
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
+class Host(Cluster[Processes]):
+    def __init__(self, backend: Processes) -> None:
+        super().__init__(backend)
+        self.folder = backend.folder / self.first
 
     def ask(self, role: str, request: str) -> ET.Element:
         daemon = ask.Daemon(f"{self.folder}/run/{role}.sock", LIMIT)
@@ -102,7 +102,7 @@ def measure(host: Host, options: argparse.Namespace) -> None:
     wait_until(lambda: nodes.connected >= count, LIMIT, "all connections")
     print(f"{options.nodes} nodes are connected after {time.time() - begun:.1f} s", flush=True)
     wait_until(lambda: len(nodes.monitored) == total, LIMIT, "all resources")
-    must(f"{options.image}/bin/crm_resource", "--wait")
+    host.settle()
     print(f"{total} resources run and the cluster is at rest after {time.time() - begun:.1f} s",
           flush=True)
 
@@ -127,28 +127,22 @@ def measure(host: Host, options: argparse.Namespace) -> None:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--image", required=True)
+    parser.add_argument("--image", type=Path, required=True)
     parser.add_argument("--nodes", type=int, default=1000)
     parser.add_argument("--resources", type=int, default=10, help="per node")
     parser.add_argument("--idle", type=int, default=INTERVAL, help="seconds")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the daemons are ended
-    with tempfile.TemporaryDirectory(prefix="remote-") as scratch:
-        file = prepare(Path(scratch))
-        os.environ["SYSTOLE_CONFIG"] = str(file)
-        with open(f"{scratch}/console", "w") as console, subprocess.Popen(
-                [f"{options.image}/bin/systoled", "node", "--config", str(file)],
-                stdout=console, stderr=console) as supervisor:
-            host = Host(Path(scratch))
-            try:
-                measure(host, options)
-            except Failure as failure:
-                print(f"FAILED: {failure}\n{Path(console.name).read_text()[-4000:]}")
-                return 1
-            finally:
-                roles = host.processes() if supervisor.poll() is None else []
-                for pid in [supervisor.pid, *roles]:
-                    os.kill(pid, signal.SIGKILL)
+    with (tempfile.TemporaryDirectory(prefix="remote-") as scratch,
+          Processes(options.image.resolve(), Path(scratch), ["host"], "node") as backend):
+        host = Host(backend)
+        prepare(host.folder)
+        backend.start("host")
+        try:
+            measure(host, options)
+        except Failure as failure:
+            print(f"FAILED: {failure}\n{(host.folder / 'console').read_text()[-4000:]}")
+            return 1
     return 0
 
 

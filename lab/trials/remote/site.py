@@ -1,13 +1,11 @@
 """A cluster with remote nodes, and an observer of what really runs on them."""
 import os
-import threading
-import time
 import xml.etree.ElementTree as ET
-from collections.abc import Callable
 
-from campaign.lab import LAB, POWER_LOG, wait_until
-from services.cluster import Cluster, expect
-from services.configuration import pairs
+from harness.cluster import Cluster
+from harness.configuration import pairs
+from harness.namespaces import LAB, Namespaces, power_log
+from harness.promises import Observer
 
 REMOTE = ("node4", "node5", "node6")
 GUEST = "node7"
@@ -26,14 +24,18 @@ def location(name: str, node: str, score: str) -> str:
     return f"<rsc_location id='{name}-on-{node}' rsc='{name}' node='{node}' score='{score}'/>"
 
 
-class Site(Cluster):
+class Site(Cluster[Namespaces]):
     """Each remote node nodeN has a resource job-nodeN, which prefers it."""
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(Namespaces(3))
         self.homes = list(REMOTE)
-        self.twice: set[str] = set()
-        threading.Thread(target=self.observe, daemon=True).start()
+        self.observer = Observer(self.run_twice, 0.05)
+        self.observer.thread.start()
+
+    def set_up(self) -> None:
+        super().set_up()
+        self.backend.wait_seconds = LIMIT
 
     def configure(self) -> None:
         self.must("node1", "crm_resource", "-r", "power", "-p", "pcmk_host_list",
@@ -44,12 +46,10 @@ class Site(Cluster):
                  "".join(location(f"job-{node}", node, "1000") for node in REMOTE))
         self.heal()
 
-    def observe(self) -> None:
-        while True:
-            # A single look may see both ends of a move.
-            self.twice.update(home for home in self.homes
-                              if all(len(self.runs(home)) > 1 for _ in range(2)))
-            time.sleep(0.05)
+    def run_twice(self) -> list[str]:
+        # A single look may see both ends of a move.
+        return [f"job-{home}" for home in self.homes
+                if all(len(self.runs(home)) > 1 for _ in range(2))]
 
     def job_file(self, home: str, node: str) -> str:
         return f"{LAB}/nodes/{node}/state/{home}"
@@ -57,13 +57,13 @@ class Site(Cluster):
     def runs(self, home: str) -> list[str]:
         """The nodes with power on which the job of a remote node runs."""
         return [node for node in [*self.names, *self.homes]
-                if os.path.exists(self.job_file(home, node)) and self.pid(node)]
+                if os.path.exists(self.job_file(home, node)) and self.backend.pid(node)]
 
     def started_at(self) -> list[int]:
         return [os.stat(self.job_file(node, node)).st_mtime_ns for node in REMOTE]
 
     def state(self, node: str) -> ET.Element:
-        status = self.status()
+        status = self.backend.status()
         found = None if status is None else status.find(f"node_state[@uname='{node}']")
         return ET.Element("unknown") if found is None else found
 
@@ -71,12 +71,7 @@ class Site(Cluster):
         return self.state(node).get("connection_host", "")
 
     def fenced(self, since: float) -> list[str]:
-        with open(POWER_LOG) as log:
-            lines = [line.split("\t") for line in log]
-        return [line[2] for line in lines if float(line[0]) > since and line[1] == "reboot"]
-
-    def wait(self, condition: Callable[[], bool], what: str) -> None:
-        wait_until(condition, LIMIT, what)
+        return [row.node for row in power_log(since) if row.request == "reboot"]
 
     def heal(self) -> None:
         """Waits until all nodes are online, and each job is monitored at home."""
@@ -84,7 +79,7 @@ class Site(Cluster):
             return self.state(node).find(f".//*[@id='job-{node}_monitor_3000']") is not None
 
         def members() -> bool:
-            return all(self.ask(node, "controller", "<ping/>") is not None
+            return all(self.backend.ask(node, "controller", "<ping/>") is not None
                        and self.state(node).get("join") == "member" for node in self.names)
 
         self.wait(members, "the cluster nodes")
@@ -92,4 +87,4 @@ class Site(Cluster):
                               for node in self.homes),
                   "the jobs on their remote nodes")
         self.settle()
-        expect(self.twice, set(), "jobs that ran twice")
+        self.observer.check()

@@ -2,12 +2,12 @@
 import argparse
 import json
 import re
-import shutil
 import sys
 from pathlib import Path
 
-from campaign.lab import LAB, Failure
-from services.cluster import Cluster
+from harness.cluster import Cluster
+from harness.namespaces import Namespaces
+from harness.waiting import Failure
 from services.replicated import Paf, PostgreSql, Redis
 from services.service import Service
 from services.shared_disk import Filesystem, MariaDb
@@ -20,7 +20,7 @@ SERVICES: dict[str, type[Service]] = {
 
 
 def run(names: list[str], out: Path) -> int:
-    cluster = Cluster()
+    cluster = Cluster(Namespaces(3))
     outages = {}
     try:
         cluster.set_up()
@@ -31,9 +31,7 @@ def run(names: list[str], out: Path) -> int:
                   " none lost, never twice", flush=True)
             outages[name] = result.outage
     except Failure as failure:
-        for node in cluster.names:
-            shutil.copytree(f"{LAB}/nodes/{node}/var/log", out / node)
-            (out / node / "cib.xml").write_text(cluster.exec(node, "cibadmin", "-Q").stdout)
+        cluster.backend.keep_logs(out)
         print(f"FAILED: {failure}\nlogs and CIBs: {out}")
         return 1
     (out / "outages.json").write_text(json.dumps(outages))

@@ -4,10 +4,10 @@ import xml.etree.ElementTree as ET
 from contextlib import ExitStack
 from pathlib import Path
 
-from campaign.lab import LAB, run
-from services.cluster import must
-from services.configuration import address, address_follows_primary, promotable
-from services.service import ADDRESS, DATA, Service, numbers, request
+from harness.commands import must, run
+from harness.configuration import address, address_follows_primary, promotable
+from harness.namespaces import ADDRESS, LAB
+from services.service import DATA, Service, numbers, request
 
 POSTGRESQL = """listen_addresses = '*'
 wal_keep_size = 128MB
@@ -75,7 +75,7 @@ class PostgreSql(Service):
         return '"HS:sync"' in cib and cib.count('"STREAMING|') == len(self.cluster.names) - 1
 
     def serves(self, node: str) -> bool:
-        sockets = self.cluster.path(node, "/run/postgresql")
+        sockets = self.cluster.backend.path(node, "/run/postgresql")
         return run(*psql(sockets, "SELECT pg_is_in_recovery()"), timeout=2).stdout == "f\n"
 
     def write(self, number: int) -> bool:
@@ -139,7 +139,7 @@ class Redis(Service):
 
     def boot(self, node: str) -> None:
         self.cluster.must(node, "install", "-d", "-o", "redis", f"{DATA}/redis", "/var/log/redis")
-        Path(self.cluster.path(node, f"{DATA}/redis.conf")).write_text(REDIS)
+        Path(self.cluster.backend.path(node, f"{DATA}/redis.conf")).write_text(REDIS)
 
     def resources(self) -> str:
         return (address("redis", ADDRESS)
@@ -155,7 +155,7 @@ class Redis(Service):
         return self.replicas() == len(self.cluster.names) - 1
 
     def serves(self, node: str) -> bool:
-        path = self.cluster.path(node, "/run/redis/redis.sock")
+        path = self.cluster.backend.path(node, "/run/redis/redis.sock")
         return run("redis-cli", "-s", path, "ROLE", timeout=2).stdout.startswith("master")
 
     def write(self, number: int) -> bool:

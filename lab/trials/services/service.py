@@ -3,10 +3,10 @@ import socket
 from abc import ABC, abstractmethod
 from contextlib import ExitStack
 
-from campaign.lab import run
-from services.cluster import Cluster
+from harness.cluster import Cluster
+from harness.commands import run
+from harness.namespaces import ADDRESS, Namespaces
 
-ADDRESS = "10.77.0.100"
 # A folder that each node has for itself and that outlasts a reboot.
 DATA = "/var/lib/pacemaker/services"
 
@@ -31,7 +31,7 @@ class Service(ABC):
     packages: tuple[str, ...] = ()
     switches = ""  # a promotable clone whose primary is moved in order before the loss
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster[Namespaces]) -> None:
         self.cluster = cluster
 
     def create(self, cleanup: ExitStack) -> None:

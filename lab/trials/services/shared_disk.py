@@ -4,9 +4,10 @@ import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 
-from services.cluster import must
-from services.configuration import address, group, primitive
-from services.service import ADDRESS, DATA, Service, numbers, request
+from harness.commands import must
+from harness.configuration import address, group, primitive
+from harness.namespaces import ADDRESS
+from services.service import DATA, Service, numbers, request
 
 MOUNT = f"{DATA}/disk"
 
@@ -53,7 +54,7 @@ class Filesystem(Service):
                          {"device": self.device, "directory": MOUNT, "fstype": "ext4"})
 
     def serves(self, node: str) -> bool:
-        return f" {MOUNT} " in self.cluster.kernel_table(node, "mounts")
+        return f" {MOUNT} " in self.cluster.backend.kernel_table(node, "mounts")
 
     def write(self, number: int) -> bool:
         append = f"echo {number} | dd of={MOUNT}/writes oflag=append conv=nocreat,notrunc,fsync"
@@ -79,8 +80,8 @@ class MariaDb(Filesystem):
     def boot(self, node: str) -> None:
         super().boot(node)
         self.cluster.must(node, "install", "-d", "-o", "mysql", "/var/log/mysql", "/run/mysqld")
-        Path(self.cluster.path(node, f"{DATA}/mariadb.cnf")).write_text(MARIADB)
-        Path(self.cluster.path(node, f"{DATA}/mariadb.sql")).write_text(SCHEMA)
+        Path(self.cluster.backend.path(node, f"{DATA}/mariadb.cnf")).write_text(MARIADB)
+        Path(self.cluster.backend.path(node, f"{DATA}/mariadb.sql")).write_text(SCHEMA)
 
     def resources(self) -> str:
         parameters = {"config": f"{DATA}/mariadb.cnf", "datadir": f"{MOUNT}/data"}

@@ -2,8 +2,9 @@
 from contextlib import ExitStack
 from pathlib import Path
 
-from services.configuration import address, group, primitive
-from services.service import ADDRESS, DATA, Service, request
+from harness.configuration import address, group, primitive
+from harness.namespaces import ADDRESS
+from services.service import DATA, Service, request
 
 NGINX = """pid /run/nginx.pid;
 error_log /var/log/nginx/error.log;
@@ -31,14 +32,14 @@ class Nginx(Service):
     def create(self, cleanup: ExitStack) -> None:
         for node in self.cluster.names:
             self.cluster.must(node, "mkdir", "-p", DATA, "/var/log/nginx")
-            Path(self.cluster.path(node, f"{DATA}/nginx.conf")).write_text(NGINX)
+            Path(self.cluster.backend.path(node, f"{DATA}/nginx.conf")).write_text(NGINX)
 
     def resources(self) -> str:
         return group("web", address("web", ADDRESS),
                      primitive("web", "nginx", {"configfile": f"{DATA}/nginx.conf"}))
 
     def serves(self, node: str) -> bool:
-        return self.cluster.listens(node, 80)
+        return self.cluster.backend.listens(node, 80)
 
     def write(self, number: int) -> bool:
         url = f"http://{ADDRESS}/{number}"
@@ -49,13 +50,13 @@ class Unit(Service):
     title = "a systemd unit behind `IPaddr2`"
 
     def boot(self, node: str) -> None:
-        Path(self.cluster.path(node, "/run/systemd/system/echo.service")).write_text(UNIT)
+        Path(self.cluster.backend.path(node, "/run/systemd/system/echo.service")).write_text(UNIT)
 
     def resources(self) -> str:
         return group("echo", address("echo", ADDRESS), primitive("echo", "systemd:echo", {}))
 
     def serves(self, node: str) -> bool:
-        return self.cluster.listens(node, 7)
+        return self.cluster.backend.listens(node, 7)
 
     def write(self, number: int) -> bool:
         client = ("socat", f"EXEC:echo {number}!!STDOUT", f"TCP4:{ADDRESS}:7")

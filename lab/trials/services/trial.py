@@ -6,9 +6,11 @@ from contextlib import ExitStack
 from dataclasses import dataclass
 from threading import Event
 
-from campaign.lab import LAB, Failure, wait_until
-from services.cluster import LIMIT, must
-from services.service import ADDRESS, Service
+from harness.commands import LIMIT, must
+from harness.namespaces import ADDRESS
+from harness.promises import Observer, check_kept
+from harness.waiting import Failure, wait_until
+from services.service import Service
 
 WRITES = 50  # before the loss, and again after it
 WRITE_PAUSE = 0.05
@@ -32,8 +34,8 @@ class Trial:
     def run(self) -> Result:
         with ExitStack() as cleanup:
             self.start(cleanup)
-            with ThreadPoolExecutor() as threads:
-                client, observer = threads.submit(self.load), threads.submit(self.observe)
+            with ThreadPoolExecutor() as threads, Observer(self.runs_twice, LOOK_PAUSE) as observer:
+                client = threads.submit(self.load)
                 try:
                     if self.service.switches:
                         self.switch_over()
@@ -41,10 +43,9 @@ class Trial:
                 finally:
                     self.over.set()
                 client.result()
-                observer.result()
-            lost = self.service.lost({number for number, _ in self.acknowledged})
-            if lost:
-                raise Failure(f"acknowledged writes were lost: {sorted(lost)}")
+            observer.check()
+            written = {number for number, _ in self.acknowledged}
+            check_kept(written, written - self.service.lost(written), self.service.title)
             self.cluster.clear()
             if left := self.service.servers():
                 raise Failure(f"the service was stopped and still runs on {left}")
@@ -67,12 +68,11 @@ class Trial:
             if self.over.wait(WRITE_PAUSE):
                 return
 
-    def observe(self) -> None:
-        while not self.over.wait(LOOK_PAUSE):
-            servers = self.service.servers()
-            # The nodes are asked one after the other, and the service may move in between.
-            if len(servers) > 1 and self.service.serves(servers[0]):
-                raise Failure(f"the service ran twice: on {servers}")
+    def runs_twice(self) -> list[str]:
+        servers = self.service.servers()
+        # The nodes are asked one after the other, and the service may move in between.
+        twice = len(servers) > 1 and self.service.serves(servers[0])
+        return [f"the service on {servers}"] if twice else []
 
     def await_writes(self, what: str) -> None:
         wanted = len(self.acknowledged) + WRITES
@@ -94,17 +94,17 @@ class Trial:
         """Cuts off the node that serves, which runs on. Returns a moment within the outage."""
         self.await_writes("writes before the loss")
         victim = self.service.servers()[0]
-        first = self.cluster.pid(victim)
-        must(f"{LAB}/cluster.sh", "cut", victim)
+        first = self.cluster.backend.pid(victim)
+        self.cluster.backend.switch("cut", victim)
         cut = time.time()
-        wait_until(lambda: self.cluster.pid(victim) not in (None, first), LIMIT,
+        wait_until(lambda: self.cluster.backend.pid(victim) not in (None, first), LIMIT,
                    f"{victim} to be fenced")
         # A node of the lab keeps its addresses without power, unlike a machine.
         must("ip", "-n", f"lab-{victim}", "address", "flush", "to", ADDRESS)
         self.service.repair(victim)
         self.service.boot(victim)
         self.await_writes("writes after the loss")
-        must(f"{LAB}/cluster.sh", "heal", victim)
+        self.cluster.backend.switch("heal", victim)
         self.cluster.wait_until_online()
         self.cluster.settle()
         self.await_writes(f"writes after the return of {victim}")

@@ -5,9 +5,10 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-from campaign.lab import LAB, wait_until
-from services.cluster import Cluster
-from services.configuration import pairs
+from harness.cluster import Cluster
+from harness.configuration import pairs
+from harness.namespaces import LAB, Namespaces
+from harness.waiting import wait_until
 
 FOLDER = Path(LAB, "slow")
 BEGINS = "begins"
@@ -70,7 +71,7 @@ def preferences(**places: str) -> str:
                    for name, node in places.items())
 
 
-def configure(cluster: Cluster, node: str, resources: str, constraints: str) -> None:
+def configure(cluster: Cluster[Namespaces], node: str, resources: str, constraints: str) -> None:
     """Replaces the configuration in one change. It has the fence device `power`."""
     nodes = "".join(f"<node id='{number}' uname='{name}'/>"
                     for number, name in enumerate(cluster.names, 1))

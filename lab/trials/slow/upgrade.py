@@ -1,15 +1,16 @@
 """A rolling upgrade of three nodes during slow operations. lab/trials/slow-upgrade starts them."""
 import os
 import re
-import subprocess
 import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from campaign.lab import LAB, POWER_LOG, Failure, lab, wait_until
-from services.cluster import LIMIT, Cluster
+from harness.cluster import Cluster
+from harness.commands import LIMIT, Result
+from harness.namespaces import LAB, Namespaces, lab, power_log
+from harness.waiting import Failure, wait_until
 from slow import agent
 from slow.workload import HELD, Workload
 
@@ -20,9 +21,9 @@ REACTION_SECONDS = 3  # for a wrong call to begin
 OLD_FAULT = re.compile(r"db\.post-promote on \S+ began 0 times")
 
 
-class Upgrade(Cluster):
+class Upgrade(Cluster[Namespaces]):
     def __init__(self) -> None:
-        super().__init__(3)
+        super().__init__(Namespaces(3))
         self.mistakes: list[str] = []
 
     def mark(self, node: str) -> Path:
@@ -32,8 +33,7 @@ class Upgrade(Cluster):
     def age(self, node: str | None) -> str:
         return "new" if node and self.mark(node).exists() else "old"
 
-    def exec(self, node: str, *command: str,
-             timeout: float = 60) -> subprocess.CompletedProcess[str]:
+    def exec(self, node: str, *command: str, timeout: float = 60) -> Result:
         """A node has the commands of its own image."""
         image = "systole" if self.age(node) == "new" else "release"
         return super().exec(node, "env", f"JAVA_HOME={os.environ['JAVA_HOME']}",
@@ -51,8 +51,7 @@ class Upgrade(Cluster):
         self.wait_until_online()
 
     def fenced(self, since: float) -> list[str]:
-        rows = (line.split("\t") for line in Path(POWER_LOG).read_text().splitlines())
-        return [row[2] for row in rows if float(row[0]) >= since and row[1] in ("off", "reboot")]
+        return [row.node for row in power_log(since) if row.request in ("off", "reboot")]
 
     def change(self, work: Workload, changed: bool) -> None:
         agent.configure(self, work.partner, work.resources(changed), work.constraints(changed))
@@ -62,7 +61,7 @@ class Upgrade(Cluster):
         """Runs the block while the operations are held, and judges the calls after the release."""
         self.change(work, False)
         self.must(work.partner, "crm_resource", "--wait")
-        since, dc, worker = time.time(), self.age(self.dc()), self.age(work.worker)
+        since, dc, worker = time.time(), self.age(self.backend.dc()), self.age(work.worker)
         with agent.holding(HELD, HOLD_SECONDS):
             self.change(work, True)
             for call in HELD:
@@ -73,31 +72,31 @@ class Upgrade(Cluster):
             agent.await_event(call, "0", since)
         self.must(work.partner, "crm_resource", "--wait")
         print(f"{title}: ordered by the {dc} DC, run by the {worker} {work.worker},"
-              f" ended under the {self.age(self.dc())} DC", flush=True)
+              f" ended under the {self.age(self.backend.dc())} DC", flush=True)
         for mistake in work.mistakes(agent.events(since)):
             if disturbs and dc == "old" and OLD_FAULT.match(mistake):
                 print(f"  a known fault of the release: {mistake}", flush=True)
             else:
-                self.note(mistake)
+                self.mistake(mistake)
 
-    def note(self, mistake: str) -> None:
+    def mistake(self, mistake: str) -> None:
         print(f"  FAILS: {mistake}", flush=True)
         self.mistakes.append(mistake)
 
     def restart_during(self, title: str, work: Workload) -> None:
-        if self.dc() != work.partner:
-            raise Failure(f"the DC is {self.dc()}, not the new node {work.partner}")
+        if self.backend.dc() != work.partner:
+            raise Failure(f"the DC is {self.backend.dc()}, not the new node {work.partner}")
         with self.during(title, work):
             if left := self.stop(work.bystander, LEAVE_SECONDS):
                 self.start(work.bystander, upgraded=True)
         if not left:
-            self.note(f"the stop of {work.bystander} waited for the operations")
+            self.mistake(f"the stop of {work.bystander} waited for the operations")
             self.stop(work.bystander)
             self.start(work.bystander, upgraded=True)
 
-    def run(self) -> None:
+    def play(self) -> None:
         self.wait_until_online()
-        since, dc = time.time(), str(self.dc())
+        since, dc = time.time(), str(self.backend.dc())
         # Of these two the first is elected, since it has the lesser name.
         first, last = (node for node in self.names if node != dc)
         self.stop(first)
@@ -120,7 +119,7 @@ def main() -> int:
     agent.prepare()
     upgrade = Upgrade()
     try:
-        upgrade.run()
+        upgrade.play()
     except Failure as failure:
         print(f"FAILS: {failure}")
         return 1

@@ -3,7 +3,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from services.configuration import pairs
+from harness.configuration import pairs
 from slow.agent import BEGINS, Event, preferences, service
 
 HELD = ("mail.start", "queue.start", "cache.stop", "db.promote", "vm.migrate_to")

@@ -4,7 +4,7 @@ import sys
 import time
 from collections.abc import Callable
 
-from campaign.lab import Failure
+from harness.waiting import Failure
 from store import answers, clients, commands, database, fencing, history, replicas, speed
 from store.servers import Servers
 

@@ -4,7 +4,7 @@ import random
 import re
 from collections.abc import Iterable, Iterator
 
-from services.cluster import expect
+from harness.waiting import expect
 from store.servers import ETCD, SYSTOLE, Client, Json, Servers, text
 
 Request = tuple[str, Json]

@@ -4,8 +4,9 @@ import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 
-from campaign.lab import LAB, Failure, lab, run
-from services.cluster import LIMIT, expect, must
+from harness.commands import LIMIT, must, run
+from harness.namespaces import LAB, lab
+from harness.waiting import Failure, expect
 from store.servers import SYSTOLE, Servers, wait
 
 FOLDER = f"{LAB}/stack"
@@ -69,7 +70,8 @@ def restart(servers: Servers, nodes: Sequence[str], element: str) -> None:
     for node in nodes:
         lab("stop", node, timeout=LIMIT)
         lab("start", node)
-        wait(lambda: servers.listens(node, SYSTOLE) and servers.serves("node1"), "the store")
+        wait(lambda: servers.backend.listens(node, SYSTOLE) and servers.serves("node1"),
+             "the store")
         servers.wait_until_online()
 
 

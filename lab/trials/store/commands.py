@@ -1,8 +1,8 @@
 """Systole's own commands on the store."""
 from concurrent.futures import ThreadPoolExecutor
 
-from campaign.lab import LAB
-from services.cluster import expect
+from harness.namespaces import LAB
+from harness.waiting import expect
 from store.servers import Servers, wait
 
 FOLDER = f"{LAB}/stack"

@@ -4,8 +4,9 @@ import os
 import threading
 import time
 
-from campaign.lab import lab, run
-from services.cluster import expect
+from harness.commands import run
+from harness.namespaces import lab
+from harness.waiting import expect
 from services.replicated import postgresql, psql
 from store import answers, recorder
 from store.servers import DATA, SYSTOLE, Json, Servers, wait

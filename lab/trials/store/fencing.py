@@ -2,8 +2,8 @@
 import json
 import shlex
 
-from campaign.lab import lab
-from services.cluster import expect
+from harness.namespaces import lab
+from harness.waiting import expect
 from store.database import Database
 from store.servers import SYSTOLE, Json, Servers, wait
 

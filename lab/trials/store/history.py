@@ -7,8 +7,8 @@ import random
 import threading
 import time
 
-from campaign.lab import lab
-from services.cluster import expect
+from harness.namespaces import lab
+from harness.waiting import expect
 from store import replicas
 from store.servers import Client, Servers, text, wait
 
@@ -63,11 +63,11 @@ class History:
 
 
 def inject(servers: Servers, kind: str, node: str) -> None:
-    machine = servers.pid(node)
+    machine = servers.backend.pid(node)
     if kind in ("kill", "cut"):
         servers.wait_until_online()
         lab(kind, node)
-        wait(lambda: servers.pid(node) not in (None, machine), f"the fencing of {node}")
+        wait(lambda: servers.backend.pid(node) not in (None, machine), f"the fencing of {node}")
         lab("heal", node)
         return
     if kind == "disk":
@@ -77,7 +77,7 @@ def inject(servers: Servers, kind: str, node: str) -> None:
         replicas.repair_disk(servers, node)
         return
     for victim in servers.names if kind == "all" else [node]:
-        pong = servers.ask(victim, "coordination", "<ping/>")
+        pong = servers.backend.ask(victim, "coordination", "<ping/>")
         assert pong is not None
         pid = pong.get("pid")
         resume = f"[ ! -e /proc/{pid} ] || kill -CONT {pid}"  # one of two is killed meanwhile

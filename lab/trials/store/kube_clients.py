@@ -6,9 +6,8 @@ import threading
 import time
 from collections.abc import Iterator
 
-from campaign.lab import LAB
-from services.cluster import expect
-from services.service import ADDRESS
+from harness.namespaces import ADDRESS, LAB
+from harness.waiting import expect
 from store.servers import Json, socket_on, wait
 
 FOLDER = f"{LAB}/stack/kubernetes"

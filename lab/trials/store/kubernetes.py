@@ -4,9 +4,9 @@ import os
 import sys
 from collections.abc import Callable
 
-from campaign.lab import Failure, lab, run, wait_until
-from services.cluster import expect, must
-from services.service import ADDRESS
+from harness.commands import must, run
+from harness.namespaces import ADDRESS, lab
+from harness.waiting import Failure, expect, wait_until
 from store.kube_clients import FOLDER, Api, Objects
 from store.servers import Servers, wait
 
@@ -32,7 +32,7 @@ def holder(servers: Servers) -> str | None:
 
 
 def wait_until_whole(servers: Servers) -> None:
-    wait_until(lambda: all(servers.listens(node, 6443) for node in servers.names)
+    wait_until(lambda: all(servers.backend.listens(node, 6443) for node in servers.names)
                and holder(servers) is not None, START_SECONDS, "both API servers")
     servers.wait_until_online()
     servers.settle()
@@ -61,15 +61,15 @@ def lose(servers: Servers, how: str, with_address: bool) -> None:
     servers.must(other, "systole", "resource", "update", "power",
                  f"pcmk_delay_base={other}:20s;{victim}:0s")
     servers.settle()
-    machine = servers.pid(victim)
+    machine = servers.backend.pid(victim)
     lab(how, victim)
-    wait(lambda: servers.pid(victim) not in (None, machine), f"the fencing of {victim}")
+    wait(lambda: servers.backend.pid(victim) not in (None, machine), f"the fencing of {victim}")
     lab("heal", victim)
 
 
 def black_out(servers: Servers) -> None:
-    must("kill", "-KILL", *(str(servers.pid(node)) for node in servers.names))
-    wait(lambda: all(servers.pid(node) is None for node in servers.names), "the end of both nodes")
+    must("kill", "-KILL", *(str(servers.backend.pid(node)) for node in servers.names))
+    wait(lambda: not servers.up(), "the end of both nodes")
     for node in servers.names:
         lab("reboot", node)
 

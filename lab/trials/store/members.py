@@ -5,8 +5,8 @@ import shutil
 import time
 from pathlib import Path
 
-from campaign.lab import LAB, lab
-from services.cluster import expect
+from harness.namespaces import LAB, lab
+from harness.waiting import expect
 from store import replicas
 from store.history import History, inject
 from store.servers import Servers, wait
@@ -45,7 +45,7 @@ class Changing(Servers):
             file.write_text(f"{head}nodelist {{\n{nodes}}}\n")
 
     def relist(self, names: list[str]) -> None:
-        self.names = names
+        self.backend.names = names
         self.write_list()
         self.must(names[0], "corosync-cfgtool", "-R")
 
@@ -86,9 +86,6 @@ class Changing(Servers):
     def is_down(self, node: str, witness: str) -> bool:
         state = f"//node_state[@uname='{node}'][@expected='down']"
         return self.exec(witness, "cibadmin", "-Q", "--xpath", state).returncode == 0
-
-    def option(self, name: str, value: str) -> None:
-        self.must(self.names[0], "crm_attribute", "-n", name, "-v", value)
 
     def bring_back(self) -> None:
         for node in set(self.names) - set(self.up()):

@@ -2,8 +2,9 @@
 import threading
 import time
 
-from campaign.lab import lab
-from services.cluster import expect
+from harness.namespaces import lab
+from harness.promises import check_kept
+from harness.waiting import expect
 from store.servers import DATA, Client, Servers, text, wait
 
 STATE = f"{DATA}/systole"
@@ -55,7 +56,7 @@ class Writer:
         keys = {"key": text(self.prefix), "range_end": text(self.prefix + "~")}
         for node in servers.names:
             found = {pair["key"] for pair in Client(node).call("kv/range", keys).get("kvs", [])}
-            expect(self.acknowledged - found, set(), f"lost writes on {node}")
+            check_kept(self.acknowledged, found, node)
         expect(self.longest_pause < pause, True, f"a pause below {pause} s")
 
 

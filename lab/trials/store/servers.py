@@ -8,8 +8,9 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from campaign.lab import wait_until
-from services.cluster import Cluster
+from harness.cluster import Cluster
+from harness.namespaces import Namespaces
+from harness.waiting import wait_until
 
 SYSTOLE, ETCD = 2379, 2479
 DATA = "/var/lib/pacemaker"  # a node keeps this folder when it loses its power
@@ -59,7 +60,10 @@ class Client(http.client.HTTPConnection):
             return {"error": str(failure)}
 
 
-class Servers(Cluster):
+class Servers(Cluster[Namespaces]):
+    def __init__(self, count: int) -> None:
+        super().__init__(Namespaces(count))
+
     def spawn(self, node: str, name: str, command: str) -> None:
         """Starts a process whose output is /var/log/NAME.log on the node."""
         self.script(node, f"setsid {command} </dev/null >/var/log/{name}.log 2>&1 &"
@@ -69,7 +73,7 @@ class Servers(Cluster):
         self.script(node, f"kill -{signal} $(cat /run/{name}.pid)")
 
     def output(self, node: str, name: str) -> str:
-        with open(self.path(node, f"/var/log/{name}.log")) as log:
+        with open(self.backend.path(node, f"/var/log/{name}.log")) as log:
             return log.read()
 
     def serves(self, node: str, port: int = SYSTOLE) -> bool:
@@ -77,7 +81,7 @@ class Servers(Cluster):
 
     def members(self, node: str) -> list[str]:
         """The members of the store as a replica has them; none during a change."""
-        status = self.ask(node, "coordination", "<store-status/>")
+        status = self.backend.ask(node, "coordination", "<store-status/>")
         if status is None or status.get("changing") == "true":
             return []
         return [member.attrib["node"] for member in status.findall("member")]
@@ -91,7 +95,7 @@ class Servers(Cluster):
         members = ",".join(f"{node}={url}" for node, url in peers.items())
         own = f"http://127.0.0.1:{ETCD}"
         for node, url in peers.items():
-            if not self.listens(node, ETCD):
+            if not self.backend.listens(node, ETCD):
                 self.spawn(node, "etcd", f"etcd --name {node} --data-dir {DATA}/etcd"
                            f" --listen-peer-urls {url} --initial-advertise-peer-urls {url}"
                            f" --listen-client-urls {own} --advertise-client-urls {own}"

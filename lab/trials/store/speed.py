@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping
 from pathlib import Path
 
-from services.cluster import expect
+from harness.waiting import expect
 from store.servers import ETCD, SYSTOLE, Client, Servers, text
 
 KEY = b"\x0a\x05speed"  # field 1 of both requests

@@ -18,7 +18,7 @@ def power_cycle(site: Site) -> None:
     survivors = site.up()
     if not site.is_systole:
         # Pacemaker acknowledges a change before it has written it.
-        site.until(survivors[0], f"grep change-{site.changes} /var/lib/pacemaker/cib/cib.xml")
+        site.until(f"grep change-{site.changes} /var/lib/pacemaker/cib/cib.xml", survivors[0])
     site.switch("off", *survivors)
     site.boot(*survivors)
 
@@ -26,14 +26,14 @@ def power_cycle(site: Site) -> None:
 def reboot(site: Site, quorum: str = "true") -> str:
     survivors = site.up()
     power_cycle(site)
-    site.until(survivors[0], quorum)
+    site.until(quorum, survivors[0])
     site.serves(survivors[-1])
     return site.change(survivors[0])
 
 
 def unblock(site: Site, node: str, quorum: str) -> None:
     """With Pacemaker, the command `quorum` gives quorum after the confirmations."""
-    site.until(node, HAS_DC)
+    site.until(HAS_DC, node)
     site.shows(node, "systole cluster unblock")
     site.change(node, taken=not site.is_systole)
     confirmations = "".join(f"stonith_admin --confirm {absent}; "
@@ -59,7 +59,7 @@ def changes_before_fencing(site: Site) -> None:
     site.start(2, delay=SLOW, changes_before_fencing="true")
     change = lose(site, "node1")
     site.script("node2", "crm_mon -1 | grep UNCLEAN")
-    site.until("node2", "crm_mon -1 | grep OFFLINE")
+    site.until("crm_mon -1 | grep OFFLINE", "node2")
     site.reunite([change])
 
 
@@ -116,14 +116,14 @@ def tie_breaker(site: Site) -> None:
 def last_man_standing(site: Site) -> None:
     site.start(4, "last_man_standing: 1\nlast_man_standing_window: 2000\nwait_for_all: 1")
     first = lose(site, "node4")
-    site.until("node1", "corosync-quorumtool | grep 'Expected votes: *3'")
+    site.until("corosync-quorumtool | grep 'Expected votes: *3'", "node1")
     site.reunite([first, lose(site, "node3")])
 
 
 def lose_majority(site: Site) -> None:
     site.start(3, "wait_for_all: 1")
     site.switch("off", "node2", "node3")
-    site.until("node1", "[ ! -e /run/writer-db ]")
+    site.until("[ ! -e /run/writer-db ]", "node1")
 
 
 def lowered_votes(site: Site) -> None:

@@ -1,12 +1,13 @@
 """A cluster of either manager with the promotable agent Writer. Fenced nodes stay off."""
 import os
 import subprocess
-import time
 from pathlib import Path
 
-from campaign.lab import LAB, Failure, lab, wait_until
-from services.cluster import LIMIT, Cluster, expect, must
-from services.configuration import pairs
+from harness.cluster import Cluster
+from harness.commands import LIMIT, must
+from harness.configuration import device, pairs
+from harness.namespaces import LAB, Namespaces
+from harness.waiting import expect, wait_until
 
 ARBITER = "10.77.0.254"
 DEVICE = f"device {{\nmodel: net\nvotes: 1\nnet {{\nhost: {ARBITER}\ntls: off\n}}\n}}"
@@ -20,24 +21,18 @@ DATABASE = f"""<clone id='dbs'>
 </operations></primitive></clone>"""
 
 
-class Site(Cluster):
+class Site(Cluster[Namespaces]):
+    repeat_seconds = 1
+
     def __init__(self) -> None:
-        super().__init__(0)
+        super().__init__(Namespaces())
         self.is_systole = os.environ["STACK"] == "systole"
         self.arbiter: subprocess.Popen[bytes] | None = None
         self.changes = 0
-        self.begun = time.monotonic()
-
-    def note(self, text: str) -> None:
-        print(f"{time.monotonic() - self.begun:6.1f} s  {text}", flush=True)
 
     def start(self, count: int, quorum: str | None = None, delay: int = 0, **options: str) -> None:
         """Starts the nodes. The last one becomes the primary; a fencing takes `delay` seconds."""
-        self.names = [f"node{number}" for number in range(1, count + 1)]
-        settings = {"LAB_AUTOSTART": "0", "LAB_TOKEN": "3000"}
-        subprocess.run([f"{os.environ['LAB_FOLDER']}/cluster.sh", "up", str(count)], check=True,
-                       stdout=subprocess.DEVNULL,
-                       env=os.environ | settings | ({"LAB_QUORUM": quorum} if quorum else {}))
+        self.backend.start(count, autostart=0, token=3000, quorum=quorum or "")
         if quorum == DEVICE:
             self.start_arbiter()
         self.boot(*self.names)
@@ -48,13 +43,11 @@ class Site(Cluster):
             f"<node id='{number}' uname='node{number}'>"
             f"{pairs('instance_attributes', f'node{number}', {'master-db': f'{number}0'})}</node>"
             for number in range(1, count + 1))
-        device = {"pcmk_host_list": " ".join(self.names), "pcmk_delay_base": f"{delay}s"}
+        power = device("fence_lab", self.names, pcmk_delay_base=f"{delay}s")
         self.cibadmin(
             "--modify", "--allow-create", "-o", "configuration", "-X",
             f"<configuration><crm_config>{pairs('cluster_property_set', 'row', values)}"
-            f"</crm_config><nodes>{scores}</nodes><resources>{DATABASE}"
-            "<primitive id='power' class='stonith' type='fence_lab'>"
-            f"{pairs('instance_attributes', 'power', device)}</primitive></resources>"
+            f"</crm_config><nodes>{scores}</nodes><resources>{DATABASE}{power}</resources>"
             "</configuration>")
         self.serves(self.names[-1])
 
@@ -72,34 +65,23 @@ class Site(Cluster):
     def boot(self, *nodes: str) -> None:
         stack = os.environ["LAB_STACK"] if self.is_systole else f"{LAB}/lib/stack-pacemaker.sh"
         for node in nodes:
-            if not self.pid(node):
+            if not self.backend.is_on(node):
                 self.switch("on", node)
             self.must(node, stack, "boot")
             if self.arbiter:
-                self.until(node, "corosync-cmapctl -g totem.version")
+                self.until("corosync-cmapctl -g totem.version", node)
                 self.script(node, "mkdir -p /run/corosync-qdevice; corosync-qdevice")
-
-    def switch(self, verb: str, *nodes: str) -> None:
-        self.note(f"{verb} {' '.join(nodes)}")
-        for node in nodes:
-            must(f"{LAB}/cluster.sh", verb, node)
-
-    def until(self, node: str, command: str) -> None:
-        """Repeats a shell command of a node until it succeeds."""
-        repeated = f"until {command}; do sleep 1; done"
-        if self.exec(node, "sh", "-c", repeated, timeout=LIMIT).returncode != 0:
-            status = self.exec(node, "crm_mon", "-1rf").stdout
-            raise Failure(f"{node}: waited in vain for {command}\n{status}")
 
     def shows(self, node: str, text: str) -> None:
         """Waits for a text in Systole's status."""
         if self.is_systole:
-            self.until(node, f'systole status | grep "{text}"')
+            self.until(f'systole status | grep "{text}"', node)
             self.note(f"the status of {node} has '{text}'")
 
     def serves(self, node: str, members: int = 0) -> None:
         """The node becomes the primary, and its monitor records the members. Nothing has failed."""
-        record, wanted = Path(self.path(node, "/run/writer-db.members")), members or len(self.up())
+        record = Path(self.backend.path(node, "/run/writer-db.members"))
+        wanted = members or len(self.up())
         wait_until(lambda: record.exists() and record.read_text().strip() == str(wanted), LIMIT,
                    f"a primary on {node} that has recorded {wanted} members")
         expect("fail-count-db" in self.must(node, "cibadmin", "-Q"), False, "a failure of db")
@@ -117,7 +99,7 @@ class Site(Cluster):
     def reunite(self, kept: list[str], lost: str = "") -> None:
         """All nodes return, and have these changes."""
         self.boot(*(node for node in self.names if node not in self.up()))
-        self.until("node1", f"cibadmin -Q | grep -c 'join=\"member\"' | grep -x {len(self.names)}")
+        self.until(f"cibadmin -Q | grep -c 'join=\"member\"' | grep -x {len(self.names)}", "node1")
         for node in self.names:
             cib = self.must(node, "cibadmin", "-Q")
             expect([name for name in [*kept, lost] if f'name="{name}"' in cib], kept, node)
@@ -130,12 +112,12 @@ class Site(Cluster):
         if self.is_systole:
             self.shows("node1", f"changes of {node} are set aside")
             self.script(node, f"systole cib aside | grep {change}; systole cib dismiss")
-            self.until("node1", f"! systole status | grep 'changes of {node}'")
+            self.until(f"! systole status | grep 'changes of {node}'", "node1")
 
     def down(self) -> None:
         if self.arbiter:
             self.arbiter.terminate()
             self.arbiter.wait(LIMIT)
-        lab("down")
+        self.backend.down()
         if self.is_systole:
             SETTINGS.write_text(SETTINGS.read_text().replace(STORE, ""))

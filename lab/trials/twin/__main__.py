@@ -5,12 +5,15 @@ It is 77 where the machines cannot run.
 """
 import argparse
 import shutil
+import signal
 import sys
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from machines.nodes import enter_own_mounts, memory_disk, say
+from harness.commands import say
+from harness.debian import enter_own_mounts
+from harness.machines import memory_disk
 from twin.cases import check_case, write_case
 from twin.comparison import Difference
 from twin.drawing import HELD, STEPS, draw
@@ -33,7 +36,9 @@ def main() -> int:
                   f" {'with' if scenario.quorum_device else 'no'} quorum device")
             print(*(f"{at:3} {step}" for at, step in enumerate(scenario.steps())), sep="\n")
         return 0
-    if not enter_own_mounts():
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the nodes are turned off
+    if obstacle := enter_own_mounts():
+        say(f"SKIPPED: {obstacle}")
         return 77
     with memory_disk() as disk, ThreadPoolExecutor(options.jobs) as pool:
         labs = Labs(install_pacemaker(disk), options.package, options.plays)

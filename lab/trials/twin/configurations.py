@@ -5,7 +5,8 @@ Each resource scores each node differently, so that a correct manager has no cho
 from collections.abc import Iterator, Sequence
 from random import Random
 
-from machines.cluster import primitive, table
+from harness.machines import table
+from harness.web_cluster import primitive
 from twin.scenario import Act, Scenario, Step, Verb
 
 AGENT = "ocf:twin:Recorder"

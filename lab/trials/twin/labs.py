@@ -10,8 +10,8 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import NamedTuple
 
-from machines.nodes import TOP, call, say
-from machines.software import CACHE
+from harness.commands import TOP, call, say
+from harness.software import CACHE
 from twin.alignment import aligned, next_alignment
 from twin.comparison import Comparison, compare
 from twin.observation import observe

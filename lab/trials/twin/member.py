@@ -2,7 +2,7 @@
 import shlex
 import time
 
-from machines.nodes import Node
+from harness.debian import Node
 from twin.record import POWER, Call
 
 COMMAND_SECONDS = 200

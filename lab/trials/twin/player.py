@@ -7,8 +7,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from xml.etree import ElementTree
 
-from machines.cluster import table
-from machines.nodes import Failure, Machines, Node
+from harness.debian import Machines, Node
+from harness.machines import table
+from harness.waiting import Failure, comes_true
 from twin.configurations import MONITOR_SECONDS
 from twin.member import Member
 from twin.node_steps import START
@@ -123,33 +124,36 @@ class Player:
 
     def await_rest(self, unless: Callable[[], bool] = lambda: False) -> None:
         """The right nodes are members, the DC is idle, and a round of monitors changes nothing."""
-        end = time.monotonic() + REST_LIMIT_SECONDS
         why = BUSY
-        while time.monotonic() < end:
+
+        def rests() -> bool:
+            nonlocal why
             if not self.stays_quiet(LULL_SECONDS):
-                continue
+                return False
             if unless():
-                return
+                return True
             try:
                 before, why = self.settled_cib(), BUSY
                 self.monitors()
                 if (self.stays_quiet(QUIET_SECONDS) and self.settled_cib() == before
                         and self.is_idle(before) and not self.collect_calls()):
                     self.outcome.monitors = self.monitors()
-                    return
+                    return True
             except Failure as failure:
                 why = str(failure)
                 time.sleep(LULL_SECONDS)
-        raise Failure(f"no rest after {REST_LIMIT_SECONDS} s: {why}")
+            return False
+
+        if not comes_true(rests, REST_LIMIT_SECONDS, pause=0):
+            raise Failure(f"no rest after {REST_LIMIT_SECONDS} s: {why}")
 
     def stays_quiet(self, seconds: float) -> bool:
         """False as soon as an agent is called for more than a monitor."""
-        end = time.monotonic() + seconds
-        while time.monotonic() < end:
+        def is_called() -> bool:
             time.sleep(POLL_SECONDS)
-            if self.collect_calls():
-                return False
-        return True
+            return self.collect_calls()
+
+        return not comes_true(is_called, seconds, pause=0)
 
     def ask(self, command: str) -> str:
         for member in self.members:

@@ -3,9 +3,10 @@ import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
-from machines.cluster import table
-from machines.nodes import NODE_TOOL, TOP, call, overlay, unpack
-from machines.software import debian_archive, make_packages
+from harness.commands import TOP, call
+from harness.debian import NODE_TOOL, overlay, unpack
+from harness.machines import table
+from harness.software import debian_archive, make_packages
 from twin.scenario import Scenario
 
 AGENTS = TOP / "lab/agents/twin"

@@ -7,7 +7,8 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
-from machines.nodes import COMMAND_SECONDS, NODE_TOOL, call, say, unpack
+from harness.commands import COMMAND_SECONDS, call, say
+from harness.debian import NODE_TOOL, unpack
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "systole"
 INSTALLATION_SECONDS = 5 * COMMAND_SECONDS

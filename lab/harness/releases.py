@@ -1,10 +1,10 @@
-"""The packages of releases. `python3 -m machines.releases [COMMIT]` prints the path of one."""
+"""The packages of releases. `python3 -m harness.releases [COMMIT]` prints the path of one."""
 import sys
 import tempfile
 from pathlib import Path
 
-from machines.nodes import call, say
-from machines.software import INSTALLATION_SECONDS, cached
+from harness.commands import call, say
+from harness.software import INSTALLATION_SECONDS, cached
 
 RELEASE = "9cb55544"  # the last one
 BUILD = ('git archive $0 | tar -xC "$1"; unset SYSTOLE_IMAGE;'

@@ -1,13 +1,15 @@
-"""The cluster of the upgrades: its configuration, its client, and commands that are killed."""
-import shlex
+"""A web server on Debian machines: its configuration, its client, and commands that are killed."""
 import subprocess
 import sys
 import time
 from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
-from machines.nodes import NODE_TOOL, Failure, Node, call, say
+from harness.cluster import Cluster
+from harness.commands import say
+from harness.debian import Machines, Node
+from harness.machines import table
+from harness.waiting import Failure
 
 WEB = "192.0.2.100"
 INSTALL = "apt-get install -y -qq --no-install-recommends --allow-downgrades"
@@ -29,11 +31,6 @@ print(asked, failed, longest)
 """
 
 
-def table(count: int = 3) -> list[tuple[str, str, str]]:
-    """For each machine its name, its address, and that of its power switch."""
-    return [(f"node{n}", f"192.0.2.1{n}", f"192.0.2.2{n}") for n in range(1, count + 1)]
-
-
 def primitive(name: str, agent: str, more: str = "", monitor: str = "10s",
               **parameters: str) -> str:
     standard, *provider, kind = agent.split(":")
@@ -46,30 +43,25 @@ def primitive(name: str, agent: str, more: str = "", monitor: str = "10s",
             "</operations></primitive>")
 
 
-class Cluster:
-    def __init__(self, nodes: Sequence[Node], units: str = "nginx pacemaker corosync") -> None:
-        self.machines = self.nodes = nodes
+class WebCluster(Cluster[Machines]):
+    def __init__(self, backend: Machines, units: str = "nginx pacemaker corosync") -> None:
+        super().__init__(backend)
+        self.machines: Sequence[Node] = backend.nodes
+        self.asked = self.names[0]
         # The client runs on the switch, so that it outlasts each node.
-        call("ip", "-n", nodes[0].network, "address", "add", "192.0.2.1/24", "dev", "br0")
-        self.run = nodes[0].run
-        hosts = "\n".join(f"{address} {name}" for name, address, _ in table(len(nodes)))
+        backend.connect_host()
+        hosts = "\n".join(f"{address} {name}" for name, address, _ in table(len(self.machines)))
         self.each(f"echo '{hosts}' >>/etc/hosts; systemctl disable --now {units};"
                   "rm -f /var/lib/pacemaker/cib/*")
 
-    def each(self, command: str) -> list[str]:
-        with ThreadPoolExecutor() as pool:
-            runs = [pool.submit(node.run, command) for node in self.nodes]
-            return [run.result() for run in runs]
+    @property
+    def nodes(self) -> Sequence[Node]:
+        """The machines that form the cluster."""
+        return [self.backend.node(name) for name in self.names]
 
-    def until(self, command: str) -> None:
-        self.run(f"timeout 120 sh -c {shlex.quote(f'until {command}; do sleep 0.3; done')}"
-                 " >/dev/null 2>&1 || { crm_mon -1; false; }")
-
-    def expect(self, command: str, *texts: str) -> None:
-        output = " ".join(self.run(command).split())
-        for text in texts:
-            if text not in output:
-                raise Failure(f"`{command}` does not print '{text}' but: {output}")
+    @nodes.setter
+    def nodes(self, nodes: Sequence[Node]) -> None:
+        self.backend.names = [node.name for node in nodes]
 
     def form(self, unit: str, devices: bool = True) -> None:
         """A new cluster, by default with fence devices."""
@@ -91,10 +83,6 @@ class Cluster:
         """The addresses of a machine and of its power switch."""
         return table(len(self.machines))[self.machines.index(node)][1:]
 
-    def await_members(self) -> None:
-        self.until("cibadmin -Q | grep '<node_state .* join=.member' | grep -v remote_node="
-                   f" | grep -c crmd=.online | grep -x {len(self.nodes)}")
-
     def create_device(self, name: str, switch: str) -> None:
         self.create(primitive(f"power-{name}", "stonith:fence_ipmilan", pcmk_host_list=name,
                               ip=switch, username="admin", password="open-sesame"))
@@ -109,22 +97,16 @@ class Cluster:
                     + primitive("server", "ocf:heartbeat:nginx") + "</group>")
         self.run("crm_resource --wait")
 
-    def create(self, element: str, section: str = "resources") -> None:
-        self.run(f"cibadmin --create -o {section} -X {shlex.quote(element)}")
-
     def begin(self, *command: str) -> "subprocess.Popen[str]":
         return subprocess.Popen(
-            [NODE_TOOL, "exec", str(self.nodes[0].tree), *command], text=True,
+            self.nodes[0].entering(*command), text=True,
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-
-    def power_cuts(self) -> int:
-        return sum(node.power_cuts for node in self.machines)
 
     @contextmanager
     def load(self, what: str, allowed_outage: float) -> Iterator[None]:
         """Fails if the client waits too long, or if a node is fenced."""
-        cuts, begun = self.power_cuts(), time.monotonic()
-        command = ["ip", "netns", "exec", self.nodes[0].network, sys.executable, "-c", CLIENT]
+        cuts, begun = self.backend.power_cuts(), time.monotonic()
+        command = ["ip", "netns", "exec", self.backend.network, sys.executable, "-c", CLIENT]
         with subprocess.Popen(
                 command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as client:
             try:
@@ -133,7 +115,7 @@ class Cluster:
                 asked, failed, outage = client.communicate()[0].split()
         say(f"{what}: {time.monotonic() - begun:.0f} s, {asked} requests, {failed} failed,"
             f" longest outage {float(outage):.1f} s")
-        if float(outage) > allowed_outage or cuts != self.power_cuts():
+        if float(outage) > allowed_outage or cuts != self.backend.power_cuts():
             raise Failure(f"{what}: the service was interrupted, or a node was fenced")
 
     def interrupt(self, command: str, step: str) -> None:

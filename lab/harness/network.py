@@ -1,7 +1,8 @@
 """The cables of the nodes and the queues of what they send."""
 import json
 
-from campaign.lab import Failure, run
+from harness.commands import run
+from harness.waiting import Failure
 
 
 def tool(node: str, *command: str) -> str:

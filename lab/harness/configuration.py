@@ -1,4 +1,5 @@
-"""The elements of the CIB that the services are made of."""
+"""The elements of the CIB that the trials configure."""
+from collections.abc import Sequence
 from xml.sax.saxutils import quoteattr
 
 
@@ -18,6 +19,13 @@ def primitive(name: str, agent: str, parameters: dict[str, str], roles: bool = F
     return (f"<primitive id='{name}' {origin} type='{kind}'>"
             + pairs("instance_attributes", name, parameters)
             + f"<operations>{monitors}</operations></primitive>")
+
+
+def device(agent: str, nodes: Sequence[str], **parameters: str) -> str:
+    """The fence device `power`."""
+    values = {"pcmk_host_list": " ".join(nodes)} | parameters
+    return (f"<primitive id='power' class='stonith' type='{agent}'>"
+            f"{pairs('instance_attributes', 'power', values)}</primitive>")
 
 
 def address(name: str, ip: str) -> str:

@@ -4,7 +4,7 @@ import re
 import signal
 from pathlib import Path
 
-from campaign.nodes import Nodes
+from harness.namespaces import Namespaces
 
 ROLES = ["cib", "scheduler", "executor", "fencer", "attributes", "controller", "supervisor"]
 COROSYNC = "corosync"
@@ -21,7 +21,7 @@ def pattern(name: str) -> str:
     return f"Systoled ({name}{shared}) "
 
 
-def find(nodes: Nodes, node: str, name: str) -> list[int]:
+def find(nodes: Namespaces, node: str, name: str) -> list[int]:
     """The processes of a node that match `pattern(name)`. A node that is off has none."""
     first = nodes.pid(node)
     space = namespace(first) if first else None
