@@ -6,7 +6,7 @@ readonly lab_folder=$top/lab/nodes
 readonly lab_home=/tmp/lab
 readonly lab_stack=$lab_home/stack
 readonly lab_system_path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-readonly lab_packages=(corosync iproute2 socat tini python3 resource-agents)
+readonly lab_packages=(corosync iproute2 socat tini python3 python3-pytest resource-agents)
 # This library fakes the clock of a process.
 # shellcheck disable=SC2034 # lab/trials/faults reads it
 lab_clock=/usr/lib/$(uname -m)-linux-gnu/faketime/libfaketimeMT.so.1
@@ -117,6 +117,11 @@ lab_up() {
   trap lab_down EXIT
   trap 'exit 130' INT TERM
   PATH=$lab_system_path "$lab_folder/cluster.sh" up "$1" >/dev/null
+}
+
+# Runs the trials of the module $1 on the lab's nodes. The other arguments are its command line.
+lab_trials() {
+  PATH=$lab_system_path "$top/lab/harness/run" "$@"
 }
 
 lab_down() {

@@ -1,5 +1,5 @@
 """All stages, with their commands and times, and the folders that each trial concerns."""
-import subprocess
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -46,6 +46,12 @@ CONCERNS: dict[str, Sequence[str]] = {
                 f"{PROTOCOLS}fencing/", f"{DAEMONS}fencer/", f"{DAEMONS}supervisor/"),
     "twin-cases": ("tests/acceptance/twin/", "lab/trials/twin/", "lab/agents/twin/"),
 }
+
+
+def trials_in(file: str) -> list[str]:
+    """The names that the file's `--list` prints. This needs no pytest."""
+    functions = re.findall(r"^def test_(\w+)", Path(file).read_text(), re.M)
+    return [name.replace("_", "-") for name in functions]
 
 
 def on_image(name: str, command: str, seconds: float, lock: str = "") -> Stage:
@@ -145,8 +151,8 @@ class Catalogue:
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
 
     def trials(self) -> list[Stage]:
-        lasting = subprocess.check_output(["lab/trials/lasting-faults", "--list"], text=True)
-        neighbours = subprocess.check_output(["lab/trials/neighbours", "--list"], text=True)
+        lasting = trials_in("lab/trials/lasting/test_lasting.py")
+        neighbours = trials_in("lab/trials/neighbourhood/test_neighbours.py")
         twin_cases = sorted(map(str, Path("tests/acceptance/twin").glob("*.twin")))
         services = on_image("services", "ci/services --stacks systole", 360, LAB)
         routine = on_image("routine", "lab/trials/routine", 1200, DEBIAN)
@@ -164,8 +170,7 @@ class Catalogue:
             routine, services,
             on_image("remote", "lab/trials/remote-nodes", 240, LAB),
             self.one_of(on_image("neighbours", "lab/trials/neighbours", 300, DEBIAN),
-                        neighbours.split()),
+                        neighbours),
             on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
-            self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
-                        lasting.split()),
+            self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB), lasting),
             on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 420, DEBIAN)]

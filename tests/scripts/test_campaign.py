@@ -14,7 +14,7 @@ from campaign.registry import FAULTS, Fault
 from campaign.results import Results
 from campaign.wiring import wire
 from harness.promises import Event, Span, spans_of
-from harness.waiting import Failure, wait_until
+from harness.waiting import Failure
 from harness.witness import check_witnesses
 
 
@@ -172,12 +172,6 @@ class DocumentsTest(unittest.TestCase):
         picture = evidence.timeline(["node1"], [Span("w1", "node1", 1, 3)], [(2, "a < b & c")], 4)
         self.assertEqual(["a < b & c"], [text.text for text in ET.fromstring(picture).iter()
                                          if text.get("fill") == "#c33"])
-
-
-class WaitTest(unittest.TestCase):
-    def test_a_limit_names_what_did_not_happen(self) -> None:
-        with self.assertRaisesRegex(Failure, "alike: waited 0 s in vain for the same CIB"):
-            wait_until(lambda: False, 0, "the same CIB", "alike")
 
 
 if __name__ == "__main__":

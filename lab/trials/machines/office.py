@@ -1,8 +1,11 @@
 """The machines of lab/trials/week: three nodes, a spare one, and an arbiter."""
+import importlib
+import sys
 from collections.abc import Sequence
 from pathlib import Path
+from types import ModuleType
 
-from harness.commands import TOP
+from harness.commands import TOP, say
 from harness.debian import Machines, Node
 from harness.machines import table
 from harness.software import debian_archive
@@ -57,3 +60,21 @@ class Office(Shop):
         """Runs a command that must fail, with any status if none is given."""
         self.expect(f"if {command} 2>&1; then false; else echo \"(status $?)\"; fi",
                     f"(status {status})" if status else "(status", *texts)
+
+    def obey(self, steps: ModuleType) -> None:
+        """Runs the steps and commands of the standard input, until it ends."""
+        nodes = {node.name: node for node in self.machines}
+        say("ready")
+        for line in sys.stdin:
+            first, _, command = line.strip().partition(" ")
+            step = getattr(importlib.reload(steps), f"test_{first.replace('-', '_')}", None)
+            try:
+                if first in nodes:
+                    say(nodes[first].run(command))
+                elif step:
+                    step(self)
+                else:
+                    say(f"there is no step or node '{first}'")
+            except Failure as failure:
+                say(f"FAILED: {failure}")
+            say("ready")

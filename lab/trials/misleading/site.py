@@ -1,4 +1,5 @@
 """A cluster with recovery on evidence, and the records by which a trial is judged."""
+import itertools
 import re
 import time
 from datetime import datetime
@@ -20,6 +21,7 @@ class Site(Cluster[Namespaces]):
         super().__init__(Namespaces(count))
         self.offsets: dict[Path, int] = {}
         self.settings = ""
+        self.numbers = itertools.count()  # of the trials
 
     def start(self) -> None:
         begin_record("queries")

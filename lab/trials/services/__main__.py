@@ -1,41 +1,11 @@
-"""The steps of ci/services: list the packages, run the trials on one stack, print the table."""
+"""The steps of ci/services: list the packages, and print the table of the trials."""
 import argparse
 import json
 import re
 import sys
 from pathlib import Path
 
-from harness.cluster import Cluster
-from harness.namespaces import Namespaces
-from harness.waiting import Failure
-from services.replicated import Paf, PostgreSql, Redis
-from services.service import Service
-from services.shared_disk import Filesystem, MariaDb
-from services.stateless import Nginx, Unit
-from services.trial import Trial
-
-SERVICES: dict[str, type[Service]] = {
-    "postgresql": PostgreSql, "nginx": Nginx, "filesystem": Filesystem, "unit": Unit,
-    "mariadb": MariaDb, "redis": Redis, "paf": Paf}
-
-
-def run(names: list[str], out: Path) -> int:
-    cluster = Cluster(Namespaces(3))
-    outages = {}
-    try:
-        cluster.set_up()
-        for name in names:
-            print(f"  {name}: ", end="", flush=True)
-            result = Trial(SERVICES[name](cluster)).run()
-            print(f"outage {result.outage:.1f} s, {result.acknowledged} requests acknowledged,"
-                  " none lost, never twice", flush=True)
-            outages[name] = result.outage
-    except Failure as failure:
-        cluster.backend.keep_logs(out)
-        print(f"FAILED: {failure}\nlogs and CIBs: {out}")
-        return 1
-    (out / "outages.json").write_text(json.dumps(outages))
-    return 0
+from services.trial import SERVICES
 
 
 def table(folders: list[Path]) -> str:
@@ -48,8 +18,7 @@ def table(folders: list[Path]) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="ci/services")
-    parser.add_argument("step", choices=("packages", "run", "table"))
-    parser.add_argument("--out", type=Path)
+    parser.add_argument("step", choices=("packages", "table"))
     parser.add_argument("--page", type=Path)
     parser.add_argument("names", nargs="*", help="services, or for a table the folders of runs")
     chosen = parser.parse_intermixed_args()
@@ -62,10 +31,8 @@ def main() -> int:
     names = chosen.names or list(SERVICES)
     if unknown := set(names) - set(SERVICES):
         parser.error(f"there is no service {min(unknown)}; there are {', '.join(SERVICES)}")
-    if chosen.step == "packages":
-        print(*sorted({package for name in names for package in SERVICES[name].packages}))
-        return 0
-    return run(names, chosen.out)
+    print(*sorted({package for name in names for package in SERVICES[name].packages}))
+    return 0
 
 
 if __name__ == "__main__":

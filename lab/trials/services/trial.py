@@ -10,8 +10,14 @@ from harness.commands import LIMIT, must
 from harness.namespaces import ADDRESS
 from harness.promises import Observer, check_kept
 from harness.waiting import Failure, wait_until
+from services.replicated import Paf, PostgreSql, Redis
+from services.shared_disk import Filesystem, MariaDb
+from services.stateless import Nginx, Unit
 from services.service import Service
 
+SERVICES: dict[str, type[Service]] = {
+    "postgresql": PostgreSql, "nginx": Nginx, "filesystem": Filesystem, "unit": Unit,
+    "mariadb": MariaDb, "redis": Redis, "paf": Paf}
 WRITES = 50  # before the loss, and again after it
 WRITE_PAUSE = 0.05
 LOOK_PAUSE = 0.2

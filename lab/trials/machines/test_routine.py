@@ -1,22 +1,52 @@
-"""The pieces of work of lab/trials/routine. Each begins and ends with a healthy cluster."""
-from collections.abc import Callable
+"""An administrator's routine work on clean Debian nodes, while a client uses their web server.
 
-from harness.debian import Node
+Each step begins and ends with a healthy cluster. It fails if a node is fenced, if a resource runs
+twice, or if one is restarted without a reason. By default all steps run, with two and with three
+nodes. With two, the third machine is a remote node in the last steps.
+"""
+from argparse import ArgumentParser, Namespace
+from pathlib import Path
+
+import pytest
+
+from harness.debian import Machines, Node
+from harness.machines import memory_disk, table
+from harness.plugin import options_of, use
+from harness.software import debian_archive, make_packages
 from harness.waiting import Failure
 from harness.web_cluster import INSTALL, primitive
-from machines.shop import LEDGER, WEB_GROUP, Shop
+from machines.shop import LEDGER, NEEDED, UNWANTED, WEB_GROUP, Shop, install_shop
 
-STEPS: dict[str, Callable[[Shop], None]] = {}
 RECONFIGURE = "dpkg-reconfigure --frontend=noninteractive"  # runs the scripts of an upgrade
 BY_HAND = "OCF_RESOURCE_INSTANCE=solo /usr/lib/ocf/resource.d/lab/Ledger"
 EMBEDDED = ("<systole cluster='alone' node='node3'><engine type='jgroups' expected-votes='1'"
             " key-file='cluster.key'><member node='node3' id='1' address='127.0.0.1' port='7801'/>"
             "</engine></systole>")
 
+pytestmark = pytest.mark.steps
 
-def step(function: Callable[[Shop], None]) -> Callable[[Shop], None]:
-    STEPS[function.__name__.replace("_", "-")] = function
-    return function
+
+def add_options(parser: ArgumentParser) -> None:
+    parser.add_argument("--nodes", type=int, choices=[2, 3], action="append")
+    parser.add_argument("--package", type=Path)
+
+
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    sizes = options_of(metafunc.module, metafunc.config).nodes or [2, 3]
+    metafunc.parametrize("shop", sizes, indirect=True, scope="module")
+
+
+@pytest.fixture(scope="module")
+def debian(disk: Path, options: Namespace) -> Path:
+    return install_shop(debian_archive(NEEDED, disk, UNWANTED),
+                        options.package or make_packages(disk)[0], disk)
+
+
+@pytest.fixture(scope="module")
+def shop(request: pytest.FixtureRequest, debian: Path) -> Shop:
+    machines = use(request, Machines(table(), use(request, memory_disk())))
+    machines.start(debian, [])
+    return Shop(machines, request.param)
 
 
 def leave(shop: Shop, command: str, back: str = "true") -> None:
@@ -50,42 +80,36 @@ def undisturbed(shop: Shop, node: Node, command: str, what: str = "") -> None:
         node.run(f"{command}; sleep 5")
 
 
-@step
-def stop(shop: Shop) -> None:
+def test_stop(shop: Shop) -> None:
     leave(shop, "systole cluster stop", "systole cluster start")
     leave(shop, "pcs cluster stop --force", "pcs cluster start")
     leave(shop, "systemctl restart systole")
 
 
-@step
-def corosync(shop: Shop) -> None:
+def test_corosync(shop: Shop) -> None:
     leave(shop, "systemctl restart corosync")
     leave(shop, "systemctl stop corosync", "systemctl start systole")
     leave(shop, f"{RECONFIGURE} corosync")
 
 
-@step
-def shutdown(shop: Shop) -> None:
+def test_shutdown(shop: Shop) -> None:
     leave(shop, "systemctl reboot")
     leave(shop, "systemctl poweroff")
 
 
-@step
-def dbus(shop: Shop) -> None:
+def test_dbus(shop: Shop) -> None:
     for command in ("systemctl restart dbus", "systemctl stop dbus.service",
                     f"{RECONFIGURE} dbus", "systemctl daemon-reexec"):
         undisturbed(shop, shop.holder("server"), command)
     leave(shop, "systemctl stop dbus.socket dbus.service", "systemctl start systole")
 
 
-@step
-def package(shop: Shop) -> None:
+def test_package(shop: Shop) -> None:
     undisturbed(shop, shop.holder("server"), f"{INSTALL} --reinstall ./new.deb")
     leave(shop, "systemctl restart systole")
 
 
-@step
-def secret(shop: Shop) -> None:
+def test_secret(shop: Shop) -> None:
     other = shop.other(shop.holder("app"))
     with shop.work("cibsecret set and stash", ["app"]):
         other.run("cibsecret delete app token; crm_resource --wait; cibsecret set app token second")
@@ -94,8 +118,7 @@ def secret(shop: Shop) -> None:
     shop.expect("systole fence-test --all", "can be fenced")
 
 
-@step
-def maintenance(shop: Shop) -> None:
+def test_maintenance(shop: Shop) -> None:
     """The manager is stopped, and a service is moved by hand."""
     with shop.work("a service of its own", ["solo"]):
         shop.create(primitive("solo", LEDGER))
@@ -110,8 +133,7 @@ def maintenance(shop: Shop) -> None:
         shop.run("crm_attribute -n maintenance-mode -D")
 
 
-@step
-def unmanaged(shop: Shop) -> None:
+def test_unmanaged(shop: Shop) -> None:
     for begin, end in (("-t rsc_defaults -n is-managed -v false", "-t rsc_defaults -n is-managed"),
                        ("-n maintenance-mode -v true", "-n maintenance-mode")):
         with shop.work(f"a restart of the primary's manager after crm_attribute {begin}"):
@@ -121,8 +143,7 @@ def unmanaged(shop: Shop) -> None:
             shop.run(f"crm_attribute {end} -D")
 
 
-@step
-def cleanup(shop: Shop) -> None:
+def test_cleanup(shop: Shop) -> None:
     """A start fails on all nodes. The reason is found, and the clean-up of the group lasts."""
     with shop.work("a failed start and its clean-up", WEB_GROUP):
         shop.each("touch /run/ledger-refuses")
@@ -136,8 +157,7 @@ def cleanup(shop: Shop) -> None:
     shop.run("! cibadmin -Q -o status | grep fail-count")
 
 
-@step
-def handover(shop: Shop) -> None:
+def test_handover(shop: Shop) -> None:
     """The nodes that stay take changes."""
     node = shop.holder("server")
     with shop.work("a change while a node is stopped", shop.moved_from(node)):
@@ -147,15 +167,13 @@ def handover(shop: Shop) -> None:
     node.run("crm_attribute -t rsc_defaults -n migration-threshold -G -q | grep -x 7")
 
 
-@step
-def shadow(shop: Shop) -> None:
+def test_shadow(shop: Shop) -> None:
     undisturbed(shop, shop.nodes[0], "crm_shadow --create x --batch --force; export CIB_shadow=x;"
                 "systole resource stop web; systole node standby; crm_shadow --diff | grep Stopped",
                 "changes of a shadow copy")
 
 
-@step
-def remote(shop: Shop) -> None:
+def test_remote(shop: Shop) -> None:
     """The spare machine joins as a remote node, and runs the group."""
     if len(shop.nodes) == len(shop.machines):
         return
@@ -184,8 +202,7 @@ def remote(shop: Shop) -> None:
     far.run("systemctl disable --now systole-remote")
 
 
-@step
-def embedded(shop: Shop) -> None:
+def test_embedded(shop: Shop) -> None:
     """The spare machine runs the embedded engine, which has nothing to do with Corosync."""
     if len(shop.nodes) == len(shop.machines):
         return
@@ -199,8 +216,7 @@ def embedded(shop: Shop) -> None:
         "[ $(systemctl show -P InvocationID systole) = $before ]; systemctl stop systole")
 
 
-@step
-def replace(shop: Shop) -> None:
+def test_replace(shop: Shop) -> None:
     """The spare machine replaces the second node, and gets its id. Corosync only reloads."""
     if len(shop.nodes) == len(shop.machines):
         return
@@ -220,4 +236,4 @@ def replace(shop: Shop) -> None:
         new.run("systole cluster start")
         shop.nodes = [first, new]
     shop.expect("cibadmin -Q -o nodes", f'<node id="2" type="member" uname="{new.name}"')
-    handover(shop)
+    test_handover(shop)

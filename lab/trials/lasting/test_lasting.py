@@ -1,24 +1,27 @@
-"""The trials. Each starts its nodes, injects its fault, and checks the recovery."""
+"""Each trial starts its nodes, injects one fault that stays, and checks the recovery."""
 import os
-from collections.abc import Callable
 from pathlib import Path
+
+import pytest
 
 from harness.commands import must
 from harness.namespaces import LAB
+from harness.plugin import use
 from harness.waiting import Failure, comes_true, expect, wait_until
 from lasting.site import DISK, PAUSE, Site
 
-TRIALS: dict[str, Callable[[Site], None]] = {}
 THREE = ("node1", "node2", "node3")
 
 
-def trial(function: Callable[[Site], None]) -> Callable[[Site], None]:
-    TRIALS[function.__name__.replace("_", "-")] = function
-    return function
+@pytest.fixture
+def site(request: pytest.FixtureRequest) -> Site:
+    made = Site()
+    use(request, made.backend)
+    request.addfinalizer(made.down)
+    return made
 
 
-@trial
-def watchdog_cable(site: Site) -> None:
+def test_watchdog_cable(site: Site) -> None:
     """The node with db is cut off."""
     site.add_watchdogs(THREE)
     site.start(3, db_on="node3")
@@ -26,8 +29,7 @@ def watchdog_cable(site: Site) -> None:
     site.expect_move("node3", 120)
 
 
-@trial
-def watchdog_corosync_hangs(site: Site) -> None:
+def test_watchdog_corosync_hangs(site: Site) -> None:
     """Corosync hangs on the node with db. The watchdog has to reset that node."""
     site.add_watchdogs(THREE)
     site.start(3, db_on="node3")
@@ -35,8 +37,7 @@ def watchdog_corosync_hangs(site: Site) -> None:
     site.expect_move("node3", 120)
 
 
-@trial
-def watchdog_stop_fails(site: Site) -> None:
+def test_watchdog_stop_fails(site: Site) -> None:
     """A stop fails. The node has to be down before db starts elsewhere."""
     site.add_watchdogs(THREE)
     site.start(3, db_on="node3")
@@ -44,8 +45,7 @@ def watchdog_stop_fails(site: Site) -> None:
     site.expect_move("node3", 120)
 
 
-@trial
-def watchdog_two_nodes_and_a_remote(site: Site) -> None:
+def test_watchdog_two_nodes_and_a_remote(site: Site) -> None:
     """Two nodes that know a remote node are parted. Neither may count the other as fenced."""
     site.add_watchdogs(THREE[:2])
     site.start(2, db_on="node2",
@@ -54,8 +54,7 @@ def watchdog_two_nodes_and_a_remote(site: Site) -> None:
     site.moves_from("node2", 90)
 
 
-@trial
-def disk_hangs(site: Site) -> None:
+def test_disk_hangs(site: Site) -> None:
     """The disk of a node that runs nothing hangs. Then the node with db loses its power."""
     site.add_disk("node2")
     site.start(3, db_on="node3")
@@ -65,8 +64,7 @@ def disk_hangs(site: Site) -> None:
     site.expect_move("node3", 330)
 
 
-@trial
-def executor_cannot_start(site: Site) -> None:
+def test_executor_cannot_start(site: Site) -> None:
     """The executor of an idle node fails at each start. Then db crashes on a healthy node."""
     site.start(3, db_on="node1")
     site.do("node3", "cd /run/systole; rm executor.sock; mkdir -p executor.sock/content;"
@@ -77,8 +75,7 @@ def executor_cannot_start(site: Site) -> None:
     site.expect_restart("node1", 300)
 
 
-@trial
-def disk_turns_read_only(site: Site) -> None:
+def test_disk_turns_read_only(site: Site) -> None:
     """After an error, the disk of the node with db is read-only. Then db crashes."""
     site.add_disk("node3")
     site.start(3, db_on="node3")
@@ -89,8 +86,7 @@ def disk_turns_read_only(site: Site) -> None:
     site.expect_restart("node3", 80)
 
 
-@trial
-def stop_with_a_systemd_resource(site: Site) -> None:
+def test_stop_with_a_systemd_resource(site: Site) -> None:
     """systemd stops Systole on a node that runs a unit as a resource. Nobody is fenced."""
     site.start(3, db_on="node1", resources=(
         "<primitive id='unit' class='systemd' type='lab-demo'><operations>"

@@ -1,25 +1,51 @@
-"""The steps of lab/trials/week. All but the last two end with three nodes and all services."""
+"""An administrator's work of a week on clean Debian nodes, with `systole` and without XML.
+
+A step fails if a node is fenced, if a resource runs twice, or if one is restarted without a
+request. All but the last two end with three nodes and all services. With --keep the machines stay
+after the steps, also after a failure. Each line of the standard input is then a step, which is
+read anew from its file, or `NODE COMMAND`.
+"""
 import shutil
-from collections.abc import Callable
+import sys
+from argparse import ArgumentParser, Namespace
 from pathlib import Path
 
+import pytest
+
+from harness.debian import Machines
+from harness.plugin import use
+from harness.selection import names_in
+from harness.software import make_packages
 from harness.waiting import Failure
 from harness.web_cluster import WEB
-from machines.office import Office
+from machines.office import TABLE, Office, installed_tree
 from machines.shop import LEDGER, WEB_GROUP
 
-STEPS: dict[str, Callable[[Office], None]] = {}
 NODES = "add-and-remove-nodes"
 USAGE, UNSAFE = 64, 107
 
-
-def step(function: Callable[[Office], None]) -> Callable[[Office], None]:
-    STEPS[function.__name__] = function
-    return function
+pytestmark = pytest.mark.steps
 
 
-@step
-def install(office: Office) -> None:
+def add_options(parser: ArgumentParser) -> None:
+    parser.add_argument("--package", type=Path)
+    parser.add_argument("--keep", action="store_true")
+
+
+def plan(options: Namespace) -> list[str]:
+    return ["install", *(options.trials or names_in(sys.modules[__name__]))]
+
+
+@pytest.fixture(scope="module")
+def office(request: pytest.FixtureRequest, disk: Path, options: Namespace) -> Office:
+    package = options.package or make_packages(disk)[0]
+    made = Office(use(request, Machines(TABLE, disk)), installed_tree(package, disk))
+    if options.keep:
+        request.addfinalizer(lambda: made.obey(request.module))
+    return made
+
+
+def test_install(office: Office) -> None:
     places = ",".join(f"{node.name}={node.address}" for node in office.nodes)
     setup = f"systole cluster setup --name shop --token 5000 --nodes {places}"
     office.run(f"{setup}; for node in node2 node3; do"
@@ -40,8 +66,7 @@ def install(office: Office) -> None:
     office.expect("systole cib query", 'name="resource-stickiness" value="100"')
 
 
-@step
-def resources(office: Office) -> None:
+def test_resources(office: Office) -> None:
     """Resources are inserted, changed and deleted. Only those that are named may restart."""
     with office.work("a group gets members", ["app", "cache", "queue"]):
         office.run(f"systole resource create queue {LEDGER} --group web --after app"
@@ -71,8 +96,7 @@ def restarts(office: Office, resource: str, command: str) -> None:
         raise Failure(f"`{command}` has not restarted {resource} once: {changes}")
 
 
-@step
-def rules(office: Office) -> None:
+def test_rules(office: Office) -> None:
     """Constraints, options, a fencing level and an alert."""
     office.each("printf '#!/bin/sh\\necho $CRM_alert_rsc >>$CRM_alert_recipient\\n' >/srv/note;"
                 "chmod 755 /srv/note; install -m 666 /dev/null /var/log/alerts")
@@ -101,8 +125,7 @@ def rules(office: Office) -> None:
     office.run("systole export >all.xml; systole apply all.xml --check; ! grep report all.xml")
 
 
-@step
-def failure(office: Office) -> None:
+def test_failure(office: Office) -> None:
     """A start fails on one node. The commands explain it on another one, while ssh is off."""
     broken, asked = office.nodes[1], office.nodes[2]
     office.each("systemctl stop ssh")
@@ -124,8 +147,7 @@ def failure(office: Office) -> None:
     office.each("systemctl start ssh")
 
 
-@step
-def grow(office: Office) -> None:
+def test_grow(office: Office) -> None:
     """A fourth node, as the manual adds and removes it."""
     spare = office.machines[3]
     office.each("sed -i 's|</systole>|<supervision ping-timeout=\"40s\"/>&|'"
@@ -149,8 +171,7 @@ def grow(office: Office) -> None:
     spare.run("! ls /etc/corosync/authkey && ! ls /var/lib/systole/secrets && ! pgrep corosync")
 
 
-@step
-def interruption(office: Office) -> None:
+def test_interruption(office: Office) -> None:
     """Both commands are killed and repeated. The service prefers the new node, and has to stay."""
     add, remove = "systole node add node4=192.0.2.14", "systole node remove node4"
     with office.work("an addition is killed and repeated"):
@@ -167,8 +188,7 @@ def interruption(office: Office) -> None:
     office.run("systole constraint delete new-home; ! systole cib query | grep node4")
 
 
-@step
-def backup(office: Office) -> None:
+def test_backup(office: Office) -> None:
     office.run("rm -f shop.tar.gz")
     office.follow("backup", "Save")
     office.expect("stat -c %a shop.tar.gz", "600")
@@ -194,8 +214,7 @@ def check_restored(office: Office, before: str) -> None:
         raise Failure(f"the configuration was\n{before}\nand is now\n{after}")
 
 
-@step
-def replacement(office: Office) -> None:
+def test_replacement(office: Office) -> None:
     """A machine is installed anew, and becomes the same node."""
     last = office.nodes[-1]
     before = office.run("systole export")
@@ -209,8 +228,7 @@ def replacement(office: Office) -> None:
     check_restored(office, before)
 
 
-@step
-def shrink(office: Office) -> None:
+def test_shrink(office: Office) -> None:
     """Two nodes, as the manual sets them up. Then a third comes and goes beside the arbiter."""
     with office.work("two nodes remain", office.moved_from(office.nodes[2])):
         office.follow("two-nodes", "Without a third machine")
@@ -243,8 +261,7 @@ def single(office: Office) -> None:
     office.expect("corosync-quorumtool", "2Node Quorate")
 
 
-@step
-def uninstall(office: Office) -> None:
+def test_uninstall(office: Office) -> None:
     """It follows the step shrink."""
     office.follow("uninstall", "Stop the cluster", "Remove the package")
     office.each("! pgrep 'java|corosync$|nginx' && ! grep -rs first-secret /etc /var/lib/systole"

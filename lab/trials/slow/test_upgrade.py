@@ -1,16 +1,18 @@
 """A rolling upgrade of three nodes during slow operations. lab/trials/slow-upgrade starts them."""
 import os
 import re
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
+
 from harness.cluster import Cluster
 from harness.commands import LIMIT, Result
 from harness.namespaces import LAB, Namespaces, lab, power_log
-from harness.waiting import Failure, wait_until
+from harness.plugin import use
+from harness.waiting import Failure, expect, wait_until
 from slow import agent
 from slow.workload import HELD, Workload
 
@@ -115,17 +117,9 @@ class Upgrade(Cluster[Namespaces]):
             raise Failure(f"only {dc} was lost, but these were fenced: {self.fenced(since)}")
 
 
-def main() -> int:
+def test_upgrade(request: pytest.FixtureRequest) -> None:
     agent.prepare()
     upgrade = Upgrade()
-    try:
-        upgrade.play()
-    except Failure as failure:
-        print(f"FAILS: {failure}")
-        return 1
-    print(f"{len(upgrade.mistakes)} mistakes; the calls are in {agent.FOLDER}/calls")
-    return int(bool(upgrade.mistakes))
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    use(request, upgrade.backend)
+    upgrade.play()
+    expect(upgrade.mistakes, [], f"mistakes in {agent.FOLDER}/calls")

@@ -1,12 +1,14 @@
 """Kubernetes on two nodes. lab/trials/kubernetes prepares them."""
 import base64
 import os
-import sys
 from collections.abc import Callable
+
+import pytest
 
 from harness.commands import must, run
 from harness.namespaces import ADDRESS, lab
-from harness.waiting import Failure, expect, wait_until
+from harness.plugin import use
+from harness.waiting import expect, wait_until
 from store.kube_clients import FOLDER, Api, Objects
 from store.servers import Servers, wait
 
@@ -74,7 +76,9 @@ def black_out(servers: Servers) -> None:
         lab("reboot", node)
 
 
-def trial(servers: Servers) -> None:
+def test_kubernetes(request: pytest.FixtureRequest) -> None:
+    servers = Servers(2)
+    use(request, servers.backend)
     configure(servers)
     wait_until_whole(servers)
     ordinary_use()
@@ -96,10 +100,3 @@ def trial(servers: Servers) -> None:
               f"{sum(len(client.acknowledged) for client in clients)} objects so far, none lost;",
               f"the watch on the cache has listed again {clients[1].relists} times", flush=True)
         clients[0].longest_pause = 0
-
-
-if __name__ == "__main__":
-    try:
-        trial(Servers(2))
-    except Failure as failure:
-        sys.exit(f"kubernetes: FAILED: {failure}")

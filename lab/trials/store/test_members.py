@@ -1,17 +1,25 @@
 """The store follows the nodes of corosync.conf, and goes on in the part that survives."""
-import argparse
 import re
 import shutil
-import time
 from pathlib import Path
 
-from harness.namespaces import LAB, lab
+import pytest
+
+from harness.namespaces import LAB, Namespaces, lab
+from harness.plugin import use
 from harness.waiting import expect
 from store import replicas
 from store.history import History, inject
 from store.servers import Servers, wait
 
 MACHINES = ["node1", "node2", "node3", "node4"]
+
+pytestmark = pytest.mark.steps
+
+
+@pytest.fixture(autouse=True)
+def machines(request: pytest.FixtureRequest) -> None:
+    use(request, Namespaces(len(MACHINES)))
 
 
 class Changing(Servers):
@@ -93,8 +101,14 @@ class Changing(Servers):
         self.wait_until_serving()
         self.check("all nodes are back")
 
+    def finish(self) -> None:
+        self.history.end()
+        expect(list(Path(LAB).glob(f"nodes/*{replicas.STATE}/coordination/displaced-*")), [],
+               "displaced copies")
+        print(f"{self.history.calls} calls are linearizable")
 
-def grow() -> Changing:
+
+def test_grow() -> None:
     nodes = Changing(1)
     # Of two nodes that are cut apart, the one that has once been alone loses.
     nodes.must("node1", "crm_resource", "-r", "power", "-p", "pcmk_delay_base", "-v", "node2:20s")
@@ -117,10 +131,10 @@ def grow() -> Changing:
     nodes.stop("node4")
     nodes.remove("node4")
     nodes.fault("process", "node3")
-    return nodes
+    nodes.finish()
 
 
-def halves() -> Changing:
+def test_halves() -> None:
     nodes = Changing(4, "auto_tie_breaker: 1")
     nodes.option("stonith-action", "off")
     nodes.lose("node3", "node4")
@@ -130,10 +144,10 @@ def halves() -> Changing:
         inject(nodes, "process", node)
     nodes.check("both replicas have restarted", members)
     nodes.bring_back()
-    return nodes
+    nodes.finish()
 
 
-def last_man() -> Changing:
+def test_last_man() -> None:
     nodes = Changing(4, "last_man_standing: 1", "last_man_standing_window: 1000",
                      "auto_tie_breaker: 1", "wait_for_all: 1")
     nodes.option("stonith-action", "off")
@@ -143,21 +157,4 @@ def last_man() -> Changing:
         nodes.lose(MACHINES[left])
         nodes.check(f"{MACHINES[left]} is lost", MACHINES[:max(2, left)])
     nodes.bring_back()
-    return nodes
-
-
-def main() -> None:
-    trials = {"grow": grow, "halves": halves, "last-man": last_man}
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("trials", nargs="+", choices=trials)
-    for trial in parser.parse_args().trials:
-        begun = time.time()
-        history = trials[trial]().history
-        history.end()
-        expect(list(Path(LAB).glob(f"nodes/*{replicas.STATE}/coordination/displaced-*")), [],
-               "displaced copies")
-        print(f"{trial}: {history.calls} calls are linearizable, in {time.time() - begun:.0f} s")
-
-
-if __name__ == "__main__":
-    main()
+    nodes.finish()

@@ -1,10 +1,21 @@
 """The rows of the table in docs/operate/lost-nodes.md, with the results of both managers."""
+import pytest
+
+from harness.plugin import use
 from survivors.site import DEVICE, TIMEOUT_SECONDS, Site
 
 SLOW = TIMEOUT_SECONDS + 15
 CANCEL_WAIT = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
 STORE_SERVES = "Store: serves"
 HAS_DC = "cibadmin -Q | grep 'join=\"member\"'"
+
+
+@pytest.fixture
+def site(request: pytest.FixtureRequest) -> Site:
+    made = Site()
+    use(request, made.backend)
+    request.addfinalizer(made.down)
+    return made
 
 
 def lose(site: Site, *nodes: str) -> str:
@@ -42,12 +53,12 @@ def unblock(site: Site, node: str, quorum: str) -> None:
     site.serves(node)
 
 
-def two_node(site: Site) -> None:
+def test_two_node(site: Site) -> None:
     site.start(2)
     site.reunite([lose(site, "node2")])
 
 
-def slow_fencing(site: Site) -> None:
+def test_slow_fencing(site: Site) -> None:
     site.start(2, delay=SLOW)
     site.switch("off", "node1")
     site.shows("node2", "on node2: monitor of db")
@@ -55,7 +66,7 @@ def slow_fencing(site: Site) -> None:
     site.reunite([site.change("node2")])
 
 
-def changes_before_fencing(site: Site) -> None:
+def test_changes_before_fencing(site: Site) -> None:
     site.start(2, delay=SLOW, changes_before_fencing="true")
     change = lose(site, "node1")
     site.script("node2", "crm_mon -1 | grep UNCLEAN")
@@ -63,12 +74,12 @@ def changes_before_fencing(site: Site) -> None:
     site.reunite([change])
 
 
-def no_fencing(site: Site) -> None:
+def test_no_fencing(site: Site) -> None:
     site.start(2, stonith_enabled="false")
     site.reunite([lose(site, "node2")])
 
 
-def split_without_fencing(site: Site) -> None:
+def test_split_without_fencing(site: Site) -> None:
     site.start(2, stonith_enabled="false")
     site.switch("cut", "node2")
     for node in site.names:
@@ -79,7 +90,7 @@ def split_without_fencing(site: Site) -> None:
     site.set_aside("node2", lost)
 
 
-def power_cut(site: Site) -> None:
+def test_power_cut(site: Site) -> None:
     site.add_store()
     site.start(2)
     site.shows("node1", STORE_SERVES)
@@ -90,12 +101,12 @@ def power_cut(site: Site) -> None:
     site.reunite([site.change("node1")])
 
 
-def quorum_device(site: Site) -> None:
+def test_quorum_device(site: Site) -> None:
     site.start(2, DEVICE)
     site.reunite([lose(site, "node2"), reboot(site)])
 
 
-def fenced_half_returns(site: Site) -> None:
+def test_fenced_half_returns(site: Site) -> None:
     site.start(2, DEVICE)
     lost = lose(site, "node2")
     site.switch("off", "node1")
@@ -106,14 +117,14 @@ def fenced_half_returns(site: Site) -> None:
     site.set_aside("node1", lost)
 
 
-def tie_breaker(site: Site) -> None:
+def test_tie_breaker(site: Site) -> None:
     site.start(4, "auto_tie_breaker: 1")
     # Corosync breaks a tie only for nodes that had quorum before it.
     quorum = "corosync-quorumtool | grep 'Nodes: *2' && corosync-quorumtool -e 2"
     site.reunite([lose(site, "node3", "node4"), reboot(site, quorum)])
 
 
-def last_man_standing(site: Site) -> None:
+def test_last_man_standing(site: Site) -> None:
     site.start(4, "last_man_standing: 1\nlast_man_standing_window: 2000\nwait_for_all: 1")
     first = lose(site, "node4")
     site.until("corosync-quorumtool | grep 'Expected votes: *3'", "node1")
@@ -126,14 +137,14 @@ def lose_majority(site: Site) -> None:
     site.until("[ ! -e /run/writer-db ]", "node1")
 
 
-def lowered_votes(site: Site) -> None:
+def test_lowered_votes(site: Site) -> None:
     lose_majority(site)
     site.script("node1", "corosync-quorumtool -e 1")
     site.serves("node1")
     site.reunite([site.change("node1")])
 
 
-def lost_site(site: Site) -> None:
+def test_lost_site(site: Site) -> None:
     site.add_store()
     lose_majority(site)
     unblock(site, "node1", "corosync-quorumtool -e 1")
@@ -145,12 +156,6 @@ def lost_site(site: Site) -> None:
     site.shows("node3", STORE_SERVES)
 
 
-def quorum_ignored(site: Site) -> None:
+def test_quorum_ignored(site: Site) -> None:
     site.start(3, no_quorum_policy="ignore")
     site.reunite([lose(site, "node2", "node3"), reboot(site)])
-
-
-ROWS = {row.__name__.replace("_", "-"): row for row in (
-    two_node, slow_fencing, changes_before_fencing, no_fencing, split_without_fencing, power_cut,
-    quorum_device, fenced_half_returns, tie_breaker, last_man_standing, lowered_votes, lost_site,
-    quorum_ignored)}
