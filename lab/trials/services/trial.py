@@ -11,9 +11,9 @@ from harness.namespaces import ADDRESS
 from harness.promises import Observer, check_kept
 from harness.waiting import Failure, wait_until
 from services.replicated import Paf, PostgreSql, Redis
+from services.service import Service
 from services.shared_disk import Filesystem, MariaDb
 from services.stateless import Nginx, Unit
-from services.service import Service
 
 SERVICES: dict[str, type[Service]] = {
     "postgresql": PostgreSql, "nginx": Nginx, "filesystem": Filesystem, "unit": Unit,
