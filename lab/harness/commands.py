@@ -1,10 +1,14 @@
 """Runs commands of this machine. A command that takes too long has the status 124."""
+import ctypes
 import os
 import shlex
 import signal
 import subprocess
 import sys
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import TypeVar
 
 from harness.waiting import Failure
 
@@ -15,6 +19,7 @@ COMMAND_SECONDS = 300  # for an installation on a busy machine
 CLEAN_UP_SECONDS = 90
 
 Result = subprocess.CompletedProcess[str]
+T = TypeVar("T")
 
 
 def say(text: str) -> None:
@@ -61,3 +66,15 @@ def must(*command: str) -> str:
 def call(*command: str, seconds: float = COMMAND_SECONDS) -> str:
     """As `must`, for builds and installations."""
     return output_of(run_session(*command, timeout=seconds))
+
+
+def in_namespace(network: str, make: Callable[[], T]) -> T:
+    """Makes sockets in a network namespace. They stay in that of the thread that has made them."""
+    def inside() -> T:
+        with open(f"/run/netns/{network}") as namespace:
+            if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), 0):
+                raise OSError(ctypes.get_errno(), "setns")
+        return make()
+
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(inside).result()

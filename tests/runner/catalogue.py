@@ -148,7 +148,8 @@ class Catalogue:
                 on_image("slow-upgrade", "lab/trials/slow-upgrade", 240, LAB),
                 on_image("lost-nodes", "lab/trials/lost-nodes", 900, LAB),
                 on_image("evidence", "lab/trials/evidence", 200, LAB),
-                on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
+                on_image("kubernetes", "lab/trials/kubernetes", 600, LAB),
+                on_image("kernel-watchdog", "lab/trials/own-kernels watchdog", 420, DEBIAN)]
 
     def trials(self) -> list[Stage]:
         lasting = trials_in("lab/trials/lasting/test_lasting.py")

@@ -1,14 +1,13 @@
 """Systole and etcd on the lab's nodes, and clients on the nodes' loopback interfaces."""
 import base64
-import ctypes
 import http.client
 import json
 import socket
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from harness.cluster import Cluster
+from harness.commands import in_namespace
 from harness.namespaces import Namespaces
 from harness.waiting import wait_until
 
@@ -26,17 +25,9 @@ def wait(condition: Callable[[], bool], what: str) -> None:
 
 
 def socket_on(node: str) -> socket.socket:
-    """A socket stays in the network namespace of the thread that has made it."""
-    def make() -> socket.socket:
-        with open(f"/run/netns/lab-{node}") as namespace:
-            if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), 0):
-                raise OSError(ctypes.get_errno(), "setns")
-        made = socket.socket()
-        made.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        return made
-
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(make).result()
+    made = in_namespace(f"lab-{node}", socket.socket)
+    made.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    return made
 
 
 class Client(http.client.HTTPConnection):

@@ -1,0 +1,1 @@
+"""Trials on nodes with their own kernels. lab/trials/own-kernels starts them."""
