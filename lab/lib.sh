@@ -6,12 +6,12 @@ readonly lab_folder=$top/lab/nodes
 readonly lab_home=/tmp/lab
 readonly lab_stack=$lab_home/stack
 readonly lab_system_path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-readonly lab_packages=(corosync iproute2 socat tini python3 resource-agents)
+readonly lab_packages=(corosync iproute2 socat tini python3 python3-pytest resource-agents)
 # This library fakes the clock of a process.
 # shellcheck disable=SC2034 # lab/trials/faults reads it
 lab_clock=/usr/lib/$(uname -m)-linux-gnu/faketime/libfaketimeMT.so.1
-# The trials are Python packages. They use the example client of docs/clients.
-export PYTHONPATH=$top/lab/trials:$top/docs/clients PYTHONDONTWRITEBYTECODE=1
+# The harness and the trials are Python packages. They use the example client of docs/clients.
+export PYTHONPATH=$top/lab:$top/lab/trials:$top/docs/clients PYTHONDONTWRITEBYTECODE=1
 
 # Installs the lab's packages and the packages $@. Prints why this machine cannot have nodes and fails, or prints nothing.
 machine_obstacle() {
@@ -88,7 +88,7 @@ lab_deploy() {
 # $1 is an image, a package, the commit of a release, or empty for the last release.
 lab_deploy_release() {
   local old=$1
-  [ -e "$old" ] || old=$(python3 -m machines.releases ${old:+"$old"}) || exit
+  [ -e "$old" ] || old=$(python3 -m harness.releases ${old:+"$old"}) || exit
   if [ -f "$old" ]; then
     dpkg-deb -x "$old" "$lab_stack/package"
     mv "$lab_stack/package/usr/lib/systole" "$lab_stack/release"
@@ -117,6 +117,11 @@ lab_up() {
   trap lab_down EXIT
   trap 'exit 130' INT TERM
   PATH=$lab_system_path "$lab_folder/cluster.sh" up "$1" >/dev/null
+}
+
+# Runs the trials of the module $1 on the lab's nodes. The other arguments are its command line.
+lab_trials() {
+  PATH=$lab_system_path "$top/lab/harness/run" "$@"
 }
 
 lab_down() {

@@ -1,5 +1,5 @@
 """All stages, with their commands and times, and the folders that each trial concerns."""
-import subprocess
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -15,6 +15,7 @@ TOOLS = "impl/tools/src/main/java/io/systole/tools/"
 ADMIN = "impl/admin/src/main/java/io/systole/admin/"
 PROTOCOLS = "impl/protocols/src/main/java/io/systole/protocol/"
 MACHINES = ("lab/nodes/debian-node", "lab/trials/machines/", "ci/package", "impl/dist/src/package/",
+            *(f"lab/harness/{name}" for name in ("machines", "debian", "software", "web_cluster")),
             "impl/dist/src/libexec/", "impl/dist/src/units/")
 
 # A trial is chosen if the path of a changed file begins with one of these.
@@ -45,6 +46,12 @@ CONCERNS: dict[str, Sequence[str]] = {
                 f"{PROTOCOLS}fencing/", f"{DAEMONS}fencer/", f"{DAEMONS}supervisor/"),
     "twin-cases": ("tests/acceptance/twin/", "lab/trials/twin/", "lab/agents/twin/"),
 }
+
+
+def trials_in(file: str) -> list[str]:
+    """The names that the file's `--list` prints. This needs no pytest."""
+    functions = re.findall(r"^def test_(\w+)", Path(file).read_text(), re.M)
+    return [name.replace("_", "-") for name in functions]
 
 
 def on_image(name: str, command: str, seconds: float, lock: str = "") -> Stage:
@@ -141,11 +148,12 @@ class Catalogue:
                 on_image("slow-upgrade", "lab/trials/slow-upgrade", 240, LAB),
                 on_image("lost-nodes", "lab/trials/lost-nodes", 900, LAB),
                 on_image("evidence", "lab/trials/evidence", 200, LAB),
-                on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
+                on_image("kubernetes", "lab/trials/kubernetes", 600, LAB),
+                on_image("kernel-watchdog", "lab/trials/own-kernels watchdog", 420, DEBIAN)]
 
     def trials(self) -> list[Stage]:
-        lasting = subprocess.check_output(["lab/trials/lasting-faults", "--list"], text=True)
-        neighbours = subprocess.check_output(["lab/trials/neighbours", "--list"], text=True)
+        lasting = trials_in("lab/trials/lasting/test_lasting.py")
+        neighbours = trials_in("lab/trials/neighbourhood/test_neighbours.py")
         twin_cases = sorted(map(str, Path("tests/acceptance/twin").glob("*.twin")))
         services = on_image("services", "ci/services --stacks systole", 360, LAB)
         routine = on_image("routine", "lab/trials/routine", 1200, DEBIAN)
@@ -163,8 +171,7 @@ class Catalogue:
             routine, services,
             on_image("remote", "lab/trials/remote-nodes", 240, LAB),
             self.one_of(on_image("neighbours", "lab/trials/neighbours", 300, DEBIAN),
-                        neighbours.split()),
+                        neighbours),
             on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
-            self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
-                        lasting.split()),
+            self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB), lasting),
             on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 420, DEBIAN)]

@@ -1,10 +1,16 @@
 """The machines of lab/trials/week: three nodes, a spare one, and an arbiter."""
+import importlib
+import sys
 from collections.abc import Sequence
 from pathlib import Path
+from types import ModuleType
 
-from machines.cluster import Cluster, table
-from machines.nodes import TOP, Failure, Machines, Node
-from machines.software import debian_archive
+from harness.commands import TOP, say
+from harness.debian import Machines, Node
+from harness.machines import table
+from harness.software import debian_archive
+from harness.waiting import Failure
+from harness.web_cluster import WebCluster
 from machines.pages import debian_packages, read_blocks, run_blocks
 from machines.shop import Shop, install_shop
 
@@ -22,8 +28,7 @@ class Office(Shop):
 
     def __init__(self, hardware: Machines, debian: Path) -> None:
         hardware.start(debian, [])
-        Cluster.__init__(self, hardware.nodes, units="nginx")
-        self.hardware = hardware
+        WebCluster.__init__(self, hardware, units="nginx")
         self.debian = debian
         self.name_machines(self.machines)
         self.use(3)
@@ -39,7 +44,7 @@ class Office(Shop):
 
     def wipe(self, nodes: Sequence[Node], files: Sequence[Path] = ()) -> None:
         """Replaces machines by freshly installed ones, with files in root's home."""
-        self.hardware.wipe(nodes, self.debian, files)
+        self.backend.wipe(nodes, self.debian, files)
         self.name_machines(nodes)
 
     def follow(self, page: str, *sections: str) -> None:
@@ -55,3 +60,21 @@ class Office(Shop):
         """Runs a command that must fail, with any status if none is given."""
         self.expect(f"if {command} 2>&1; then false; else echo \"(status $?)\"; fi",
                     f"(status {status})" if status else "(status", *texts)
+
+    def obey(self, steps: ModuleType) -> None:
+        """Runs the steps and commands of the standard input, until it ends."""
+        nodes = {node.name: node for node in self.machines}
+        say("ready")
+        for line in sys.stdin:
+            first, _, command = line.strip().partition(" ")
+            step = getattr(importlib.reload(steps), f"test_{first.replace('-', '_')}", None)
+            try:
+                if first in nodes:
+                    say(nodes[first].run(command))
+                elif step:
+                    step(self)
+                else:
+                    say(f"there is no step or node '{first}'")
+            except Failure as failure:
+                say(f"FAILED: {failure}")
+            say("ready")
