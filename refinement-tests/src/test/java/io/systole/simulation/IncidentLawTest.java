@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The outages of {@code systole incidents} are those that the simulated agents had. The property
- * {@code systole.laws=all} draws more layouts.
+ * {@code systole.all=true} draws more layouts.
  */
 class IncidentLawTest {
 
@@ -43,7 +43,7 @@ class IncidentLawTest {
   private static final long TOLERANCE_MILLIS = 1500;
 
   static LongStream seeds() {
-    return System.getProperty("systole.laws", "").equals("all")
+    return Boolean.getBoolean("systole.all")
         ? LongStream.range(0, 39)
         : LongStream.of(0, 23);
   }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The inputs of laws. {@code -Dsystole.laws=all} takes all of them, and the default is a sample.
+ * The inputs of laws. {@code -Dsystole.all=true} takes all of them, and the default is a sample.
  */
 public final class Laws {
   private static final int DRAWN = 200;
@@ -23,7 +23,7 @@ public final class Laws {
   private Laws() {}
 
   public static boolean inFull() {
-    return System.getProperty("systole.laws", "").equals("all");
+    return Boolean.getBoolean("systole.all");
   }
 
   /** Seeds of drawn CIBs, and files of the scheduler's suite. */
