@@ -8,17 +8,17 @@ final class Histories {
   private Histories() {}
 
   /**
-   * The history of a resource on a node: the one under the name that it is shown by, else the one
-   * under the name of its configuration, else a new one under the latter.
+   * The history of a resource on a node: the one under the name that the node receives, else the one
+   * under the name that it is shown by, else a new one under the former.
    *
    * @param primitive has the configuration's name as its id, and {@code class}, {@code provider}
    *     and {@code type}
    */
   static StatusDraft.HistoryDraft of(
       StatusDraft.NodeDraft node, String resource, Element primitive) {
-    StatusDraft.HistoryDraft history = node.history(resource);
+    StatusDraft.HistoryDraft history = node.history(primitive.id());
     if (history == null) {
-      history = node.history(primitive.id());
+      history = node.history(resource);
     }
     if (history != null) {
       return history;
