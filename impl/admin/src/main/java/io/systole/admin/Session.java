@@ -190,6 +190,16 @@ public class Session implements AutoCloseable {
     return cluster().query("");
   }
 
+  /** One entry of this node's history of the configuration. */
+  public Element revision(String number) throws AdminException {
+    return cluster().query(Element.of("history", "number", number));
+  }
+
+  /** Sends a {@code <fence>} request, and returns the result when the cluster knows it. */
+  public Element fence(Element request) throws AdminException {
+    return cluster().fenceKnownToAll(request);
+  }
+
   /** Waits until the cluster is idle and a condition holds, and returns the CIB. */
   public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
     try (ClusterClient client = cluster()) {

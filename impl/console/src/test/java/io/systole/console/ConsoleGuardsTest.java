@@ -1,5 +1,7 @@
 package io.systole.console;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -218,11 +220,14 @@ class ConsoleGuardsTest {
     assertEquals(403, scraper.act("stop", "{'resource':'web'}").status());
     String guess = "{\"resource\":\"web\",\"parameter\":{\"password\":\"guess\"},\"force\":true}";
     assertEquals(403, scraper.post("/api/v1/actions/update-resource/preview", guess).status());
-    assertTrue(
-        scraper
-            .post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}")
-            .body()
-            .contains("\"basis\":\"(hidden)\""));
+    JsonElement open = basis(scraper);
+    WebClient writer =
+        site.stranger.with("Authorization", "Bearer " + site.control().createToken("ci", "1", false));
+    assertNotEquals(basis(writer), open);
+    String order = "{\"resource\":\"web\",\"basis\":" + open + "}";
+    assertEquals(200, writer.post("/api/v1/actions/stop", order).status());
+    assertEquals(409, writer.post("/api/v1/actions/start", order).status());
+    assertEquals(200, writer.act("update-resource", "{'resource':'web'}").status());
     site.control().deleteToken("scraper");
     assertEquals(401, scraper.get("/metrics").status());
   }
@@ -301,5 +306,12 @@ class ConsoleGuardsTest {
       event = WebClient.next(stream, "event:");
     }
     return event;
+  }
+
+  private static JsonElement basis(WebClient client) throws Exception {
+    return JsonParser.parseString(client.post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}").body())
+        .getAsJsonObject()
+        .getAsJsonObject("preview")
+        .get("basis");
   }
 }

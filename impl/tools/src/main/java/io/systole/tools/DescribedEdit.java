@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import io.systole.admin.edits.UpdateResource;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.edits.ConfigurationEdit;
@@ -17,6 +18,11 @@ public record DescribedEdit(
 
   @Override
   public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
-    return ActionSyntax.action(described, context, line);
+    ConfigurationEdit edit = ActionSyntax.action(described, context, line);
+    // A program may send an update without settings, but a person has forgotten them.
+    if (edit instanceof UpdateResource update && update.isEmpty()) {
+      throw AdminException.usage("there is nothing to change", "Give a setting or an operation.");
+    }
+    return edit;
   }
 }

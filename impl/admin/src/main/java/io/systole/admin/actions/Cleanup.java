@@ -1,5 +1,9 @@
 package io.systole.admin.actions;
 
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.change.Target;
+import io.systole.admin.status.ClusterStatus;
+import java.util.ArrayList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
@@ -93,16 +97,27 @@ public final class Cleanup {
       if (top.orphan() && !Running.nodes(top).isEmpty()) {
         target.note(resource + " is not cleaned up: it runs, and is deleted or hidden from you");
       }
-      cluster.nodes().stream()
-          .filter(one -> node.isEmpty() && one.online() && one.unclean())
-          .forEach(one ->
-              target.note(
-                  one.name() + " is not cleaned up unless you name it: it may have to be fenced"));
-      Optional<Node> only =
-          node.isEmpty() ? Optional.empty() : Optional.of(Running.node(cluster, node.get()));
+      List<Node> nodes =
+          node.isEmpty() ? soundNodes(target, cluster) : List.of(Running.node(cluster, node.get()));
       return new Cleanup(cluster, Running.primitives(top).toList(), Optional.empty())
-          .clean(target.access(), only, false);
+          .clean(target.access(), nodes, false);
     };
+  }
+
+  /** Whether a node has to be fenced depends on options that may be hidden from the user. */
+  private static List<Node> soundNodes(Target target, ClusterState cluster) throws AdminException {
+    Optional<ClusterStatus> real = new CibQuestion.Summary().askIfRestricted(target.session().cib());
+    List<Node> sound = new ArrayList<>();
+    for (Node node : Iterables.filter(cluster.nodes(), Node::online)) {
+      if (real.map(status -> status.nodes().get(node.name()))
+          .map(known -> known.condition() == ClusterStatus.Condition.UNCLEAN)
+          .orElse(node.unclean())) {
+        target.note(node.name() + " is not cleaned up unless you name it: it has to be fenced");
+      } else {
+        sound.add(node);
+      }
+    }
+    return sound;
   }
 
   /** The sum of the fail counts that are meant. */
@@ -125,12 +140,14 @@ public final class Cleanup {
    */
   public Cleaned clean(CibAccess access, Optional<Node> only, boolean refresh)
       throws AdminException {
-    List<Node> nodes =
-        only.map(List::of)
+    return clean(access, only.map(List::of)
             .orElseGet(() ->
                 cluster.nodes().stream()
                     .filter(known -> known.online() && !known.unclean())
-                    .toList());
+                    .toList()), refresh);
+  }
+
+  private Cleaned clean(CibAccess access, List<Node> nodes, boolean refresh) throws AdminException {
     ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
     for (Node node : nodes) {
       if (!node.online() && node.unclean()) {

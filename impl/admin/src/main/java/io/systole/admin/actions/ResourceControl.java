@@ -1,5 +1,6 @@
 package io.systole.admin.actions;
 
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
@@ -37,7 +38,9 @@ public final class ResourceControl {
   /** Sets a meta-attribute, also in each member whose own value would overrule it. */
   public static Action<String> setMeta(String id, String name, String value) {
     return target -> {
-      Element _ = resource(target, id);
+      if (!resource(target, id).is("primitive")) {
+        var _ = new CibQuestion.Throughout(id, name, value).askIfRestricted(target.session().cib());
+      }
       Draft draft = Draft.of(target, target.cib());
       if (name.equals("target-role")) {
         boolean stops = value.equals("Stopped");

@@ -51,9 +51,6 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
     Set<String> kept = primitives(edited);
     Set<String> gone = Sets.difference(primitives(cluster), kept).immutableCopy();
     List<Resource> active = force || !target.access().isLive() ? List.of() : toStop(cluster, gone);
-    if (!force && target.access().isLive()) {
-      requireNoIgnoredFailure(cluster, active(edited, gone));
-    }
     for (Resource resource : active) {
       if (!resource.status().managed()) {
         throw new AdminException(
@@ -156,22 +153,6 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
                 .anyMatch(order -> group.top().equals(order.first().resource()))
         ? tail
         : List.of();
-  }
-
-  /** A failed stop with {@code on-fail=ignore} counts again when its resource is not configured. */
-  private static void requireNoIgnoredFailure(ClusterState before, List<Resource> orphans)
-      throws AdminException {
-    for (Resource orphan : orphans) {
-      String id = orphan.configId();
-      if (orphan.status().failed()
-          && !Running.places(before, id)
-              .containsAll(Running.nodes(orphan).stream().map(Node::name).toList())) {
-        throw new AdminException(
-            Kind.UNSAFE,
-            "an ignored failure of " + id + " would count again, and could have its node fenced",
-            "First run: systole resource cleanup " + id);
-      }
-    }
   }
 
   private static Set<String> primitives(ClusterState cluster) {

@@ -85,7 +85,8 @@ public record ConfigurationRestore(Session session, Backup backup) {
     return Changes.applyAsPreviewed(session, action(), outlook.preview().basis()).version();
   }
 
-  private Apply action() throws AdminException {
+  /** The change of the configuration alone. */
+public Apply action() throws AdminException {
     return new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced();
   }
 

@@ -114,7 +114,7 @@ public final class ControlActions {
           "fence",
           "Reboot or power off a node",
           List.of(NODE, FENCE_ACTION),
-          values -> fence(values.one(NODE), values.one(FENCE_ACTION)));
+          values -> NodeFencing.action(values.one(NODE), values.one(FENCE_ACTION), FENCING));
 
   private ControlActions() {}
 
@@ -149,16 +149,4 @@ public final class ControlActions {
         values -> NodeActions.set(values.one(OWN_NODE), attribute, on));
   }
 
-  private static Action<String> fence(String named, String action) {
-    return target -> {
-      String node = CibFragments.knownNode(target.cib(), named);
-      target.call(
-          () -> {
-            Element _ =
-                NodeFencing.fence(target.session(), NodeFencing.request(node, action, FENCING));
-          },
-          action.equals("on") ? _ -> node : NodeActions.asIfFenced(node));
-      return node;
-    };
-  }
 }

@@ -159,17 +159,12 @@ public final class ResourceEdits {
   }
 
   private static UpdateResource update(ActionValues values) throws AdminException {
-    UpdateResource update =
-        new UpdateResource(
+    return         new UpdateResource(
             values.one(ControlActions.RESOURCE),
             CHANGED.read(values),
             operations(values, ADD_OP),
             operations(values, REMOVE_OP),
             values.has(FORCE));
-    if (update.settings().isEmpty() && update.added().isEmpty() && update.removed().isEmpty()) {
-      throw AdminException.usage("there is nothing to change", "Give a setting or an operation.");
-    }
-    return update;
   }
 
   private static ImmutableList<OperationSettings> operations(ActionValues values, ActionField field)

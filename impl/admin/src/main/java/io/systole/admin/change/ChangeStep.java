@@ -1,5 +1,6 @@
 package io.systole.admin.change;
 
+import io.systole.admin.plan.Fencing;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
@@ -55,7 +56,10 @@ public sealed interface ChangeStep {
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 
-  /** Does something that is no change of the CIB, such as a fencing. */
+  /** Fences a node. It is the only step of its action. */
+  record Fence(Fencing fencing, Call call) implements ChangeStep {}
+
+  /** Does something that is no change of the CIB. */
   @FunctionalInterface
   non-sealed interface Call extends ChangeStep {
     void run() throws AdminException;

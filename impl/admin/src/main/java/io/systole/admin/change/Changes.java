@@ -116,7 +116,7 @@ public final class Changes {
     CibAccess access = session.cib();
     for (int tries = 1; ; tries++) {
       Target target = Target.read(session, access);
-      if (basis.isPresent() && !basis.get().equals(Preview.basisOf(target.cib()))) {
+      if (basis.isPresent() && !Preview.isBasisOf(basis.get(), target.cib())) {
         throw overtaken();
       }
       R result = action.perform(target);

@@ -1,5 +1,9 @@
 package io.systole.admin.change;
 
+import java.util.function.UnaryOperator;
+import com.google.common.base.Ascii;
+import java.util.List;
+import io.systole.cib.resources.SetKind;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableMultiset;
@@ -68,6 +72,36 @@ public record HiddenParts(Set<String> shared) {
       }
     }
   }
+
+  /**
+   * Fails if a hidden member, or a hidden set of a member, has another value than its container is
+   * to get. Only {@code target-role} and {@code is-managed} are compared, which plans show anyway.
+   */
+  public static void checkMembers(CibView view, String id, String name, String value)
+      throws AdminException {
+    References whole = References.of(view.whole());
+    References seen = References.of(view.visibility().seen());
+    List<Element> members =
+        CibFragments.resource(view.whole(), id).stream()
+            .filter(_ -> seen.find(id) != null && name.matches("target-role|is-managed"))
+            .flatMap(Element::descendants)
+            .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
+            .toList();
+    for (Element member : members) {
+      // An edit overrules the sets that a visible member takes from elsewhere.
+      boolean hidden = seen.find(member.id()) == null;
+      UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
+      if ((hidden ? whole.withTemplate(member) : member)
+          .children(SetKind.OPTIONS.tag()).stream()
+              .flatMap(set -> resolved.apply(set).children("nvpair").stream())
+              .map(resolved)
+              .filter(pair -> hidden || seen.find(pair.id()) == null)
+              .filter(pair -> pair.attribute("name", "").equals(name))
+              .anyMatch(pair -> !Ascii.equalsIgnoreCase(pair.attribute("value", value), value))) {
+        throw refusal("a hidden value of a member overrules " + name + " of " + id);
+      }
+    }
+    }
 
   /** It compares no hidden value, so that a refusal confirms no guess. */
   private static void check(Setting written, EffectiveSettings before, boolean overruled)

@@ -1,5 +1,6 @@
 package io.systole.admin.change;
 
+import io.systole.admin.plan.Fencing;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import io.systole.admin.AdminException;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 public final class Prediction {
 
   /** The edits of one step. A wait has goals. */
-  public record Stage(List<Element> edits, Optional<List<Goal>> goals) {}
+  public record Stage(List<Element> edits, Optional<List<Goal>> goals, Optional<Fencing> fencing) {}
 
   private Prediction() {}
 
@@ -60,6 +61,9 @@ public final class Prediction {
         view = view.changed(Element.of("change").withChildren(step.edits()));
         visibility = visibility.plus(view.visibility());
       }
+      if (step.fencing().filter(one -> one.hitsMember(without.rest())).isPresent()) {
+        return new PlanFilter(visibility).preview(step.fencing().get().preview(without));
+      }
       Element cib = view.whole();
       if (step.goals().isPresent() || at == steps.size() - 1) {
         course =
@@ -88,7 +92,8 @@ public final class Prediction {
   private static Stage stage(RecordingCib.Recorded one) {
     return new Stage(
         one.edits(),
-        one.step() instanceof ChangeStep.Wait wait ? Optional.of(wait.goals()) : Optional.empty());
+        one.step() instanceof ChangeStep.Wait wait ? Optional.of(wait.goals()) : Optional.empty(),
+ one.step() instanceof ChangeStep.Fence fence ? Optional.of(fence.fencing()) : Optional.empty());
   }
 
   private static Stream<String> sentence(ChangeStep step) {
@@ -99,7 +104,7 @@ public final class Prediction {
           Stream.of(
               "End the temporary stop"
                   + (release.difference().isEmpty() ? "" : ", and change the configuration"));
-      case ChangeStep.Edit _, ChangeStep.Merge _, ChangeStep.Attribute _, ChangeStep.Call _ ->
+      case ChangeStep.Edit _, ChangeStep.Merge _, ChangeStep.Attribute _, ChangeStep.Fence _, ChangeStep.Call _ ->
           Stream.empty();
     };
   }

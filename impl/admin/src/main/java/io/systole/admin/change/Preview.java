@@ -1,5 +1,6 @@
 package io.systole.admin.change;
 
+import io.systole.admin.secrets.Redaction;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -30,6 +31,22 @@ public record Preview(
 
   static String basisOf(Element cib) {
     return ConfigurationFile.ofAdministrators(cib).digest().toString();
+  }
+
+  /**
+   * A basis that confirms no guess of a secret. It has the version in place of the secrets, so any
+   * change of the configuration outdates it.
+   */
+  public static String basisWithoutSecrets(Element cib) {
+    return new Redaction(_ -> false)
+        .of(ConfigurationFile.ofAdministrators(cib))
+        .with("version", cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", ""))
+        .digest()
+        .toString();
+  }
+
+  static boolean isBasisOf(String basis, Element cib) {
+    return basis.equals(basisOf(cib)) || basis.equals(basisWithoutSecrets(cib));
   }
 
   /** Fails if the plan stops, restarts or demotes a service that runs. */

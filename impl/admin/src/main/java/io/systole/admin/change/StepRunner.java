@@ -74,7 +74,8 @@ final class StepRunner {
       case ChangeStep.Hold hold -> unlessEnded(() -> hold(hold));
       case ChangeStep.Wait wait -> await(wait);
       case ChangeStep.Release release -> unlessEnded(() -> release(release));
-      case ChangeStep.Call call -> call.run();
+      case ChangeStep.Fence fence -> fence.call().run();
+case ChangeStep.Call call -> call.run();
     }
   }
 

@@ -1,5 +1,9 @@
 package io.systole.admin.change;
 
+import io.systole.admin.plan.PlanPreview;
+import java.time.Instant;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.plan.Fencing;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
@@ -130,11 +134,16 @@ public final class Target {
     copy.record(call, List.of(asIf));
   }
 
-  /** The same, with an action whose edits stand for the effect. */
-  public void call(ChangeStep.Call call, Action<?> asIf) throws AdminException {
-    Target trial = new Target(session, copy.root(), copy.isLive());
-    var _ = asIf.perform(trial);
-    copy.record(call, trial.copy.edits());
+  /** Adds a fencing. Its preview needs the right to ask the scheduler for it. */
+  public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
+    copy.record(
+        new ChangeStep.Fence(fencing, call),
+        List.of(CibFragments.transientAttribute(cib, fencing.node(), "terminate", Optional.of("1"))));
+  }
+
+  /** The plan after all steps so far, as a preview shows it. */
+  public PlanPreview plan() throws AdminException {
+    return Prediction.of(this, Instant.now()).plan();
   }
 
   /** Adds a consequence that neither the difference nor the plan makes plain. */

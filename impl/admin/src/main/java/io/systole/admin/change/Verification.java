@@ -1,5 +1,6 @@
 package io.systole.admin.change;
 
+import java.util.Optional;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimap;
@@ -43,11 +44,13 @@ public final class Verification {
     Element before = target.cib();
     Element after = target.copy().root();
     keepSecrets(before, after);
-    List<Finding> errors =
+    Optional<Errors> filtered =
         new CibQuestion.NewErrors(Element.of("change").withChildren(target.copy().edits()))
-            .askIfRestricted(target.session().cib())
-            .map(Errors::findings)
-            .orElseGet(() -> newErrors(before, after));
+            .askIfRestricted(target.session().cib());
+    if (filtered.isEmpty() && target.access().isLive()) {
+      IgnoredFailures.check(CibView.of(before), after);
+    }
+    List<Finding> errors = filtered.map(Errors::findings).orElseGet(() -> newErrors(before, after));
     for (Finding error : errors) {
       String problem = error.where() + ": " + error.reason();
       if (!target.tolerates(error)) {
@@ -67,6 +70,7 @@ public final class Verification {
   /** A loop of orders may lead through resources that the user cannot see. */
   public static Errors newErrors(CibView before, CibView after) throws AdminException {
     HiddenParts.check(before, after);
+IgnoredFailures.check(before, after.whole());
     Visibility visibility = before.visibility().plus(after.visibility());
     return new Errors(
         newErrors(before.whole(), after.whole()).stream()

@@ -126,7 +126,7 @@ public record AddConstraint(
                       .map(member -> Element.of("resource_ref", "id", member))
                       .toList()));
     } else if (rule.isPresent()) {
-      Element own = NodeRule.parse(rule.get(), id + "-rule");
+      Element own = draft.replays() ? NodeRule.parseExported(rule.get(), id + "-rule") : NodeRule.parse(rule.get(), id + "-rule");
       for (String name : List.of(SCORE, "role")) {
         String value = attributes.remove(name);
         own = value == null ? own : own.with(name, value);
@@ -163,6 +163,11 @@ public record AddConstraint(
   /** Whether a resource has the name of a filler, and stands where one may. */
   public boolean needsFillers() {
     return !withoutFillers(subjects).equals(subjects);
+  }
+
+  /** Whether its rule has quotes, which only a file takes as a part of a value. */
+  public boolean hasQuotedValue() {
+    return rule.filter(NodeRule::hasQuotes).isPresent();
   }
 
   /** The id of the constraint unless the settings name one. */

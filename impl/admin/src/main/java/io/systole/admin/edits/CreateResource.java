@@ -75,7 +75,8 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    if (!unchecked) {
+    // An export has --bare, and a shell has to rebuild its configuration.
+    if (!unchecked && !flags.contains(Flag.BARE)) {
       UniqueParameters.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
   }

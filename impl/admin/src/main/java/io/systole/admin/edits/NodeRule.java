@@ -1,5 +1,6 @@
 package io.systole.admin.edits;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
@@ -21,11 +22,28 @@ final class NodeRule {
 
   /** The {@code <rule>}, with ids that begin with {@code id}. */
   static Element parse(String text, String id) throws AdminException {
-    List<String> words =
-        WORD.matcher(text)
-            .results()
-            .map(word -> word.group(2) == null ? word.group() : word.group(2))
-            .toList();
+    return parse(text, words(text), id);
+  }
+
+  /** The same for a line of a file. Old exports have quotes only where a value has them. */
+  static Element parseExported(String text, String id) throws AdminException {
+    List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);
+    return plain.size() == words(text).size() ? parse(text, plain, id) : parse(text, id);
+  }
+
+  /** Whether a command line and a file would read a rule differently. */
+  static boolean hasQuotes(String text) {
+    return WORD.matcher(text).results().anyMatch(word -> word.group(2) != null);
+  }
+
+  private static List<String> words(String text) {
+    return WORD.matcher(text)
+        .results()
+        .map(word -> word.group(2) == null ? word.group() : word.group(2))
+        .toList();
+  }
+
+  private static Element parse(String text, List<String> words, String id) throws AdminException {
     Element rule = Element.of("rule", "id", id);
     for (int at = 0; ; at++) {
       List<String> rest = words.subList(at, words.size());

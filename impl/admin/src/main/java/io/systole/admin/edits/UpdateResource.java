@@ -34,6 +34,10 @@ public record UpdateResource(
     this(id, settings, ImmutableList.of(), ImmutableList.of(), force);
   }
 
+  public boolean isEmpty() {
+    return settings.isEmpty() && added.isEmpty() && removed.isEmpty();
+  }
+
   @Override
   public void edit(Draft draft) throws AdminException {
     Element resource = draft.resource(id);

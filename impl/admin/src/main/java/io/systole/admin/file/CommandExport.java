@@ -153,10 +153,10 @@ public final class CommandExport {
     return edits;
   }
 
-  /** A shell would read a colocation with fillers as a chain, and not as a set. */
+  /** A shell would read a colocation with fillers as a chain, and drop the quotes of a value. */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);
-    if (edit.type() == AddConstraint.Type.COLOCATION && edit.needsFillers()) {
+    if (edit.hasQuotedValue() || (edit.type() == AddConstraint.Type.COLOCATION && edit.needsFillers())) {
       throw inexpressible(object);
     }
     return edit;

@@ -1,5 +1,11 @@
 package io.systole.admin.nodes;
 
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.Running;
+import java.util.Set;
+import io.systole.admin.change.Target;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
@@ -104,7 +110,7 @@ public record Drain(Session session, String node, Duration limit) {
     long others = online.stream().filter(one -> !one.name().equals(node)).count();
     String loss = "the other nodes would have no quorum: ";
     if (engine.quorum().voting().device().isEmpty()) {
-      return others < (engine.twoNode() ? 1 : engine.expectedVotes() / 2 + 1)
+      return others < NodeFencing.nodesForQuorum(engine).orElse(1)
           ? Optional.of(loss + lenientFormat("%s of %s are left", others, engine.expectedVotes()))
           : Optional.empty();
     }
@@ -143,7 +149,8 @@ public record Drain(Session session, String node, Duration limit) {
         }
       }
       String name = NodeActions.set(node, NodeActions.STANDBY, drained).perform(target);
-      target.call(() -> awaitMoves(target.cib(), drained, force));
+      Set<String> ending = drained ? Set.of() : ending(target);
+      target.call(() -> awaitMoves(target.cib(), ending, drained, force));
       return name;
     };
   }
@@ -159,10 +166,22 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  private void awaitMoves(Element cib, boolean drained, boolean force) throws AdminException {
+  /** The services of which the preview stops or demotes a part. Their end is as planned. */
+  private static Set<String> ending(Target target) throws AdminException {
+    PlanPreview plan = target.plan();
+    return Stream.concat(plan.caused().stream(), plan.dueAnyway().stream())
+        .filter(step -> step.kind() == Step.Kind.STOP || step.kind() == Step.Kind.DEMOTE)
+        .map(step -> CibFragments.path(target.cib(), Running.configuredId(step.resource())))
+        .flatMap(path -> path.stream().limit(1))
+        .map(Element::id)
+        .collect(toImmutableSet());
+  }
+
+  private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force) throws AdminException {
     ClusterState after = await(state -> state.standby() == drained);
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
-    troubled.addAll(drained ? held(after, node) : List.of());
+    troubled.removeAll(ending);
+troubled.addAll(drained ? held(after, node) : List.of());
     if (!troubled.isEmpty() && !force) {
       throw new AdminException(
           Kind.ERROR,

@@ -46,22 +46,13 @@ public final class NodeActions {
 
   /** For a preview only: the node asks to leave. */
   public static Action<String> asIfStopping(String node) {
-    return marked(node, "shutdown");
-  }
-
-  /** For a preview only: the node has to be fenced. */
-  public static Action<String> asIfFenced(String node) {
-    return marked(node, "terminate");
-  }
-
-  private static Action<String> marked(String node, String attribute) {
     return target -> {
       String name = CibFragments.knownNode(target.cib(), node);
       target.call(
           () -> {
             throw new IllegalStateException("this action is for previews");
           },
-          CibFragments.transientAttribute(target.cib(), name, attribute, Optional.of("1")));
+          CibFragments.transientAttribute(target.cib(), name, "shutdown", Optional.of("1")));
       return name;
     };
   }

@@ -1,5 +1,11 @@
 package io.systole.admin.nodes;
 
+import io.systole.admin.change.ChangeStep;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.protocol.watchdog.Voting;
+import io.systole.admin.change.Action;
+import io.systole.admin.plan.Fencing;
+import java.util.Optional;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
@@ -13,6 +19,37 @@ import java.time.Duration;
 public final class NodeFencing {
 
   private NodeFencing() {}
+
+  /** A fencing as an action. It returns the node's name as the CIB spells it. */
+  public static Action<String> action(String named, String action, Duration timeout) {
+    return target -> {
+      Session session = target.session();
+      String node = CibFragments.knownNode(target.cib(), named);
+      ChangeStep.Call call =
+          () -> {
+            Element _ = fence(session, request(node, action, timeout));
+          };
+      if (action.equals("on")) {
+        target.call(call);
+      } else {
+        Optional<Integer> quorum =
+            session.isNode() && session.redirection().isEmpty()
+                ? nodesForQuorum(session.configuration().engine())
+                : Optional.empty();
+        target.fence(new Fencing(node, action, quorum), call);
+      }
+      return node;
+    };
+  }
+
+  /** A quorum device is taken to give its votes. A remote node does not know the number. */
+  static Optional<Integer> nodesForQuorum(NodeConfiguration.Engine engine) {
+    int device = engine.quorum().voting().device().map(Voting.QuorumDevice::votes).orElse(0);
+    return engine.type() == NodeConfiguration.EngineType.REMOTE
+        ? Optional.empty()
+        : Optional.of(
+            engine.twoNode() ? 1 : Math.max(1, (engine.expectedVotes() + device) / 2 + 1 - device));
+  }
 
   /**
    * A request to have a node fenced.
@@ -33,7 +70,7 @@ public final class NodeFencing {
   /** Sends a {@code <fence>} request, and gives the result when the cluster knows it. */
   public static Element fence(Session session, Element request) throws AdminException {
     Element known = withKnownTarget(session, request);
-    return succeeded(known, session.cluster().fenceKnownToAll(known));
+    return succeeded(known, session.fence(known));
   }
 
   /**
@@ -57,7 +94,7 @@ public final class NodeFencing {
 
   private static Element withKnownTarget(Session session, Element request) throws AdminException {
     String target = request.attribute("target", "");
-    Element cib = session.cluster().query("");
+    Element cib = session.clusterCib();
     return request.with("target", CibFragments.knownNode(cib, target));
   }
 

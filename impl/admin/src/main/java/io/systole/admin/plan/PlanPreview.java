@@ -64,8 +64,11 @@ public record PlanPreview(
 
   /** Compares the transitions without and with a change. */
   public static PlanPreview of(List<Plan> before, List<Plan> after) {
+    return of(before, after, steps(after));
+  }
+
+  static PlanPreview of(List<Plan> before, List<Plan> after, ImmutableSet<Step> with) {
     ImmutableSet<Step> without = steps(before);
-    ImmutableSet<Step> with = steps(after);
     return new PlanPreview(
         true,
         underWay(before.getFirst()),
@@ -102,7 +105,7 @@ public record PlanPreview(
     return RunningOperation.in(plan.cluster().cib(), plan.cluster());
   }
 
-  private static ImmutableSet<Step> steps(List<Plan> plans) {
+  static ImmutableSet<Step> steps(List<Plan> plans) {
     return plans.stream().flatMap(plan -> Step.of(plan).stream()).collect(toImmutableSet());
   }
 

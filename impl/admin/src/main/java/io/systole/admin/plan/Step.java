@@ -125,9 +125,11 @@ public record Step(
   /** A fence device is no service. A failed resource and one on a lost node do not run. */
   private static boolean isRunningService(Plan plan, Change.OfResource change) {
     Resource resource = plan.cluster().resource(change.resource());
-    return isOnline(plan, change.from())
-        && (resource == null
-            || !(resource.status().failed() || resource.agent().standard().equals("stonith")));
+    return isOnline(plan, change.from()) && (resource == null || isService(resource));
+  }
+
+  static boolean isService(Resource resource) {
+    return !resource.status().failed() && !resource.agent().standard().equals("stonith");
   }
 
   private static boolean isOnline(Plan plan, String name) {

@@ -51,7 +51,7 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
       throw AdminException.usage(
           "'" + number + "' is no number", "Give a number that systole cib log lists.");
     }
-    Element entry = session.cluster().query(Element.of("history", "number", number));
+    Element entry = session.revision(number);
     return new Revision(entry(entry), part(entry, "diff"), part(entry, "cib"));
   }
 

@@ -82,6 +82,20 @@ public sealed interface CibQuestion<R> {
     }
   }
 
+  /** It is refused if a meta-attribute would not reach the members of a resource. */
+  record Throughout(String id, String name, String value) implements CibQuestion<Visibility.Extent> {
+    @Override
+    public Class<Visibility.Extent> result() {
+      return Visibility.Extent.class;
+    }
+
+    @Override
+    public Visibility.Extent answer(CibView view) throws AdminException {
+      HiddenParts.checkMembers(view, id, name, value);
+      return view.visibility().extent();
+    }
+  }
+
   /** The nodes and resources alone. */
   record Summary() implements CibQuestion<ClusterStatus> {
     @Override

@@ -19,7 +19,7 @@ final class ActionLawsTest {
 
   private static final boolean ALL = Boolean.getBoolean("systole.all");
 
-  /** A CIB with more elements gets a drawn share of the actions. */
+  /** A CIB with more elements gets a fencing, and a drawn share of the other actions. */
   private static final int SMALL = 70;
 
   private final Multiset<String> counts = TreeMultiset.create();
@@ -27,7 +27,7 @@ final class ActionLawsTest {
   @Test
   void onDrawnCibs() throws Exception {
     check(Subject.drawn(ALL ? 100 : 12));
-    assertTrue(counts.containsAll(List.of("stop", "delete", "rename")), counts::toString);
+    assertTrue(counts.containsAll(List.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")), counts::toString);
   }
 
   @Test
@@ -39,13 +39,16 @@ final class ActionLawsTest {
     List<String> faults = new ArrayList<>();
     for (Iterator<Subject> all = subjects.iterator(); all.hasNext(); ) {
       Subject subject = all.next();
-      Laws laws = new Laws(subject.cib(), counts);
+      Laws laws = new Laws(subject.deeds(), counts);
       counts.add("CIBs");
+      if (counts.count("CIBs") % 50 == 0) {
+        System.out.println(counts.count("CIBs") + " CIBs, at " + subject.name());
+      }
       laws.checkReader(subject.deeds().id());
       for (Deed deed : subject.deeds().all()) {
         boolean restricted = subject.random().nextInt(3) == 0;
         try {
-          if (subject.random().nextInt(subject.cib().size()) < SMALL) {
+          if (subject.random().nextInt(subject.cib().size()) < SMALL || deed.text().equals("fence")) {
             laws.check(deed, restricted);
           }
         } catch (AssertionError | RuntimeException e) {

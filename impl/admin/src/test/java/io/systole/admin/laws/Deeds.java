@@ -1,5 +1,13 @@
 package io.systole.admin.laws;
 
+import java.time.Instant;
+import io.systole.admin.nodes.Drain;
+import io.systole.admin.backup.Backup;
+import io.systole.admin.change.Action;
+import io.systole.admin.actions.Revert;
+import io.systole.admin.backup.ConfigurationRestore;
+import io.systole.admin.nodes.NodeFencing;
+import static java.util.Objects.requireNonNull;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.cloning;
@@ -52,7 +60,7 @@ record Deeds(Element cib, String id, String node, String other) {
       "clone.*|promot.*|master.*|globally-unique|notify|ordered|collocated|interleave";
 
   List<Deed> all() throws AdminException {
-    return Stream.of(controls(), ofSettings(), structure(), objects())
+    return Stream.of(controls(), ofSettings(), structure(), objects(), ofWholeCluster())
         .flatMap(List::stream)
         .toList();
   }
@@ -73,7 +81,7 @@ record Deeds(Element cib, String id, String node, String other) {
             "cleanup",
             Cleanup.of(id, Optional.empty()),
             cluster ->
-                cluster.notices().contains("is not cleaned up")
+                cluster.notices().contains("hidden from you")
                     || cluster.state().failedOperations().stream()
                         .noneMatch(one ->
                             one.resource().configId().equals(id)
@@ -205,6 +213,50 @@ record Deeds(Element cib, String id, String node, String other) {
             "alert",
             new CreateAlert("fresh", "/bin/true", pairs(""), pairs(""), words(""), words("")),
             has("fresh")));
+  }
+
+  private List<Deed> ofWholeCluster() throws AdminException {
+    Set<String> one = Set.of(node);
+    Backup backup =
+        new Backup(
+            new Backup.Origin("law", Instant.EPOCH, ""),
+            earlier().withoutChildren(part -> part.is("status")),
+            ImmutableList.of(),
+            ImmutableList.of(),
+            Optional.empty());
+    return List.of(
+        Deed.setting("drain", drain(true, false), one, "attribute:standby=true"),
+        Deed.setting("forced drain", drain(true, true), one, "attribute:standby=true"),
+        Deed.setting("undrain", drain(false, false), one, "attribute:standby=false"),
+        Deed.setting("revert", new Revert("1"), one, "attribute:standby=true"),
+        Deed.setting(
+            "restore",
+            target -> new ConfigurationRestore(target.session(), backup).action().perform(target),
+            one,
+            "attribute:standby=true"),
+        Deed.of(
+            "fence",
+            NodeFencing.action(node, "off", SimulatedCluster.LIMIT),
+            cluster -> !requireNonNull(cluster.state().node(node)).online()));
+  }
+
+  /**
+   * The CIB of the history and the backup. The node is in standby there, and has promotion scores
+   * that must not return.
+   */
+  Element earlier() throws AdminException {
+    Element then = NodeActions.withAttribute(cib, node, "standby", "true");
+    for (String primitive : leaves(id)) {
+      then = NodeActions.withAttribute(then, node, "master-" + primitive, "4711");
+    }
+    return then;
+  }
+
+  private Action<String> drain(boolean drained, boolean force) {
+    return target ->
+        new Drain(target.session(), node, SimulatedCluster.LIMIT)
+            .action(drained, force, _ -> {})
+            .perform(target);
   }
 
   private Deed control(String word, String name, String value) {

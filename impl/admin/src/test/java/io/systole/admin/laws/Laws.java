@@ -31,21 +31,23 @@ import java.util.stream.Stream;
 final class Laws {
 
   private final Element cib;
+private final Element earlier;
   private final Map<Facts.Key, String> facts;
   private final Multiset<String> counts;
 
   /**
    * @param counts receives the fate of each action
    */
-  Laws(Element cib, Multiset<String> counts) throws CibException {
-    this.cib = cib;
+  Laws(Deeds deeds, Multiset<String> counts) throws CibException, AdminException {
+this.cib = deeds.cib();
+this.earlier = deeds.earlier();
     this.facts = Facts.of(cib);
     this.counts = counts;
   }
 
   void check(Deed deed, boolean restricted) throws CibException {
-    SimulatedCluster cluster =
-        restricted ? new SimulatedCluster(cib).asAlice() : new SimulatedCluster(cib);
+    SimulatedCluster plain = new LawCluster(cib, earlier);
+    SimulatedCluster cluster = restricted ? plain.asAlice() : plain;
     Element before = cluster.root();
     Preview preview;
     try {
@@ -68,7 +70,7 @@ final class Laws {
       cluster.settle();
     }
     followsPreview(preview, cluster.operations());
-    hasOnlyItsEffect(deed, cluster, restricted);
+    hasOnlyItsEffect(deed, cluster);
     try {
       Element once = cluster.cib().query("").child("configuration").orElseThrow();
       assertTrue(
@@ -152,18 +154,9 @@ final class Laws {
         .map(task -> task + " " + (task.matches("start|promote") ? to : id + ".*"));
   }
 
-  private void hasOnlyItsEffect(Deed deed, SimulatedCluster cluster, boolean restricted)
-      throws CibException {
+  private void hasOnlyItsEffect(Deed deed, SimulatedCluster cluster) throws CibException {
     Map<Facts.Key, String> after = Facts.of(cluster.root());
-    // A member that is denied to the user keeps its own values.
-    boolean beyondRights =
-        restricted
-            && after.keySet().stream()
-                .anyMatch(key ->
-                    deed.names().test(key)
-                        && "DENIED"
-                            .equals(after.get(new Facts.Key(key.owner(), "right", "alice", ""))));
-    assertTrue(beyondRights || deed.effect().holds(cluster, after), "the effect is missing");
+    assertTrue(deed.effect().holds(cluster, after), "the effect is missing");
     Map<Facts.Key, String> expected = new HashMap<>();
     facts.forEach((key, value) ->
         expected.put(

@@ -61,7 +61,7 @@ final class NodeCommandsTest {
     assertEquals(
         "Move a ( n1 -> n2 )",
         cluster.preview(NodeActions.asIfStopping("n1")).plan().caused().getFirst().text());
-    assertThrows(IllegalStateException.class, () -> cluster.apply(NodeActions.asIfFenced("n1")));
+    assertThrows(IllegalStateException.class, () -> cluster.apply(NodeActions.asIfStopping("n1")));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.systole.console.actions;
 
+import java.util.Optional;
 import com.google.common.collect.ImmutableListMultimap;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionDescription;
@@ -69,21 +70,23 @@ public final class ActionType {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
+    // The usual basis is a digest with the secrets. This one is read first, so it is not too new.
+    Optional<String> open =
+        request.isReadOnly()
+            ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
+            : Optional.empty();
     Preview preview =
         Changes.preview(request.session(), described.maker().make(values), Instant.now())
             .preview()
             .orElseThrow();
-    // The basis is a digest of the configuration with its secrets.
     return new Previewed(
         command(values),
-        request.isReadOnly()
-            ? new Preview(
-                preview.difference(),
-                preview.plan(),
-                SecretNames.HIDDEN,
-                preview.steps(),
-                preview.notes())
-            : preview);
+        new Preview(
+            preview.difference(),
+            preview.plan(),
+            open.orElse(preview.basis()),
+            preview.steps(),
+            preview.notes()));
   }
 
   /** Applies the action, unless the configuration differs from the field {@link #BASIS}. */

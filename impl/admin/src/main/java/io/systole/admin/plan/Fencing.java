@@ -1,0 +1,108 @@
+package io.systole.admin.plan;
+
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.Set;
+import com.google.common.collect.ImmutableSet;
+import io.systole.xml.Element;
+import java.util.List;
+import io.systole.scheduler.simulate.Presence;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Role;
+import java.util.stream.Stream;
+import io.systole.admin.status.Running;
+import io.systole.scheduler.simulate.Playthrough;
+import java.util.ArrayList;
+import io.systole.scheduler.simulate.Injections;
+import io.systole.scheduler.Plan;
+import java.util.Optional;
+import com.google.common.collect.ImmutableList;
+import static java.util.Objects.requireNonNull;
+
+/**
+ * A fencing that an administrator asks for. The node goes down first, whatever the scheduler would
+ * allow, and the cluster then plans with the nodes and the quorum that are left.
+ *
+ * @param action {@code reboot} or {@code off}
+ * @param quorum how many nodes have quorum. If it is empty, a majority of the CIB's has, or one of
+ *     two
+ */
+public record Fencing(String node, String action, Optional<Integer> quorum) {
+
+  /** Whether the node has a vote. The scheduler's own plan shows the fencing of any other. */
+  public boolean hitsMember(ClusterState cluster) {
+    return Stream.ofNullable(cluster.node(node)).anyMatch(Node::isMember);
+  }
+
+  /** Compares the course without the fencing with the one after it. */
+  public PlanPreview preview(Course without) {
+    ClusterState before = without.plans().getFirst().cluster();
+    List<Plan> after = Course.of(struck(before), before.now(), before.origin()).plans();
+    Set<Step> due = PlanPreview.steps(without.plans());
+    List<Step> later = new ArrayList<>(PlanPreview.steps(after));
+    List<Step> steps = new ArrayList<>();
+    Node target = requireNonNull(before.node(node));
+    steps.add(fence(target));
+    for (Resource lost : target.running()) {
+      Optional<Step> start =
+          later.stream().filter(step -> restarts(step, lost) && !due.contains(step)).findFirst();
+      start.ifPresent(later::remove);
+      steps.add(ending(lost, target, start));
+    }
+    steps.addAll(later);
+    return PlanPreview.of(without.plans(), after, ImmutableSet.copyOf(steps));
+  }
+
+  private Element struck(ClusterState before) {
+    List<Node> members = before.nodes().stream().filter(Node::isMember).toList();
+    List<String> online = members.stream().filter(Node::online).map(Node::name).toList();
+    int needed = quorum.orElse(members.size() == 2 ? 1 : members.size() / 2 + 1);
+    return Playthrough.inject(
+            before,
+            new Injections(
+                online.contains(node) && online.size() <= needed ? "0" : "",
+                "",
+                ImmutableList.of(new Injections.NodeChange(Presence.DOWN, node)),
+                ImmutableList.of(),
+                ImmutableList.of()))
+        .cib();
+  }
+
+  private Step fence(Node target) {
+    return new Step(
+        Step.Kind.FENCE,
+        "",
+        Optional.of(node),
+        Optional.empty(),
+        Role.UNKNOWN,
+        Role.UNKNOWN,
+        Optional.of(action),
+        "termination was requested",
+        false,
+        target.online());
+  }
+
+  /** The instances of an anonymous clone get new numbers when a history is gone. */
+  private static boolean restarts(Step step, Resource lost) {
+    return step.kind() == Step.Kind.START
+        && !step.blocked()
+        && (lost.anonymousInstance()
+            ? Running.configuredId(step.resource()).equals(lost.configId())
+            : step.resource().equals(lost.id()));
+  }
+
+  /** A resource of the node moves if it starts elsewhere, and else stops. */
+  private Step ending(Resource lost, Node target, Optional<Step> start) {
+    return new Step(
+        start.isPresent() ? Step.Kind.MOVE : Step.Kind.STOP,
+        start.map(Step::resource).orElse(lost.id()),
+        Optional.of(node),
+        start.flatMap(Step::to),
+        lost.status().role(),
+        start.map(Step::nextRole).orElse(Role.STOPPED),
+        Optional.empty(),
+        start.isPresent() ? "" : "node availability",
+        false,
+        target.online() && Step.isService(lost));
+  }
+}
