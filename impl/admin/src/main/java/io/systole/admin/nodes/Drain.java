@@ -178,7 +178,9 @@ public record Drain(Session session, String node, Duration limit) {
   }
 
   private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force) throws AdminException {
-    ClusterState after = await(state -> state.standby() == drained);
+    // A node without a status has no attributes. A failure keeps a node in standby.
+    ClusterState after =
+        await(state -> state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
     troubled.removeAll(ending);
 troubled.addAll(drained ? held(after, node) : List.of());

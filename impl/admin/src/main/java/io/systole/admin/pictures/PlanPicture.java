@@ -1,5 +1,7 @@
 package io.systole.admin.pictures;
 
+import io.systole.admin.view.Visibility;
+import io.systole.admin.view.CibView;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
@@ -27,36 +29,62 @@ public final class PlanPicture {
 
   private PlanPicture() {}
 
+  /** One operation, with the places of those that it waits for directly. */
+  public record Operation(String key, String heading, String remark, Tone tone, List<Integer> after) {}
+
+  /**
+   * A plan without a layout.
+   *
+   * @param blocked the number of steps that the cluster cannot take
+   */
+  public record Sketch(List<Operation> operations, long blocked) {}
+
+  /** The operations of a plan, without the names that a user may not read. */
+  public static Sketch sketch(Plan plan, Visibility visibility) throws AdminException {
+    List<Synapse> all = plan.graph().synapses();
+    List<Synapse> shown = all.stream().filter(one -> isShown(one.action())).toList();
+    GraphLayout.requireSize(shown.size(), 0, REMEDY);
+    List<BitSet> earlier = earlier(all, shown);
+    List<Operation> operations = new ArrayList<>();
+    for (int then = 0; then < shown.size(); then++) {
+      // An order that follows from two others needs no arrow.
+      BitSet direct = (BitSet) earlier.get(then).clone();
+      earlier.get(then).stream().forEach(first -> direct.andNot(earlier.get(first)));
+      operations.add(operation(shown.get(then), direct.stream().boxed().toList(), visibility));
+    }
+    return new Sketch(operations, Step.of(plan).stream().filter(Step::blocked).count());
+  }
+
   /**
    * Draws a plan.
    *
    * @param withChange whether it is the plan after a change that has not been made
    */
   public static Element of(Plan plan, boolean withChange) throws AdminException {
-    List<Synapse> all = plan.graph().synapses();
-    List<Synapse> shown = all.stream().filter(one -> isShown(one.action())).toList();
-    GraphLayout.requireSize(shown.size(), 0, REMEDY);
-    List<Box> boxes = shown.stream().map(PlanPicture::box).toList();
-    List<BitSet> earlier = earlier(all, shown);
+    return of(sketch(plan, CibView.of(plan.cluster().cib()).visibility()), withChange);
+  }
+
+  public static Element of(Sketch sketch, boolean withChange) throws AdminException {
+    List<Box> boxes =
+        sketch.operations().stream()
+            .map(one -> new Box(one.key(), one.heading(), one.remark(), one.tone(), List.of(), List.of()))
+            .toList();
     List<Arrow> arrows = new ArrayList<>();
     for (int then = 0; then < boxes.size(); then++) {
-      // An order that follows from two others needs no arrow.
-      BitSet direct = (BitSet) earlier.get(then).clone();
-      earlier.get(then).stream().forEach(first -> direct.andNot(earlier.get(first)));
-      Box to = boxes.get(then);
-      direct.stream().forEach(first -> arrows.add(arrow(boxes.get(first), to)));
+      for (int first : sketch.operations().get(then).after()) {
+        arrows.add(arrow(boxes.get(first), boxes.get(then)));
+      }
     }
     GraphLayout.Drawing graph = GraphLayout.of(boxes, arrows, GraphLayout.Flow.DOWN, REMEDY);
     String title = withChange ? "The plan with the change" : "The plan of the cluster";
-    return Svg.picture(title, subtitle(plan, boxes.size()), graph.size(), graph.parts());
+    return Svg.picture(title, subtitle(sketch), graph.size(), graph.parts());
   }
 
-  private static String subtitle(Plan plan, int operations) {
-    long blocked = Step.of(plan).stream().filter(Step::blocked).count();
-    return (operations == 0
+  private static String subtitle(Sketch sketch) {
+    return (sketch.operations().isEmpty()
             ? "Nothing is started, stopped or fenced."
             : "An operation waits for all arrows to it. Monitors and notifications are left out.")
-        + (blocked == 0 ? "" : " Blocked steps, not shown: " + blocked + ".");
+        + (sketch.blocked() == 0 ? "" : " Blocked steps, not shown: " + sketch.blocked() + ".");
   }
 
   private static boolean isShown(Element action) {
@@ -84,10 +112,10 @@ public final class PlanPicture {
     return List.copyOf(byId.values());
   }
 
-  private static Box box(Synapse synapse) {
+  private static Operation operation(Synapse synapse, List<Integer> after, Visibility visibility) {
     Element action = synapse.action();
     String task = action.attribute("operation", "");
-    String node = action.attribute("on_node", "");
+    String node = visibility.name(action.attribute("on_node", ""));
     String key = Integer.toString(synapse.actionId());
     if (action.is("crm_event")) {
       String how =
@@ -96,17 +124,18 @@ public final class PlanPicture {
               .flatMap(meta -> meta.attribute("CRM_meta_stonith_action"))
               .orElse("");
       return switch (how) {
-        case "" -> box(key, "shut down " + node, "", Tone.WARNING);
-        case "on" -> box(key, "unfence " + node, "", Tone.CHANGING);
-        default -> box(key, "fence " + node, how, Tone.DOWN);
+        case "" -> new Operation(key, "shut down " + node, "", Tone.WARNING, after);
+        case "on" -> new Operation(key, "unfence " + node, "", Tone.CHANGING, after);
+        default -> new Operation(key, "fence " + node, how, Tone.DOWN, after);
       };
     }
     String resource = action.child("primitive").map(Element::id).orElse("");
-    return box(key, task + " " + resource, "on " + node, Tone.of(task));
-  }
-
-  private static Box box(String key, String heading, String remark, Tone tone) {
-    return new Box(key, heading, remark, tone, List.of(), List.of());
+    return new Operation(
+        key,
+        task + " " + visibility.name(resource),
+        "on " + (visibility.showsState(resource) ? node : Visibility.HIDDEN),
+        Tone.of(task),
+        after);
   }
 
   private static Arrow arrow(Box from, Box to) {

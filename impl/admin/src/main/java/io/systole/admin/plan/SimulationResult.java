@@ -35,4 +35,9 @@ public record SimulationResult(
         outcome.complaints(),
         outcome.report());
   }
+
+  /** Whether the steps and states are equal. */
+  public boolean hasFactsOf(SimulationResult other) {
+    return steps.equals(other.steps) && before.equals(other.before) && after.equals(other.after);
+  }
 }

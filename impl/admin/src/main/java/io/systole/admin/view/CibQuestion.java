@@ -1,5 +1,11 @@
 package io.systole.admin.view;
 
+import io.systole.admin.pictures.PlanPicture;
+import io.systole.admin.plan.SimulationResult;
+import io.systole.admin.plan.FilteredSimulation;
+import io.systole.admin.status.ResourceGraph;
+import io.systole.scheduler.simulate.Request;
+
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
@@ -146,6 +152,62 @@ public sealed interface CibQuestion<R> {
       CibView after = view.changed(change.get());
       return new PlanFilter(view.visibility().plus(after.visibility()))
           .preview(PlanPreview.of(cib, after.whole(), SavedCib.now(cib), origin));
+    }
+  }
+
+  /** The same plan for a picture. */
+  record Sketched(Optional<Element> change) implements CibQuestion<PlanPicture.Sketch> {
+    @Override
+    public Class<PlanPicture.Sketch> result() {
+      return PlanPicture.Sketch.class;
+    }
+
+    @Override
+    public PlanPicture.Sketch answer(CibView view) throws AdminException {
+      CibView after = change.isEmpty() ? view : view.changed(change.get());
+      return PlanPicture.sketch(
+          Forecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
+          view.visibility().plus(after.visibility()));
+    }
+  }
+
+  /** The resources with their nodes and constraints. */
+  record Graph() implements CibQuestion<ResourceGraph> {
+    @Override
+    public Class<ResourceGraph> result() {
+      return ResourceGraph.class;
+    }
+
+    @Override
+    public ResourceGraph answer(CibView view) {
+      long now = SavedCib.now(view.whole());
+      return new StatusFilter(view.visibility()).graph(view.whole(), now);
+    }
+  }
+
+  /** The CIB from which Pacemaker's display of the status is drawn. */
+  record Displayed() implements CibQuestion<DisplayedPart> {
+    @Override
+    public Class<DisplayedPart> result() {
+      return DisplayedPart.class;
+    }
+
+    @Override
+    public DisplayedPart answer(CibView view) {
+      return DisplayedPart.of(view);
+    }
+  }
+
+  /** The result of {@code systole simulate}. */
+  record Simulated(Request request) implements CibQuestion<SimulationResult> {
+    @Override
+    public Class<SimulationResult> result() {
+      return SimulationResult.class;
+    }
+
+    @Override
+    public SimulationResult answer(CibView view) throws AdminException {
+      return FilteredSimulation.run(view, request);
     }
   }
 

@@ -69,6 +69,15 @@ public final class CibView {
     }
   }
 
+  /** The same user's view of a simulated CIB. */
+  public CibView on(Element other) throws AdminException {
+    try {
+      return user.isEmpty() ? of(other) : of(Cib.of(other), user.get());
+    } catch (CibException e) {
+      throw new AdminException(AdminException.Kind.DATA, String.valueOf(e.getMessage()), "");
+    }
+  }
+
   private static Optional<Cib> seen(Cib cib, CibUser user) {
     return Acl.of(cib, user).map(acl -> acl.seen(cib)).orElse(Optional.of(cib));
   }

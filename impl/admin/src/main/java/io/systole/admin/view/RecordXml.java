@@ -1,5 +1,6 @@
 package io.systole.admin.view;
 
+import java.util.OptionalLong;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
@@ -55,7 +56,8 @@ final class RecordXml {
     return switch (value) {
       case Element xml -> Element.of(PART).plus(xml);
       case Optional<?> optional -> all(optional.stream());
-      case Collection<?> items -> all(items.stream());
+      case OptionalLong number -> all(number.stream().boxed());
+case Collection<?> items -> all(items.stream());
       case Map<?, ?> map ->
           all(map.entrySet().stream().map(one -> List.of(one.getKey(), one.getValue())));
       case Record object ->
@@ -98,6 +100,9 @@ final class RecordXml {
     String text = xml.attribute(TEXT, "");
     if (plain == Element.class) {
       return xml.children().getFirst();
+    }
+    if (plain == OptionalLong.class) {
+      return xml.children().stream().mapToLong(part -> (Long) value(Long.class, part)).findFirst();
     }
     if (plain.isEnum()) {
       return Stream.of(plain.getEnumConstants())

@@ -1,5 +1,8 @@
 package io.systole.admin.view;
 
+import io.systole.xml.Element;
+import java.util.Set;
+import io.systole.admin.status.ResourceGraph;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -60,6 +63,21 @@ public record StatusFilter(Visibility visibility) {
         resources(own.resources(), whole),
         failures(whole.failures()),
         keep(own.deviceTests(), one -> visibility.shows(one.device())));
+  }
+
+  /** It has the constraints that the user can read, as far as they hold in the whole CIB. */
+  public ResourceGraph graph(Element cib, long nowEpochSeconds) {
+    ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);
+    if (visibility.showsAll()) {
+      return whole;
+    }
+    ResourceGraph own = ResourceGraph.of(visibility.seen(), nowEpochSeconds);
+    ClusterStatus status = status(ClusterStatus.of(cib, nowEpochSeconds));
+    return new ResourceGraph(
+        status.nodes().values().asList(),
+        status.resources(),
+        keep(own.dependencies(), Set.copyOf(whole.dependencies())::contains),
+        keep(own.locations(), Set.copyOf(whole.locations())::contains));
   }
 
   public ServiceStates services(ServiceStates whole) {

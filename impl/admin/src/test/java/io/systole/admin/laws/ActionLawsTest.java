@@ -22,12 +22,18 @@ final class ActionLawsTest {
   /** A CIB with more elements gets a fencing, and a drawn share of the other actions. */
   private static final int SMALL = 70;
 
-  private final Multiset<String> counts = TreeMultiset.create();
+  private static final String ACTIONS = System.getProperty("systole.actions", ".*");
+
+private final Multiset<String> counts = TreeMultiset.create();
 
   @Test
   void onDrawnCibs() throws Exception {
     check(Subject.drawn(ALL ? 100 : 12));
-    assertTrue(counts.containsAll(List.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")), counts::toString);
+    assertTrue(
+        Stream.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")
+            .filter(action -> action.matches(ACTIONS))
+            .allMatch(counts::contains),
+        counts::toString);
   }
 
   @Test
@@ -48,7 +54,8 @@ final class ActionLawsTest {
       for (Deed deed : subject.deeds().all()) {
         boolean restricted = subject.random().nextInt(3) == 0;
         try {
-          if (subject.random().nextInt(subject.cib().size()) < SMALL || deed.text().equals("fence")) {
+          boolean drawn = subject.random().nextInt(subject.cib().size()) < SMALL;
+          if ((drawn || deed.text().equals("fence")) && deed.text().matches(ACTIONS)) {
             laws.check(deed, restricted);
           }
         } catch (AssertionError | RuntimeException e) {

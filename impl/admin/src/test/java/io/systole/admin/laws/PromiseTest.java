@@ -74,6 +74,14 @@ final class PromiseTest {
   }
 
   @Test
+  void theDrainOfANodeWithoutAStatusEnds() throws Exception {
+    Element cib = running("<p id='a'/>", THREE).root();
+    SimulatedCluster cluster = new LawCluster(cib, cib);
+    new Drain(cluster, "n3", LIMIT).set(true, false);
+    cluster.exports("+node attribute n3 standby=true");
+  }
+
+  @Test
   void noRemovalRevivesAnIgnoredFailedStop() throws Exception {
     for (boolean restricted : List.of(false, true)) {
       String lists = acls("write /cib");

@@ -1,5 +1,8 @@
 package io.systole.tools.simulate;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.view.CibQuestion;
+import java.util.stream.Stream;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
@@ -64,7 +67,28 @@ final class SimulateRun {
     if (refusal.isPresent()) {
       throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
     }
-    return SimulationResult.of(simulate(cib, request));
+    SimulationResult own = SimulationResult.of(simulate(cib, request));
+    Optional<SimulationResult> real =
+        request.origin() == Origin.LIVE
+            ? new CibQuestion.Simulated(request).askIfRestricted(context.cib())
+            : Optional.empty();
+    return real.isEmpty() || real.get().hasFactsOf(own) ? own : corrected(own, real.get(), request);
+  }
+
+  /** Scores, XML and files cannot be filtered, so they stay those of the user's part. */
+  private SimulationResult corrected(SimulationResult own, SimulationResult real, Request request) {
+    boolean unfiltered =
+        request.scores() || request.utilization() || !request.xmlFor().isEmpty() || hasReportFile();
+    boolean files =
+        Stream.of("save-graph", "save-dotfile", "save-output", "in-place").anyMatch(line::hasOption);
+    ImmutableList.Builder<String> complaints = ImmutableList.<String>builder().addAll(real.complaints());
+    if (unfiltered || files) {
+      complaints.add(
+          "warning: scores, XML and files come from the part of the CIB that you may read, and"
+              + " the cluster would act differently");
+    }
+    return new SimulationResult(
+        real.end(), real.before(), real.steps(), real.after(), complaints.build(), unfiltered ? own.report() : real.report());
   }
 
   void print(List<String> complaints, String report) {

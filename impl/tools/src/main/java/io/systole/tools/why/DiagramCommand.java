@@ -1,5 +1,7 @@
 package io.systole.tools.why;
 
+import io.systole.scheduler.Origin;
+import io.systole.admin.view.CibQuestion;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
@@ -49,7 +51,7 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
             ? Optional.empty()
             : Optional.of(context.oneArgument(line, "RESOURCE"));
     Element cib = CibSource.named(context, line);
-    ResourceGraph graph = ResourceGraph.of(cib, SavedCib.now(cib));
+    ResourceGraph graph = CibSource.origin(line) == Origin.LIVE ? new CibQuestion.Graph().ask(context.cib(), cib) : ResourceGraph.of(cib, SavedCib.now(cib));
     return resource.isPresent() ? graph.around(resource.get()) : graph;
   }
 

@@ -74,7 +74,7 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     if (origin == Origin.LIVE
         && new CibQuestion.Extent().ask(context.cib(), cib) != Visibility.Extent.ALL) {
       if (PictureFile.isAsked(line)) {
-        throw Visibility.refusal("a picture of the plan");
+        PictureFile.write(line, PlanPicture.of(new CibQuestion.Sketched(change).ask(context.cib()), change.isPresent()));
       }
       return new CibQuestion.Plan(change, origin).ask(context.cib());
     }

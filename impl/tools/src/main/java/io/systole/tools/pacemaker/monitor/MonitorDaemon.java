@@ -96,7 +96,7 @@ final class MonitorDaemon {
   synchronized void changed(Element cib) throws AdminException {
     try (Context once = fresh()) {
       if (file().isPresent()) {
-        write(file().get(), cib, display.ofCluster(once));
+        write(file().get(), MonitorDisplay.displayed(once.cib(), cib), display.ofCluster(once));
       }
       Set<AlertSource> now = results(cib);
       List<AlertSource> news = List.copyOf(Sets.difference(now, known.orElse(now)));

@@ -1,5 +1,8 @@
 package io.systole.tools.pacemaker.monitor;
 
+import io.systole.admin.view.DisplayedPart;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.view.CibQuestion;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
@@ -50,6 +53,11 @@ record MonitorDisplay(
     } catch (AdminException e) {
       return Optional.empty();
     }
+  }
+
+  /** For a user with access lists, the states are read from the whole CIB. */
+  static Element displayed(CibAccess access, Element read) throws AdminException {
+    return new CibQuestion.Displayed().askIfRestricted(access).map(DisplayedPart::cib).orElse(read);
   }
 
   /** Returns the status of the command, which only a warning for Nagios makes other than 0. */

@@ -92,21 +92,23 @@ public final class MonitorTool implements PacemakerCommand {
     if (!file.isEmpty()
         || context.isOfFile()
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
-      CibAccess access = file.isEmpty() ? context.cib() : CibAccess.ofFile(file);
+      CibAccess named = file.isEmpty() ? context.cib() : CibAccess.ofFile(file);
       Source source = Source.ofFile(ZoneId.systemDefault());
-      return display.draw(context.terminal(), access.query(""), source);
+      return display.draw(context.terminal(), MonitorDisplay.displayed(named, named.query("")), source);
     }
+    CibAccess access = context.cib();
     if (isWatched(line)) {
       return StatusCommand.watch(
           context,
           cib -> {
             Source source = display.ofCluster(context);
-            context.terminal().clear();
-            display.draw(context.terminal(), cib, source);
+            Element shown = MonitorDisplay.displayed(access, cib);
+context.terminal().clear();
+display.draw(context.terminal(), shown, source);
             context.terminal().line("");
           });
     }
-    Element cib = context.cluster().query("");
+    Element cib = MonitorDisplay.displayed(access, access.query(""));
     return display.draw(context.terminal(), cib, display.ofCluster(context));
   }
 

@@ -1,0 +1,71 @@
+package io.systole.admin.view;
+
+import io.systole.scheduler.simulate.Services;
+import java.util.stream.Stream;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.cib.options.ClusterOption;
+import io.systole.xml.Element;
+import io.systole.scheduler.state.Node;
+
+/**
+ * A user's part of the CIB, corrected so that it reads as the whole CIB does. It has the quorum,
+ * the DC and maintenance mode. A hidden resource is no orphan in it, and a resource or node whose
+ * state is hidden is left out, since Pacemaker's display has no word for that.
+ */
+public record DisplayedPart(Element cib) {
+
+  public static DisplayedPart of(CibView view) {
+    Visibility visibility = view.visibility();
+    if (visibility.showsAll()) {
+      return new DisplayedPart(view.whole());
+    }
+    ClusterState whole = Services.present(view.whole());
+    Element part = known(visibility.seen(), visibility).with("have-quorum", whole.quorate() ? "1" : "0");
+    for (Node node : whole.nodes()) {
+      if (node.coordinator() && visibility.showsState(node.name())) {
+        part = part.with("dc-uuid", node.id());
+      }
+    }
+    ClusterState own = Services.present(part);
+    boolean maintenance = whole.options().is(ClusterOption.MAINTENANCE_MODE);
+    if (maintenance != own.options().is(ClusterOption.MAINTENANCE_MODE)) {
+      part = withOption(part, "maintenance-mode", maintenance);
+    }
+    // The option stays hidden unless the state of a node reveals it.
+    if (own.nodes().stream()
+        .anyMatch(node -> Stream.ofNullable(whole.node(node.name())).anyMatch(real -> real.unclean() != node.unclean()))) {
+      part = withOption(part, "fencing-enabled", whole.options().fencing());
+    }
+    return new DisplayedPart(part);
+  }
+
+  private static Element known(Element element, Visibility visibility) {
+    return element.withChildren(
+        element.children().stream()
+            .filter(child -> isKnown(child, visibility))
+            .map(child -> known(child, visibility))
+            .toList());
+  }
+
+  private static boolean isKnown(Element element, Visibility visibility) {
+    return switch (element.name()) {
+      case "node", "node_state" -> visibility.showsState(element.attribute("uname", ""));
+      case "lrm_resource", "primitive", "group", "clone", "master", "bundle" -> visibility.showsState(element.id());
+      default -> true;
+    };
+  }
+
+  private static Element withOption(Element cib, String name, boolean value) {
+    String id = "displayed-" + name;
+    Element set =
+        Element.of("cluster_property_set", "id", id, "score", "INFINITY")
+            .plus(Element.of("nvpair", "id", id + "-value", "name", name, "value", Boolean.toString(value)));
+    Element configuration = cib.child("configuration").orElse(Element.of("configuration"));
+    Element options = configuration.child("crm_config").orElse(Element.of("crm_config"));
+    return with(cib, with(configuration, options.plus(set)));
+  }
+
+  private static Element with(Element parent, Element child) {
+    return parent.withoutChildren(old -> old.is(child.name())).plus(child);
+  }
+}
