@@ -43,9 +43,7 @@ class IncidentLawTest {
   private static final long TOLERANCE_MILLIS = 1500;
 
   static LongStream seeds() {
-    return Boolean.getBoolean("systole.all")
-        ? LongStream.range(0, 39)
-        : LongStream.of(0, 23);
+    return Boolean.getBoolean("systole.all") ? LongStream.range(0, 39) : LongStream.of(0, 23);
   }
 
   @ParameterizedTest

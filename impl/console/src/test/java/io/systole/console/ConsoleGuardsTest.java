@@ -1,7 +1,5 @@
 package io.systole.console;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import io.systole.admin.AdminException;
 import io.systole.console.access.ServerCertificate;
 import io.systole.console.http.Limits;
@@ -222,7 +222,8 @@ class ConsoleGuardsTest {
     assertEquals(403, scraper.post("/api/v1/actions/update-resource/preview", guess).status());
     JsonElement open = basis(scraper);
     WebClient writer =
-        site.stranger.with("Authorization", "Bearer " + site.control().createToken("ci", "1", false));
+        site.stranger.with(
+            "Authorization", "Bearer " + site.control().createToken("ci", "1", false));
     assertNotEquals(basis(writer), open);
     String order = "{\"resource\":\"web\",\"basis\":" + open + "}";
     assertEquals(200, writer.post("/api/v1/actions/stop", order).status());
@@ -309,7 +310,8 @@ class ConsoleGuardsTest {
   }
 
   private static JsonElement basis(WebClient client) throws Exception {
-    return JsonParser.parseString(client.post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}").body())
+    return JsonParser.parseString(
+            client.post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}").body())
         .getAsJsonObject()
         .getAsJsonObject("preview")
         .get("basis");

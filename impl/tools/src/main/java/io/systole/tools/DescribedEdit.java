@@ -1,9 +1,9 @@
 package io.systole.tools;
 
-import io.systole.admin.edits.UpdateResource;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.admin.edits.UpdateResource;
 import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 

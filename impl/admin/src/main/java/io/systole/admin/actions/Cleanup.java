@@ -1,9 +1,5 @@
 package io.systole.admin.actions;
 
-import io.systole.admin.view.CibQuestion;
-import io.systole.admin.change.Target;
-import io.systole.admin.status.ClusterStatus;
-import java.util.ArrayList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
@@ -15,7 +11,10 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.Target;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
@@ -27,6 +26,7 @@ import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,8 @@ public final class Cleanup {
 
   /** Whether a node has to be fenced depends on options that may be hidden from the user. */
   private static List<Node> soundNodes(Target target, ClusterState cluster) throws AdminException {
-    Optional<ClusterStatus> real = new CibQuestion.Summary().askIfRestricted(target.session().cib());
+    Optional<ClusterStatus> real =
+        new CibQuestion.Summary().askIfRestricted(target.session().cib());
     List<Node> sound = new ArrayList<>();
     for (Node node : Iterables.filter(cluster.nodes(), Node::online)) {
       if (real.map(status -> status.nodes().get(node.name()))
@@ -140,11 +141,14 @@ public final class Cleanup {
    */
   public Cleaned clean(CibAccess access, Optional<Node> only, boolean refresh)
       throws AdminException {
-    return clean(access, only.map(List::of)
+    return clean(
+        access,
+        only.map(List::of)
             .orElseGet(() ->
                 cluster.nodes().stream()
                     .filter(known -> known.online() && !known.unclean())
-                    .toList()), refresh);
+                    .toList()),
+        refresh);
   }
 
   private Cleaned clean(CibAccess access, List<Node> nodes, boolean refresh) throws AdminException {

@@ -1,6 +1,5 @@
 package io.systole.admin.actions;
 
-import io.systole.admin.view.CibQuestion;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
@@ -12,6 +11,7 @@ import io.systole.admin.edits.ManualLocations;
 import io.systole.admin.edits.SettingWriter;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.view.CibQuestion;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;

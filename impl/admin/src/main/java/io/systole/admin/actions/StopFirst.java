@@ -23,7 +23,6 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.time.Duration;
 import java.util.LinkedHashSet;

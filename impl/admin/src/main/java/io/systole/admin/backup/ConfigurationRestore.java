@@ -86,7 +86,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
   }
 
   /** The change of the configuration alone. */
-public Apply action() throws AdminException {
+  public Apply action() throws AdminException {
     return new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced();
   }
 

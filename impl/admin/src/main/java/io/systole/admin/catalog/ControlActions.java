@@ -10,7 +10,6 @@ import io.systole.admin.change.Action;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;
-import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -148,5 +147,4 @@ public final class ControlActions {
         List.of(OWN_NODE),
         values -> NodeActions.set(values.one(OWN_NODE), attribute, on));
   }
-
 }

@@ -159,12 +159,12 @@ public final class ResourceEdits {
   }
 
   private static UpdateResource update(ActionValues values) throws AdminException {
-    return         new UpdateResource(
-            values.one(ControlActions.RESOURCE),
-            CHANGED.read(values),
-            operations(values, ADD_OP),
-            operations(values, REMOVE_OP),
-            values.has(FORCE));
+    return new UpdateResource(
+        values.one(ControlActions.RESOURCE),
+        CHANGED.read(values),
+        operations(values, ADD_OP),
+        operations(values, REMOVE_OP),
+        values.has(FORCE));
   }
 
   private static ImmutableList<OperationSettings> operations(ActionValues values, ActionField field)

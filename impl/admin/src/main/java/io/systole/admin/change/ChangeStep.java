@@ -1,9 +1,9 @@
 package io.systole.admin.change;
 
-import io.systole.admin.plan.Fencing;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
+import io.systole.admin.plan.Fencing;
 import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.xml.Element;

@@ -1,11 +1,8 @@
 package io.systole.admin.change;
 
-import java.util.function.UnaryOperator;
-import com.google.common.base.Ascii;
-import java.util.List;
-import io.systole.cib.resources.SetKind;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
@@ -19,10 +16,13 @@ import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.view.CibView;
 import io.systole.cib.resources.References;
+import io.systole.cib.resources.SetKind;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds where an edit meets parts of the CIB that its user cannot see. The holder of the whole CIB
@@ -101,7 +101,7 @@ public record HiddenParts(Set<String> shared) {
         throw refusal("a hidden value of a member overrules " + name + " of " + id);
       }
     }
-    }
+  }
 
   /** It compares no hidden value, so that a refusal confirms no guess. */
   private static void check(Setting written, EffectiveSettings before, boolean overruled)

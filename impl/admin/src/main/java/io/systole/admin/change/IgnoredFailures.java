@@ -1,15 +1,15 @@
 package io.systole.admin.change;
 
-import io.systole.xml.Element;
 import io.systole.admin.AdminException;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Resource;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.status.Running;
-import io.systole.scheduler.simulate.Services;
-import java.util.Set;
 import io.systole.admin.view.CibView;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.Set;
 
 /** A failed stop with {@code on-fail=ignore} counts again when its resource is not configured. */
 final class IgnoredFailures {
@@ -18,7 +18,8 @@ final class IgnoredFailures {
 
   /** Fails if a change removes a resource that has such a failure. */
   static void check(CibView before, Element after) throws AdminException {
-    if (Set.copyOf(CibFragments.resourceIds(after)).containsAll(CibFragments.resourceIds(before.whole()))) {
+    if (Set.copyOf(CibFragments.resourceIds(after))
+        .containsAll(CibFragments.resourceIds(before.whole()))) {
       return;
     }
     ClusterState old = Services.present(before.whole());

@@ -1,11 +1,11 @@
 package io.systole.admin.change;
 
-import io.systole.admin.plan.Fencing;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Course;
+import io.systole.admin.plan.Fencing;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
@@ -93,7 +93,9 @@ public final class Prediction {
     return new Stage(
         one.edits(),
         one.step() instanceof ChangeStep.Wait wait ? Optional.of(wait.goals()) : Optional.empty(),
- one.step() instanceof ChangeStep.Fence fence ? Optional.of(fence.fencing()) : Optional.empty());
+        one.step() instanceof ChangeStep.Fence fence
+            ? Optional.of(fence.fencing())
+            : Optional.empty());
   }
 
   private static Stream<String> sentence(ChangeStep step) {
@@ -104,7 +106,11 @@ public final class Prediction {
           Stream.of(
               "End the temporary stop"
                   + (release.difference().isEmpty() ? "" : ", and change the configuration"));
-      case ChangeStep.Edit _, ChangeStep.Merge _, ChangeStep.Attribute _, ChangeStep.Fence _, ChangeStep.Call _ ->
+      case ChangeStep.Edit _,
+          ChangeStep.Merge _,
+          ChangeStep.Attribute _,
+          ChangeStep.Fence _,
+          ChangeStep.Call _ ->
           Stream.empty();
     };
   }

@@ -1,11 +1,11 @@
 package io.systole.admin.change;
 
-import io.systole.admin.secrets.Redaction;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
+import io.systole.admin.secrets.Redaction;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.xml.Element;

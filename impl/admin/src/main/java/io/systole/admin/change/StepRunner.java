@@ -75,7 +75,7 @@ final class StepRunner {
       case ChangeStep.Wait wait -> await(wait);
       case ChangeStep.Release release -> unlessEnded(() -> release(release));
       case ChangeStep.Fence fence -> fence.call().run();
-case ChangeStep.Call call -> call.run();
+      case ChangeStep.Call call -> call.run();
     }
   }
 

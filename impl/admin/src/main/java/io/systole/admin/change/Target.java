@@ -1,9 +1,5 @@
 package io.systole.admin.change;
 
-import io.systole.admin.plan.PlanPreview;
-import java.time.Instant;
-import io.systole.admin.access.CibFragments;
-import io.systole.admin.plan.Fencing;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
@@ -11,6 +7,9 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.plan.Fencing;
+import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
@@ -20,6 +19,7 @@ import io.systole.cib.Finding;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -138,7 +138,8 @@ public final class Target {
   public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
     copy.record(
         new ChangeStep.Fence(fencing, call),
-        List.of(CibFragments.transientAttribute(cib, fencing.node(), "terminate", Optional.of("1"))));
+        List.of(
+            CibFragments.transientAttribute(cib, fencing.node(), "terminate", Optional.of("1"))));
   }
 
   /** The plan after all steps so far, as a preview shows it. */

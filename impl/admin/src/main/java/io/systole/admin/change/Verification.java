@@ -1,6 +1,5 @@
 package io.systole.admin.change;
 
-import java.util.Optional;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimap;
@@ -23,6 +22,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Refuses the steps of an action if they leave the configuration worse than it was. */
@@ -70,7 +70,7 @@ public final class Verification {
   /** A loop of orders may lead through resources that the user cannot see. */
   public static Errors newErrors(CibView before, CibView after) throws AdminException {
     HiddenParts.check(before, after);
-IgnoredFailures.check(before, after.whole());
+    IgnoredFailures.check(before, after.whole());
     Visibility visibility = before.visibility().plus(after.visibility());
     return new Errors(
         newErrors(before.whole(), after.whole()).stream()

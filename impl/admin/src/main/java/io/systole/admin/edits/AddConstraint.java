@@ -126,7 +126,10 @@ public record AddConstraint(
                       .map(member -> Element.of("resource_ref", "id", member))
                       .toList()));
     } else if (rule.isPresent()) {
-      Element own = draft.replays() ? NodeRule.parseExported(rule.get(), id + "-rule") : NodeRule.parse(rule.get(), id + "-rule");
+      Element own =
+          draft.replays()
+              ? NodeRule.parseExported(rule.get(), id + "-rule")
+              : NodeRule.parse(rule.get(), id + "-rule");
       for (String name : List.of(SCORE, "role")) {
         String value = attributes.remove(name);
         own = value == null ? own : own.with(name, value);

@@ -156,7 +156,8 @@ public final class CommandExport {
   /** A shell would read a colocation with fillers as a chain, and drop the quotes of a value. */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);
-    if (edit.hasQuotedValue() || (edit.type() == AddConstraint.Type.COLOCATION && edit.needsFillers())) {
+    if (edit.hasQuotedValue()
+        || (edit.type() == AddConstraint.Type.COLOCATION && edit.needsFillers())) {
       throw inexpressible(object);
     }
     return edit;

@@ -1,12 +1,7 @@
 package io.systole.admin.nodes;
 
-import io.systole.admin.plan.PlanPreview;
-import io.systole.admin.plan.Step;
-import io.systole.admin.status.Running;
-import java.util.Set;
-import io.systole.admin.change.Target;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static com.google.common.base.Strings.lenientFormat;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -14,8 +9,12 @@ import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.admin.change.Target;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.Running;
 import io.systole.admin.store.ReplicaWaits;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
@@ -33,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -169,21 +169,26 @@ public record Drain(Session session, String node, Duration limit) {
   /** The services of which the preview stops or demotes a part. Their end is as planned. */
   private static Set<String> ending(Target target) throws AdminException {
     PlanPreview plan = target.plan();
-    return Stream.concat(plan.caused().stream(), plan.dueAnyway().stream())
-        .filter(step -> step.kind() == Step.Kind.STOP || step.kind() == Step.Kind.DEMOTE)
-        .map(step -> CibFragments.path(target.cib(), Running.configuredId(step.resource())))
-        .flatMap(path -> path.stream().limit(1))
-        .map(Element::id)
+    Set<String> primitives =
+        Stream.concat(plan.caused().stream(), plan.dueAnyway().stream())
+            .filter(step -> step.kind() == Step.Kind.STOP || step.losesPromotion())
+            .map(step -> Running.configuredId(step.resource()))
+            .collect(toImmutableSet());
+    return Services.present(target.cib()).resources().stream()
+        .filter(one -> primitives.contains(one.configId()))
+        .map(one -> one.outermost().id())
         .collect(toImmutableSet());
   }
 
-  private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force) throws AdminException {
+  private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force)
+      throws AdminException {
     // A node without a status has no attributes. A failure keeps a node in standby.
     ClusterState after =
-        await(state -> state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));
+        await(state ->
+            state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
     troubled.removeAll(ending);
-troubled.addAll(drained ? held(after, node) : List.of());
+    troubled.addAll(drained ? held(after, node) : List.of());
     if (!troubled.isEmpty() && !force) {
       throw new AdminException(
           Kind.ERROR,

@@ -1,13 +1,13 @@
 package io.systole.admin.pictures;
 
-import io.systole.admin.view.Visibility;
-import io.systole.admin.view.CibView;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
 import io.systole.admin.plan.Step;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.Visibility;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.Plan;
 import io.systole.xml.Element;
@@ -30,7 +30,8 @@ public final class PlanPicture {
   private PlanPicture() {}
 
   /** One operation, with the places of those that it waits for directly. */
-  public record Operation(String key, String heading, String remark, Tone tone, List<Integer> after) {}
+  public record Operation(
+      String key, String heading, String remark, Tone tone, List<Integer> after) {}
 
   /**
    * A plan without a layout.
@@ -67,7 +68,8 @@ public final class PlanPicture {
   public static Element of(Sketch sketch, boolean withChange) throws AdminException {
     List<Box> boxes =
         sketch.operations().stream()
-            .map(one -> new Box(one.key(), one.heading(), one.remark(), one.tone(), List.of(), List.of()))
+            .map(one ->
+                new Box(one.key(), one.heading(), one.remark(), one.tone(), List.of(), List.of()))
             .toList();
     List<Arrow> arrows = new ArrayList<>();
     for (int then = 0; then < boxes.size(); then++) {

@@ -1,23 +1,24 @@
 package io.systole.admin.plan;
 
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import java.util.Set;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.xml.Element;
-import java.util.List;
+import io.systole.admin.status.Running;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Injections;
+import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import java.util.stream.Stream;
-import io.systole.admin.status.Running;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.xml.Element;
 import java.util.ArrayList;
-import io.systole.scheduler.simulate.Injections;
-import io.systole.scheduler.Plan;
+import java.util.List;
 import java.util.Optional;
-import com.google.common.collect.ImmutableList;
-import static java.util.Objects.requireNonNull;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A fencing that an administrator asks for. The node goes down first, whatever the scheduler would

@@ -1,28 +1,29 @@
 package io.systole.admin.plan;
 
-import io.systole.admin.view.DisplayedPart;
-import io.systole.admin.view.Visibility;
-import com.google.common.collect.ImmutableList;
-import io.systole.xml.Element;
-import io.systole.admin.status.Running;
-import java.util.List;
-import io.systole.admin.view.StatusFilter;
-import java.util.Set;
-import io.systole.admin.AdminException;
-import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.display.Bullets;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.PlanFilter;
-import io.systole.scheduler.simulate.Change;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import io.systole.scheduler.simulate.Request;
-import io.systole.scheduler.simulate.Simulation;
-import io.systole.scheduler.simulate.OperationSpec;
-import io.systole.scheduler.simulate.SimulationException;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.status.Running;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.DisplayedPart;
+import io.systole.admin.view.PlanFilter;
+import io.systole.admin.view.StatusFilter;
+import io.systole.admin.view.Visibility;
+import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.StatusText;
+import io.systole.scheduler.simulate.Change;
+import io.systole.scheduler.simulate.OperationSpec;
+import io.systole.scheduler.simulate.Request;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.simulate.SimulationException;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Simulates on the whole CIB, and filters the result for a user. The report has the status before
@@ -68,7 +69,8 @@ public final class FilteredSimulation {
   }
 
   /** A hidden name gets the answer of one that does not exist. */
-  private static void requireReadable(Visibility visibility, Request request) throws AdminException {
+  private static void requireReadable(Visibility visibility, Request request)
+      throws AdminException {
     if (visibility.showsCluster()) {
       return;
     }
@@ -83,10 +85,14 @@ public final class FilteredSimulation {
         throw AdminException.usage(String.valueOf(e.getMessage()), e.remedy());
       }
     }
-    operations.forEach(one -> names.addAll(List.of(Running.configuredId(one.resource()), one.node())));
+    operations.forEach(
+        one -> names.addAll(List.of(Running.configuredId(one.resource()), one.node())));
     Set<String> readable =
-        visibility.seen().descendants()
-            .flatMap(one -> Stream.of("id", "uname", "ticket").flatMap(key -> one.attribute(key).stream()))
+        visibility
+            .seen()
+            .descendants()
+            .flatMap(one ->
+                Stream.of("id", "uname", "ticket").flatMap(key -> one.attribute(key).stream()))
             .filter(visibility::shows)
             .collect(toImmutableSet());
     for (String name : names) {

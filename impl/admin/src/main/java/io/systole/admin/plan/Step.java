@@ -75,6 +75,10 @@ public record Step(
     return fenceAction.equals(Optional.of("on"));
   }
 
+  public boolean losesPromotion() {
+    return role == Role.PROMOTED && nextRole != Role.PROMOTED;
+  }
+
   /** The step on one line, for people. */
   public String text() {
     return change().text(new Change.Widths(0, 0)).replaceAll(" +", " ");

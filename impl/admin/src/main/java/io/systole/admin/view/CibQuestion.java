@@ -1,11 +1,5 @@
 package io.systole.admin.view;
 
-import io.systole.admin.pictures.PlanPicture;
-import io.systole.admin.plan.SimulationResult;
-import io.systole.admin.plan.FilteredSimulation;
-import io.systole.admin.status.ResourceGraph;
-import io.systole.scheduler.simulate.Request;
-
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
@@ -16,13 +10,18 @@ import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Prediction;
 import io.systole.admin.change.Verification;
 import io.systole.admin.nodes.Drain;
+import io.systole.admin.pictures.PlanPicture;
+import io.systole.admin.plan.FilteredSimulation;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.SimulationResult;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Progress;
+import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusReport;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.util.List;
@@ -89,7 +88,8 @@ public sealed interface CibQuestion<R> {
   }
 
   /** It is refused if a meta-attribute would not reach the members of a resource. */
-  record Throughout(String id, String name, String value) implements CibQuestion<Visibility.Extent> {
+  record Throughout(String id, String name, String value)
+      implements CibQuestion<Visibility.Extent> {
     @Override
     public Class<Visibility.Extent> result() {
       return Visibility.Extent.class;

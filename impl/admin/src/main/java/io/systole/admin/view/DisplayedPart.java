@@ -1,11 +1,11 @@
 package io.systole.admin.view;
 
-import io.systole.scheduler.simulate.Services;
-import java.util.stream.Stream;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.cib.options.ClusterOption;
-import io.systole.xml.Element;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.stream.Stream;
 
 /**
  * A user's part of the CIB, corrected so that it reads as the whole CIB does. It has the quorum,
@@ -20,7 +20,8 @@ public record DisplayedPart(Element cib) {
       return new DisplayedPart(view.whole());
     }
     ClusterState whole = Services.present(view.whole());
-    Element part = known(visibility.seen(), visibility).with("have-quorum", whole.quorate() ? "1" : "0");
+    Element part =
+        known(visibility.seen(), visibility).with("have-quorum", whole.quorate() ? "1" : "0");
     for (Node node : whole.nodes()) {
       if (node.coordinator() && visibility.showsState(node.name())) {
         part = part.with("dc-uuid", node.id());
@@ -33,7 +34,9 @@ public record DisplayedPart(Element cib) {
     }
     // The option stays hidden unless the state of a node reveals it.
     if (own.nodes().stream()
-        .anyMatch(node -> Stream.ofNullable(whole.node(node.name())).anyMatch(real -> real.unclean() != node.unclean()))) {
+        .anyMatch(node ->
+            Stream.ofNullable(whole.node(node.name()))
+                .anyMatch(real -> real.unclean() != node.unclean()))) {
       part = withOption(part, "fencing-enabled", whole.options().fencing());
     }
     return new DisplayedPart(part);
@@ -50,7 +53,8 @@ public record DisplayedPart(Element cib) {
   private static boolean isKnown(Element element, Visibility visibility) {
     return switch (element.name()) {
       case "node", "node_state" -> visibility.showsState(element.attribute("uname", ""));
-      case "lrm_resource", "primitive", "group", "clone", "master", "bundle" -> visibility.showsState(element.id());
+      case "lrm_resource", "primitive", "group", "clone", "master", "bundle" ->
+          visibility.showsState(element.id());
       default -> true;
     };
   }
@@ -59,7 +63,9 @@ public record DisplayedPart(Element cib) {
     String id = "displayed-" + name;
     Element set =
         Element.of("cluster_property_set", "id", id, "score", "INFINITY")
-            .plus(Element.of("nvpair", "id", id + "-value", "name", name, "value", Boolean.toString(value)));
+            .plus(
+                Element.of(
+                    "nvpair", "id", id + "-value", "name", name, "value", Boolean.toString(value)));
     Element configuration = cib.child("configuration").orElse(Element.of("configuration"));
     Element options = configuration.child("crm_config").orElse(Element.of("crm_config"));
     return with(cib, with(configuration, options.plus(set)));

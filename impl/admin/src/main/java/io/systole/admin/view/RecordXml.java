@@ -1,6 +1,5 @@
 package io.systole.admin.view;
 
-import java.util.OptionalLong;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ final class RecordXml {
       case Element xml -> Element.of(PART).plus(xml);
       case Optional<?> optional -> all(optional.stream());
       case OptionalLong number -> all(number.stream().boxed());
-case Collection<?> items -> all(items.stream());
+      case Collection<?> items -> all(items.stream());
       case Map<?, ?> map ->
           all(map.entrySet().stream().map(one -> List.of(one.getKey(), one.getValue())));
       case Record object ->

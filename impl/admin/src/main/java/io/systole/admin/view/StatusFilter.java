@@ -1,8 +1,5 @@
 package io.systole.admin.view;
 
-import io.systole.xml.Element;
-import java.util.Set;
-import io.systole.admin.status.ResourceGraph;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -11,15 +8,18 @@ import com.google.common.collect.Maps;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.Progress;
+import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.RunningOperation;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusReport;
 import io.systole.admin.status.WaitingAction;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 

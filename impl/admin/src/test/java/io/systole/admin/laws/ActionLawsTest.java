@@ -24,7 +24,7 @@ final class ActionLawsTest {
 
   private static final String ACTIONS = System.getProperty("systole.actions", ".*");
 
-private final Multiset<String> counts = TreeMultiset.create();
+  private final Multiset<String> counts = TreeMultiset.create();
 
   @Test
   void onDrawnCibs() throws Exception {

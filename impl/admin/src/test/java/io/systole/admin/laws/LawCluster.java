@@ -1,18 +1,18 @@
 package io.systole.admin.laws;
 
-import io.systole.xml.Element;
-import io.systole.admin.AdminException;
-import java.nio.file.Path;
-import io.systole.cib.CibEdit;
-import io.systole.scheduler.state.Node;
-import java.util.stream.Stream;
-import io.systole.admin.SimulatedCluster;
-import io.systole.node.config.NodeConfiguration;
-import io.systole.kernel.NodeName;
-import java.util.Optional;
-import com.google.common.collect.ImmutableList;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.SimulatedCluster;
+import io.systole.cib.CibEdit;
+import io.systole.kernel.NodeName;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A simulated cluster with votes, a fencer, and a history whose only entry is given. */
 final class LawCluster extends SimulatedCluster {
@@ -38,7 +38,11 @@ final class LawCluster extends SimulatedCluster {
         Optional.empty(),
         Optional.empty(),
         new NodeConfiguration.Engine(
-            NodeConfiguration.EngineType.COROSYNC, votes, votes == 2, Optional.empty(), ImmutableList.of()),
+            NodeConfiguration.EngineType.COROSYNC,
+            votes,
+            votes == 2,
+            Optional.empty(),
+            ImmutableList.of()),
         new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
         NodeConfiguration.Supervision.DEFAULT);
   }
@@ -73,7 +77,9 @@ final class LawCluster extends SimulatedCluster {
     interfere(
         new CibEdit.Replace(
             "status",
-            status.withoutChildren(one -> one.is("node_state") && one.id().equals(node.id())).plus(down)));
+            status
+                .withoutChildren(one -> one.is("node_state") && one.id().equals(node.id()))
+                .plus(down)));
     if (node.online() && 2 * left <= all && !(all == 2 && left == 1)) {
       interfere(new CibEdit.Modify("", Element.of("cib", "have-quorum", "0"), false));
     }

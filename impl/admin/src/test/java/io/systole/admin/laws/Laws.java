@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class Laws {
 
   private final Element cib;
-private final Element earlier;
+  private final Element earlier;
   private final Map<Facts.Key, String> facts;
   private final Multiset<String> counts;
 
@@ -39,8 +39,8 @@ private final Element earlier;
    * @param counts receives the fate of each action
    */
   Laws(Deeds deeds, Multiset<String> counts) throws CibException, AdminException {
-this.cib = deeds.cib();
-this.earlier = deeds.earlier();
+    this.cib = deeds.cib();
+    this.earlier = deeds.earlier();
     this.facts = Facts.of(cib);
     this.counts = counts;
   }

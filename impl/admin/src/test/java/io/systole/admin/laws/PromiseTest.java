@@ -1,40 +1,41 @@
 package io.systole.admin.laws;
 
-import io.systole.admin.plan.Step;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.systole.admin.nodes.Drain;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.List;
-import io.systole.admin.actions.StopFirst;
-import io.systole.xml.Element;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.edits.AddConstraint;
-import io.systole.admin.edits.CreateResource;
-import java.util.stream.Collectors;
-import io.systole.admin.edits.Draft;
-import java.util.Optional;
-import io.systole.cib.CibEdit;
-import io.systole.admin.actions.ResourceControl;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.systole.admin.nodes.NodeFencing;
-import io.systole.admin.Cibs;
-import io.systole.admin.actions.Cleanup;
-import io.systole.admin.edits.ResourceSettings;
 import static io.systole.admin.Cibs.acls;
-import static io.systole.admin.Requests.parameters;
-import static io.systole.admin.Requests.settings;
-import static io.systole.admin.SimulatedCluster.running;
-import static io.systole.admin.Requests.pairs;
-import static io.systole.admin.SimulatedCluster.saved;
 import static io.systole.admin.Requests.creation;
-import static io.systole.admin.Requests.role;
-import static io.systole.admin.Requests.restart;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.delete;
+import static io.systole.admin.Requests.file;
+import static io.systole.admin.Requests.pairs;
+import static io.systole.admin.Requests.parameters;
+import static io.systole.admin.Requests.restart;
+import static io.systole.admin.Requests.role;
+import static io.systole.admin.Requests.settings;
 import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.LIMIT;
+import static io.systole.admin.SimulatedCluster.running;
+import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
+import io.systole.admin.actions.Cleanup;
+import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.StopFirst;
+import io.systole.admin.edits.AddConstraint;
+import io.systole.admin.edits.CreateResource;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.nodes.Drain;
+import io.systole.admin.nodes.NodeFencing;
+import io.systole.admin.plan.Step;
+import io.systole.cib.CibEdit;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases in which the laws have found a fault. */
 final class PromiseTest {
@@ -56,7 +57,13 @@ final class PromiseTest {
     SimulatedCluster cluster = new LawCluster(cib, cib);
     assertEquals(
         "Fence (off) n1 'termination was requested'; " + steps,
-        cluster.apply(NodeFencing.action("N1", "off", LIMIT)).preview().orElseThrow().plan().interruptions().stream()
+        cluster
+            .apply(NodeFencing.action("N1", "off", LIMIT))
+            .preview()
+            .orElseThrow()
+            .plan()
+            .interruptions()
+            .stream()
             .map(Step::text)
             .collect(Collectors.joining("; ")));
     assertEquals(List.of(performed), cluster.operations());
@@ -135,7 +142,8 @@ final class PromiseTest {
                   """
                   <node_state id='N'><lrm id='N'><lrm_resources><lrm_resource id='a:0' class='ocf' provider='test' type='plain'>
                   <lrm_rsc_op operation='monitor' interval='0' op-status='0' rc-code='7' call-id='1' transition-key='1:1:7:dc'/>
-                  </lrm_resource></lrm_resources></lrm></node_state>"""
+                  </lrm_resource></lrm_resources></lrm></node_state>\
+                  """
                       .replace("'N'", "'" + number + "'")),
               true));
     }
@@ -154,7 +162,8 @@ final class PromiseTest {
       cluster.apply(parameters("a", "ip=" + right));
     }
     cluster.apply(
-        creation("b", "address", settings("ip=host999.example", "", "", ""), CreateResource.Flag.BARE));
+        creation(
+            "b", "address", settings("ip=host999.example", "", "", ""), CreateResource.Flag.BARE));
   }
 
   @Test

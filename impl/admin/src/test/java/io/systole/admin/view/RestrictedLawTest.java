@@ -1,31 +1,24 @@
 package io.systole.admin.view;
 
-import io.systole.admin.pictures.PlanPicture;
-import io.systole.admin.SimulatedCluster;
-import io.systole.scheduler.state.Resource;
-import io.systole.admin.Cibs;
-import com.google.common.collect.ImmutableList;
-import io.systole.scheduler.simulate.Injections;
-import io.systole.scheduler.simulate.Services;
-import io.systole.admin.plan.Step;
-import io.systole.admin.access.SavedCib;
-import com.google.common.collect.ImmutableSet;
-import java.util.OptionalLong;
-import io.systole.scheduler.simulate.Simulation;
-import io.systole.admin.status.ResourceGraph;
-import io.systole.admin.plan.SimulationResult;
-import io.systole.scheduler.simulate.Request;
-
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
+import io.systole.admin.access.SavedCib;
 import io.systole.admin.json.RecordJson;
+import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.SimulationResult;
+import io.systole.admin.plan.Step;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.Cib;
@@ -33,6 +26,11 @@ import io.systole.cib.acl.CibUser;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Injections;
+import io.systole.scheduler.simulate.Request;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.state.Resource;
 import io.systole.testing.Laws;
 import io.systole.testing.SampleCluster;
 import io.systole.xml.Element;
@@ -41,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -77,14 +76,16 @@ class RestrictedLawTest {
     assertEquals(effects(truePlan, _ -> true), effects(plan, _ -> true));
     StringBuilder output = new StringBuilder(RecordJson.of(seen) + RecordJson.of(plan));
     ResourceGraph graph = ask(cib, new CibQuestion.Graph());
-    assertEquals(seen.cluster().resources().stream().map(ClusterStatus.Resource::active).toList(),
+    assertEquals(
+        seen.cluster().resources().stream().map(ClusterStatus.Resource::active).toList(),
         graph.resources().stream().map(ClusterStatus.Resource::active).toList());
     Request request = Request.execution(SavedCib.now(cib));
     SimulationResult simulated = ask(cib, new CibQuestion.Simulated(request));
-    assertEquals(
-        kinds(SimulationResult.of(Simulation.run(cib, request))), kinds(simulated));
+    assertEquals(kinds(SimulationResult.of(Simulation.run(cib, request))), kinds(simulated));
     output.append(RecordJson.of(graph)).append(RecordJson.of(simulated));
-    assertEquals(whole.cluster().quorate(), Services.present(ask(cib, new CibQuestion.Displayed()).cib()).quorate());
+    assertEquals(
+        whole.cluster().quorate(),
+        Services.present(ask(cib, new CibQuestion.Displayed()).cib()).quorate());
     for (ClusterStatus.Resource own :
         services.stream().filter(one -> !hidden.contains(one)).limit(2).toList()) {
       assertEquals(health(whole, own.id()), health(seen, own.id()));
@@ -193,26 +194,45 @@ class RestrictedLawTest {
   @Test
   void theDisplayOfPacemakerHasTheTrueStateWithoutHiddenOrphans() throws Exception {
     Element whole =
-        SimulatedCluster.running("<p id='web'/><p id='payroll'/>", "<crm_config><options stonith-enabled='false'/></crm_config>").root();
+        SimulatedCluster.running(
+                "<p id='web'/><p id='payroll'/>",
+                "<crm_config><options stonith-enabled='false'/></crm_config>")
+            .root();
     Element cib =
         Laws.rewritten(
             Laws.denying(whole, List.of("//primitive[@id='payroll']", "//crm_config")),
-            one -> switch (one.name()) {
-              case "acl_role" -> one.withoutChildren(first -> first.id().equals("law-all"))
-                  .plus(Cibs.xml("<acl_permission id='c' kind='read' xpath='/cib/configuration'/>"))
-                  .plus(Cibs.xml("<acl_permission id='s' kind='read' xpath='/cib/status'/>"));
-              case "cluster_property_set" -> one.plus(Element.of("nvpair", "id", one.id() + "-m", "name", "maintenance-mode", "value", "true"));
-              case "node_state" -> one.id().equals("2") ? one.with("in_ccm", "false") : one;
-              default -> one;
-            });
+            one ->
+                switch (one.name()) {
+                  case "acl_role" ->
+                      one.withoutChildren(first -> first.id().equals("law-all"))
+                          .plus(
+                              Cibs.xml(
+                                  "<acl_permission id='c' kind='read' xpath='/cib/configuration'/>"))
+                          .plus(
+                              Cibs.xml("<acl_permission id='s' kind='read' xpath='/cib/status'/>"));
+                  case "cluster_property_set" ->
+                      one.plus(
+                          Element.of(
+                              "nvpair",
+                              "id",
+                              one.id() + "-m",
+                              "name",
+                              "maintenance-mode",
+                              "value",
+                              "true"));
+                  case "node_state" -> one.id().equals("2") ? one.with("in_ccm", "false") : one;
+                  default -> one;
+                });
     ClusterStatus real = ClusterStatus.of(cib);
     Element part = ask(cib, new CibQuestion.Displayed()).cib();
     ClusterStatus shown = ClusterStatus.of(part);
     assertTrue(shown.quorate() && shown.maintenanceMode());
     assertEquals(real.dc(), shown.dc());
     assertEquals(real.nodes(), shown.nodes());
-    assertEquals(List.of("web"), Services.present(part).resources().stream().map(Resource::id).toList());
-    Element blind = ask(Laws.denying(whole, List.of("//status")), new CibQuestion.Displayed()).cib();
+    assertEquals(
+        List.of("web"), Services.present(part).resources().stream().map(Resource::id).toList());
+    Element blind =
+        ask(Laws.denying(whole, List.of("//status")), new CibQuestion.Displayed()).cib();
     assertEquals(List.of(), Services.present(blind).resources());
   }
 
@@ -227,8 +247,9 @@ class RestrictedLawTest {
             List.of("//primitive[@id='payroll']", "//constraints"));
     Element stop =
         Element.of("change")
-            .plus(Element.of("modify", "section", "resources", "create", "true")
-                .plus(Cibs.xml("<p id='web'><meta target-role='Stopped'/></p>")));
+            .plus(
+                Element.of("modify", "section", "resources", "create", "true")
+                    .plus(Cibs.xml("<p id='web'><meta target-role='Stopped'/></p>")));
     PlanPicture.Sketch sketch = ask(cib, new CibQuestion.Sketched(Optional.of(stop)));
     assertEquals(
         Set.of("stop web on n1 1", "stop (hidden) on (hidden) 0"),
@@ -236,7 +257,10 @@ class RestrictedLawTest {
             .map(one -> one.heading() + " " + one.remark() + " " + one.after().size())
             .collect(toImmutableSet()));
     String report = ask(cib, failure("web")).report();
-    assertTrue(report.matches("(?s).*Recover +web.*Restart +.hidden.*Revised.*") && !report.contains("payroll"), report);
+    assertTrue(
+        report.matches("(?s).*Recover +web.*Restart +.hidden.*Revised.*")
+            && !report.contains("payroll"),
+        report);
     for (String name : List.of("payroll", "missing")) {
       assertEquals(
           AdminException.Kind.NO_SUCH,
@@ -247,8 +271,23 @@ class RestrictedLawTest {
   private static CibQuestion.Simulated failure(String resource) {
     return new CibQuestion.Simulated(
         new Request(
-            true, true, false, false, false, ImmutableSet.of(), "", OptionalLong.of(2_000_000_000), "", Origin.LIVE, 0,
-            new Injections("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of(resource + "_monitor_10000@n1=7")),
+            true,
+            true,
+            false,
+            false,
+            false,
+            ImmutableSet.of(),
+            "",
+            OptionalLong.of(2_000_000_000),
+            "",
+            Origin.LIVE,
+            0,
+            new Injections(
+                "",
+                "",
+                ImmutableList.of(),
+                ImmutableList.of(),
+                ImmutableList.of(resource + "_monitor_10000@n1=7")),
             ImmutableList.of()));
   }
 

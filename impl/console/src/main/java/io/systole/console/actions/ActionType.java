@@ -1,6 +1,5 @@
 package io.systole.console.actions;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableListMultimap;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionDescription;
@@ -17,6 +16,7 @@ import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Logger;
 
 /** Previews and applies one described action for the user of a request. */

@@ -8,8 +8,8 @@ final class Histories {
   private Histories() {}
 
   /**
-   * The history of a resource on a node: the one under the name that the node receives, else the one
-   * under the name that it is shown by, else a new one under the former.
+   * The history of a resource on a node: the one under the name that the node receives, else the
+   * one under the name that it is shown by, else a new one under the former.
    *
    * @param primitive has the configuration's name as its id, and {@code class}, {@code provider}
    *     and {@code type}

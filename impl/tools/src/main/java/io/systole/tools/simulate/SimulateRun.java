@@ -1,13 +1,12 @@
 package io.systole.tools.simulate;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.view.CibQuestion;
-import java.util.stream.Stream;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.plan.SimulationResult;
+import io.systole.admin.view.CibQuestion;
 import io.systole.posix.PrivateFiles;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -23,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
@@ -63,15 +63,16 @@ final class SimulateRun {
   SimulationResult ask(String words) throws AdminException {
     Request request = SimulateOptions.request(line, words, Instant.now().getEpochSecond());
     Element cib = CibSource.of(context, line);
-    Optional<String> refusal = refusal(cib);
-    if (refusal.isPresent()) {
-      throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
-    }
-    SimulationResult own = SimulationResult.of(simulate(cib, request));
     Optional<SimulationResult> real =
         request.origin() == Origin.LIVE
             ? new CibQuestion.Simulated(request).askIfRestricted(context.cib())
             : Optional.empty();
+    // A part of a valid CIB need not be valid.
+    Optional<String> refusal = real.isEmpty() ? refusal(cib) : Optional.empty();
+    if (refusal.isPresent()) {
+      throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
+    }
+    SimulationResult own = SimulationResult.of(simulate(cib, request));
     return real.isEmpty() || real.get().hasFactsOf(own) ? own : corrected(own, real.get(), request);
   }
 
@@ -80,15 +81,22 @@ final class SimulateRun {
     boolean unfiltered =
         request.scores() || request.utilization() || !request.xmlFor().isEmpty() || hasReportFile();
     boolean files =
-        Stream.of("save-graph", "save-dotfile", "save-output", "in-place").anyMatch(line::hasOption);
-    ImmutableList.Builder<String> complaints = ImmutableList.<String>builder().addAll(real.complaints());
+        Stream.of("save-graph", "save-dotfile", "save-output", "in-place")
+            .anyMatch(line::hasOption);
+    ImmutableList.Builder<String> complaints =
+        ImmutableList.<String>builder().addAll(real.complaints());
     if (unfiltered || files) {
       complaints.add(
           "warning: scores, XML and files come from the part of the CIB that you may read, and"
               + " the cluster would act differently");
     }
     return new SimulationResult(
-        real.end(), real.before(), real.steps(), real.after(), complaints.build(), unfiltered ? own.report() : real.report());
+        real.end(),
+        real.before(),
+        real.steps(),
+        real.after(),
+        complaints.build(),
+        unfiltered ? own.report() : real.report());
   }
 
   void print(List<String> complaints, String report) {

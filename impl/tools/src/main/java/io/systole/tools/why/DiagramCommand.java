@@ -1,12 +1,12 @@
 package io.systole.tools.why;
 
-import io.systole.scheduler.Origin;
-import io.systole.admin.view.CibQuestion;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.status.ResourceGraph;
+import io.systole.admin.view.CibQuestion;
+import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.simulate.CibSource;
@@ -51,7 +51,10 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
             ? Optional.empty()
             : Optional.of(context.oneArgument(line, "RESOURCE"));
     Element cib = CibSource.named(context, line);
-    ResourceGraph graph = CibSource.origin(line) == Origin.LIVE ? new CibQuestion.Graph().ask(context.cib(), cib) : ResourceGraph.of(cib, SavedCib.now(cib));
+    ResourceGraph graph =
+        CibSource.origin(line) == Origin.LIVE
+            ? new CibQuestion.Graph().ask(context.cib(), cib)
+            : ResourceGraph.of(cib, SavedCib.now(cib));
     return resource.isPresent() ? graph.around(resource.get()) : graph;
   }
 

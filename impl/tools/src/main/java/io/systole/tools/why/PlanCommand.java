@@ -74,7 +74,10 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     if (origin == Origin.LIVE
         && new CibQuestion.Extent().ask(context.cib(), cib) != Visibility.Extent.ALL) {
       if (PictureFile.isAsked(line)) {
-        PictureFile.write(line, PlanPicture.of(new CibQuestion.Sketched(change).ask(context.cib()), change.isPresent()));
+        PictureFile.write(
+            line,
+            PlanPicture.of(
+                new CibQuestion.Sketched(change).ask(context.cib()), change.isPresent()));
       }
       return new CibQuestion.Plan(change, origin).ask(context.cib());
     }

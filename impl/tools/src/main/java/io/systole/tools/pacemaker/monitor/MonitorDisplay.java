@@ -1,11 +1,11 @@
 package io.systole.tools.pacemaker.monitor;
 
-import io.systole.admin.view.DisplayedPart;
-import io.systole.admin.access.CibAccess;
-import io.systole.admin.view.CibQuestion;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.DisplayedPart;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;

@@ -94,7 +94,8 @@ public final class MonitorTool implements PacemakerCommand {
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       CibAccess named = file.isEmpty() ? context.cib() : CibAccess.ofFile(file);
       Source source = Source.ofFile(ZoneId.systemDefault());
-      return display.draw(context.terminal(), MonitorDisplay.displayed(named, named.query("")), source);
+      return display.draw(
+          context.terminal(), MonitorDisplay.displayed(named, named.query("")), source);
     }
     CibAccess access = context.cib();
     if (isWatched(line)) {
@@ -103,8 +104,8 @@ public final class MonitorTool implements PacemakerCommand {
           cib -> {
             Source source = display.ofCluster(context);
             Element shown = MonitorDisplay.displayed(access, cib);
-context.terminal().clear();
-display.draw(context.terminal(), shown, source);
+            context.terminal().clear();
+            display.draw(context.terminal(), shown, source);
             context.terminal().line("");
           });
     }
