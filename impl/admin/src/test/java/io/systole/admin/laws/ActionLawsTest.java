@@ -57,6 +57,10 @@ final class ActionLawsTest {
           boolean drawn = subject.random().nextInt(subject.cib().size()) < SMALL;
           if ((drawn || deed.text().equals("fence")) && deed.text().matches(ACTIONS)) {
             laws.check(deed, restricted);
+            // Most restricted users may not fence.
+            if (restricted && deed.text().equals("fence")) {
+              laws.check(deed, false);
+            }
           }
         } catch (AssertionError | RuntimeException e) {
           faults.add(deed.text() + (restricted ? " as alice: " : ": ") + e + " " + subject.again());

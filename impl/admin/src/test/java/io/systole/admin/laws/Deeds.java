@@ -45,6 +45,7 @@ import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
+import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.List;
@@ -227,7 +228,7 @@ record Deeds(Element cib, String id, String node, String other) {
     return List.of(
         Deed.setting("drain", drain(true, false), one, "attribute:standby=true"),
         Deed.setting("forced drain", drain(true, true), one, "attribute:standby=true"),
-        Deed.setting("undrain", drain(false, false), one, "attribute:standby=false"),
+        Deed.setting("undrain", undrain(), one, "attribute:standby=false"),
         Deed.setting("revert", new Revert("1"), one, "attribute:standby=true"),
         Deed.setting(
             "restore",
@@ -250,6 +251,13 @@ record Deeds(Element cib, String id, String node, String other) {
       then = NodeActions.withAttribute(then, node, "master-" + primitive, "4711");
     }
     return then;
+  }
+
+  /** It waits until a pending node has joined, which no simulated one does. */
+  private Action<String> undrain() {
+    return requireNonNull(Services.present(cib).node(node)).pending()
+        ? NodeActions.set(node, "standby", false)
+        : drain(false, false);
   }
 
   private Action<String> drain(boolean drained, boolean force) {
