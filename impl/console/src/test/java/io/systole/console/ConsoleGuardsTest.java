@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import io.systole.admin.AdminException;
 import io.systole.console.access.ServerCertificate;
 import io.systole.console.http.Limits;
@@ -218,11 +220,15 @@ class ConsoleGuardsTest {
     assertEquals(403, scraper.act("stop", "{'resource':'web'}").status());
     String guess = "{\"resource\":\"web\",\"parameter\":{\"password\":\"guess\"},\"force\":true}";
     assertEquals(403, scraper.post("/api/v1/actions/update-resource/preview", guess).status());
-    assertTrue(
-        scraper
-            .post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}")
-            .body()
-            .contains("\"basis\":\"(hidden)\""));
+    JsonElement open = basis(scraper);
+    WebClient writer =
+        site.stranger.with(
+            "Authorization", "Bearer " + site.control().createToken("ci", "1", false));
+    assertNotEquals(basis(writer), open);
+    String order = "{\"resource\":\"web\",\"basis\":" + open + "}";
+    assertEquals(200, writer.post("/api/v1/actions/stop", order).status());
+    assertEquals(409, writer.post("/api/v1/actions/start", order).status());
+    assertEquals(200, writer.act("update-resource", "{'resource':'web'}").status());
     site.control().deleteToken("scraper");
     assertEquals(401, scraper.get("/metrics").status());
   }
@@ -301,5 +307,13 @@ class ConsoleGuardsTest {
       event = WebClient.next(stream, "event:");
     }
     return event;
+  }
+
+  private static JsonElement basis(WebClient client) throws Exception {
+    return JsonParser.parseString(
+            client.post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}").body())
+        .getAsJsonObject()
+        .getAsJsonObject("preview")
+        .get("basis");
   }
 }

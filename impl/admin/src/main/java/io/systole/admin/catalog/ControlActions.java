@@ -10,7 +10,6 @@ import io.systole.admin.change.Action;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;
-import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -114,7 +113,7 @@ public final class ControlActions {
           "fence",
           "Reboot or power off a node",
           List.of(NODE, FENCE_ACTION),
-          values -> fence(values.one(NODE), values.one(FENCE_ACTION)));
+          values -> NodeFencing.action(values.one(NODE), values.one(FENCE_ACTION), FENCING));
 
   private ControlActions() {}
 
@@ -147,18 +146,5 @@ public final class ControlActions {
         summary,
         List.of(OWN_NODE),
         values -> NodeActions.set(values.one(OWN_NODE), attribute, on));
-  }
-
-  private static Action<String> fence(String named, String action) {
-    return target -> {
-      String node = CibFragments.knownNode(target.cib(), named);
-      target.call(
-          () -> {
-            Element _ =
-                NodeFencing.fence(target.session(), NodeFencing.request(node, action, FENCING));
-          },
-          action.equals("on") ? _ -> node : NodeActions.asIfFenced(node));
-      return node;
-    };
   }
 }

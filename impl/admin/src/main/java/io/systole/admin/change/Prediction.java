@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Course;
+import io.systole.admin.plan.Fencing;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 public final class Prediction {
 
   /** The edits of one step. A wait has goals. */
-  public record Stage(List<Element> edits, Optional<List<Goal>> goals) {}
+  public record Stage(List<Element> edits, Optional<List<Goal>> goals, Optional<Fencing> fencing) {}
 
   private Prediction() {}
 
@@ -60,6 +61,9 @@ public final class Prediction {
         view = view.changed(Element.of("change").withChildren(step.edits()));
         visibility = visibility.plus(view.visibility());
       }
+      if (step.fencing().filter(one -> one.hitsMember(without.rest())).isPresent()) {
+        return new PlanFilter(visibility).preview(step.fencing().get().preview(without));
+      }
       Element cib = view.whole();
       if (step.goals().isPresent() || at == steps.size() - 1) {
         course =
@@ -88,7 +92,10 @@ public final class Prediction {
   private static Stage stage(RecordingCib.Recorded one) {
     return new Stage(
         one.edits(),
-        one.step() instanceof ChangeStep.Wait wait ? Optional.of(wait.goals()) : Optional.empty());
+        one.step() instanceof ChangeStep.Wait wait ? Optional.of(wait.goals()) : Optional.empty(),
+        one.step() instanceof ChangeStep.Fence fence
+            ? Optional.of(fence.fencing())
+            : Optional.empty());
   }
 
   private static Stream<String> sentence(ChangeStep step) {
@@ -99,7 +106,11 @@ public final class Prediction {
           Stream.of(
               "End the temporary stop"
                   + (release.difference().isEmpty() ? "" : ", and change the configuration"));
-      case ChangeStep.Edit _, ChangeStep.Merge _, ChangeStep.Attribute _, ChangeStep.Call _ ->
+      case ChangeStep.Edit _,
+          ChangeStep.Merge _,
+          ChangeStep.Attribute _,
+          ChangeStep.Fence _,
+          ChangeStep.Call _ ->
           Stream.empty();
     };
   }

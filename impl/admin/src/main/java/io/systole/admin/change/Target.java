@@ -7,6 +7,9 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.plan.Fencing;
+import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
@@ -16,6 +19,7 @@ import io.systole.cib.Finding;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -130,11 +134,17 @@ public final class Target {
     copy.record(call, List.of(asIf));
   }
 
-  /** The same, with an action whose edits stand for the effect. */
-  public void call(ChangeStep.Call call, Action<?> asIf) throws AdminException {
-    Target trial = new Target(session, copy.root(), copy.isLive());
-    var _ = asIf.perform(trial);
-    copy.record(call, trial.copy.edits());
+  /** Adds a fencing. Its preview needs the right to ask the scheduler for it. */
+  public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
+    copy.record(
+        new ChangeStep.Fence(fencing, call),
+        List.of(
+            CibFragments.transientAttribute(cib, fencing.node(), "terminate", Optional.of("1"))));
+  }
+
+  /** The plan after all steps so far, as a preview shows it. */
+  public PlanPreview plan() throws AdminException {
+    return Prediction.of(this, Instant.now()).plan();
   }
 
   /** Adds a consequence that neither the difference nor the plan makes plain. */

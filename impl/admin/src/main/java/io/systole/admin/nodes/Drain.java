@@ -1,6 +1,7 @@
 package io.systole.admin.nodes;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -8,8 +9,12 @@ import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.admin.change.Target;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.Running;
 import io.systole.admin.store.ReplicaWaits;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
@@ -27,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -104,7 +110,7 @@ public record Drain(Session session, String node, Duration limit) {
     long others = online.stream().filter(one -> !one.name().equals(node)).count();
     String loss = "the other nodes would have no quorum: ";
     if (engine.quorum().voting().device().isEmpty()) {
-      return others < (engine.twoNode() ? 1 : engine.expectedVotes() / 2 + 1)
+      return others < NodeFencing.nodesForQuorum(engine).orElse(1)
           ? Optional.of(loss + lenientFormat("%s of %s are left", others, engine.expectedVotes()))
           : Optional.empty();
     }
@@ -143,7 +149,8 @@ public record Drain(Session session, String node, Duration limit) {
         }
       }
       String name = NodeActions.set(node, NodeActions.STANDBY, drained).perform(target);
-      target.call(() -> awaitMoves(target.cib(), drained, force));
+      Set<String> ending = drained ? Set.of() : ending(target);
+      target.call(() -> awaitMoves(target.cib(), ending, drained, force));
       return name;
     };
   }
@@ -159,9 +166,28 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  private void awaitMoves(Element cib, boolean drained, boolean force) throws AdminException {
-    ClusterState after = await(state -> state.standby() == drained);
+  /** The services of which the preview stops or demotes a part. Their end is as planned. */
+  private static Set<String> ending(Target target) throws AdminException {
+    PlanPreview plan = target.plan();
+    Set<String> primitives =
+        Stream.concat(plan.caused().stream(), plan.dueAnyway().stream())
+            .filter(step -> step.kind() == Step.Kind.STOP || step.losesPromotion())
+            .map(step -> Running.configuredId(step.resource()))
+            .collect(toImmutableSet());
+    return Services.present(target.cib()).resources().stream()
+        .filter(one -> primitives.contains(one.configId()))
+        .map(one -> one.outermost().id())
+        .collect(toImmutableSet());
+  }
+
+  private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force)
+      throws AdminException {
+    // A node without a status has no attributes. A failure keeps a node in standby.
+    ClusterState after =
+        await(state ->
+            state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
+    troubled.removeAll(ending);
     troubled.addAll(drained ? held(after, node) : List.of());
     if (!troubled.isEmpty() && !force) {
       throw new AdminException(

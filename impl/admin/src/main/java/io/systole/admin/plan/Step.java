@@ -75,6 +75,10 @@ public record Step(
     return fenceAction.equals(Optional.of("on"));
   }
 
+  public boolean losesPromotion() {
+    return role == Role.PROMOTED && nextRole != Role.PROMOTED;
+  }
+
   /** The step on one line, for people. */
   public String text() {
     return change().text(new Change.Widths(0, 0)).replaceAll(" +", " ");
@@ -125,9 +129,11 @@ public record Step(
   /** A fence device is no service. A failed resource and one on a lost node do not run. */
   private static boolean isRunningService(Plan plan, Change.OfResource change) {
     Resource resource = plan.cluster().resource(change.resource());
-    return isOnline(plan, change.from())
-        && (resource == null
-            || !(resource.status().failed() || resource.agent().standard().equals("stonith")));
+    return isOnline(plan, change.from()) && (resource == null || isService(resource));
+  }
+
+  static boolean isService(Resource resource) {
+    return !resource.status().failed() && !resource.agent().standard().equals("stonith");
   }
 
   private static boolean isOnline(Plan plan, String name) {

@@ -10,13 +10,18 @@ import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Prediction;
 import io.systole.admin.change.Verification;
 import io.systole.admin.nodes.Drain;
+import io.systole.admin.pictures.PlanPicture;
+import io.systole.admin.plan.FilteredSimulation;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.SimulationResult;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Progress;
+import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusReport;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.util.List;
@@ -82,6 +87,21 @@ public sealed interface CibQuestion<R> {
     }
   }
 
+  /** It is refused if a meta-attribute would not reach the members of a resource. */
+  record Throughout(String id, String name, String value)
+      implements CibQuestion<Visibility.Extent> {
+    @Override
+    public Class<Visibility.Extent> result() {
+      return Visibility.Extent.class;
+    }
+
+    @Override
+    public Visibility.Extent answer(CibView view) throws AdminException {
+      HiddenParts.checkMembers(view, id, name, value);
+      return view.visibility().extent();
+    }
+  }
+
   /** The nodes and resources alone. */
   record Summary() implements CibQuestion<ClusterStatus> {
     @Override
@@ -132,6 +152,62 @@ public sealed interface CibQuestion<R> {
       CibView after = view.changed(change.get());
       return new PlanFilter(view.visibility().plus(after.visibility()))
           .preview(PlanPreview.of(cib, after.whole(), SavedCib.now(cib), origin));
+    }
+  }
+
+  /** The same plan for a picture. */
+  record Sketched(Optional<Element> change) implements CibQuestion<PlanPicture.Sketch> {
+    @Override
+    public Class<PlanPicture.Sketch> result() {
+      return PlanPicture.Sketch.class;
+    }
+
+    @Override
+    public PlanPicture.Sketch answer(CibView view) throws AdminException {
+      CibView after = change.isEmpty() ? view : view.changed(change.get());
+      return PlanPicture.sketch(
+          Forecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
+          view.visibility().plus(after.visibility()));
+    }
+  }
+
+  /** The resources with their nodes and constraints. */
+  record Graph() implements CibQuestion<ResourceGraph> {
+    @Override
+    public Class<ResourceGraph> result() {
+      return ResourceGraph.class;
+    }
+
+    @Override
+    public ResourceGraph answer(CibView view) {
+      long now = SavedCib.now(view.whole());
+      return new StatusFilter(view.visibility()).graph(view.whole(), now);
+    }
+  }
+
+  /** The CIB from which Pacemaker's display of the status is drawn. */
+  record Displayed() implements CibQuestion<DisplayedPart> {
+    @Override
+    public Class<DisplayedPart> result() {
+      return DisplayedPart.class;
+    }
+
+    @Override
+    public DisplayedPart answer(CibView view) {
+      return DisplayedPart.of(view);
+    }
+  }
+
+  /** The result of {@code systole simulate}. */
+  record Simulated(Request request) implements CibQuestion<SimulationResult> {
+    @Override
+    public Class<SimulationResult> result() {
+      return SimulationResult.class;
+    }
+
+    @Override
+    public SimulationResult answer(CibView view) throws AdminException {
+      return FilteredSimulation.run(view, request);
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ final class RecordXml {
     return switch (value) {
       case Element xml -> Element.of(PART).plus(xml);
       case Optional<?> optional -> all(optional.stream());
+      case OptionalLong number -> all(number.stream().boxed());
       case Collection<?> items -> all(items.stream());
       case Map<?, ?> map ->
           all(map.entrySet().stream().map(one -> List.of(one.getKey(), one.getValue())));
@@ -98,6 +100,9 @@ final class RecordXml {
     String text = xml.attribute(TEXT, "");
     if (plain == Element.class) {
       return xml.children().getFirst();
+    }
+    if (plain == OptionalLong.class) {
+      return xml.children().stream().mapToLong(part -> (Long) value(Long.class, part)).findFirst();
     }
     if (plain.isEnum()) {
       return Stream.of(plain.getEnumConstants())

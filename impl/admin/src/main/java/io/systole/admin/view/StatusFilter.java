@@ -8,15 +8,18 @@ import com.google.common.collect.Maps;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.Progress;
+import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.RunningOperation;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusReport;
 import io.systole.admin.status.WaitingAction;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -60,6 +63,21 @@ public record StatusFilter(Visibility visibility) {
         resources(own.resources(), whole),
         failures(whole.failures()),
         keep(own.deviceTests(), one -> visibility.shows(one.device())));
+  }
+
+  /** It has the constraints that the user can read, as far as they hold in the whole CIB. */
+  public ResourceGraph graph(Element cib, long nowEpochSeconds) {
+    ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);
+    if (visibility.showsAll()) {
+      return whole;
+    }
+    ResourceGraph own = ResourceGraph.of(visibility.seen(), nowEpochSeconds);
+    ClusterStatus status = status(ClusterStatus.of(cib, nowEpochSeconds));
+    return new ResourceGraph(
+        status.nodes().values().asList(),
+        status.resources(),
+        keep(own.dependencies(), Set.copyOf(whole.dependencies())::contains),
+        keep(own.locations(), Set.copyOf(whole.locations())::contains));
   }
 
   public ServiceStates services(ServiceStates whole) {

@@ -16,6 +16,7 @@ import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Logger;
 
 /** Previews and applies one described action for the user of a request. */
@@ -69,21 +70,23 @@ public final class ActionType {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
+    // The usual basis is a digest with the secrets. This one is read first, so it is not too new.
+    Optional<String> open =
+        request.isReadOnly()
+            ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
+            : Optional.empty();
     Preview preview =
         Changes.preview(request.session(), described.maker().make(values), Instant.now())
             .preview()
             .orElseThrow();
-    // The basis is a digest of the configuration with its secrets.
     return new Previewed(
         command(values),
-        request.isReadOnly()
-            ? new Preview(
-                preview.difference(),
-                preview.plan(),
-                SecretNames.HIDDEN,
-                preview.steps(),
-                preview.notes())
-            : preview);
+        new Preview(
+            preview.difference(),
+            preview.plan(),
+            open.orElse(preview.basis()),
+            preview.steps(),
+            preview.notes()));
   }
 
   /** Applies the action, unless the configuration differs from the field {@link #BASIS}. */
