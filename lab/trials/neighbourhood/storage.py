@@ -48,7 +48,7 @@ def drbd_results(site: Site) -> list[int]:
 
 
 def dlm_fences(site: Site) -> None:
-    """DLM and the cluster both ask for the fencing. The node loses its power once."""
+    """DLM and the cluster both ask for the fencing. One reboot serves both, until it returns."""
     first, peer = site.nodes
     site.run("crm_resource -r power-node2 -p pcmk_delay_base -v 10s; crm_resource --wait")
     cuts = peer.power_cuts
@@ -65,9 +65,13 @@ def dlm_fences(site: Site) -> None:
     if peer.power_cuts == cuts:
         raise Failure("dlm_stonith has succeeded before the fencing")
     site.settle()
-    first.run(f"{request}; ! DLM_STATE='wait fencing' {monitor} && ! dlm_stonith -n 9")
+    first.run(f"! DLM_STATE='wait fencing' {monitor} && ! dlm_stonith -n 9")
     if peer.power_cuts != cuts + 1:
         raise Failure("the node was fenced twice")
+    first.run(request)
+    if peer.power_cuts != cuts + 2:
+        raise Failure("the old fencing has counted, although the node had returned")
+    site.settle()
 
 
 def run(site: Site) -> None:

@@ -81,7 +81,7 @@ final class OwnStartState {
             context
                 .configuration()
                 .member()
-                .map(member -> Integer.toString(member.id()))
+                .map(member -> Long.toString(member.id()))
                 .filter(id -> cib.nodes().stream().noneMatch(entry -> entry.id().equals(id)))
                 .map(id -> Element.of("node", "id", id, "type", "member", "uname", name)));
   }

@@ -55,13 +55,13 @@ final class AgentDescriptions {
     if (!matters || !order.agent().standard().equals("ocf")) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    long now = platform.nowMillis();
-    known.values().removeIf(asked -> Math.abs(now - asked.atMillis()) > FRESH.toMillis());
+    long now = platform.elapsed().toMillis();
+    known.values().removeIf(asked -> now - asked.atMillis() > FRESH.toMillis());
     Asked last = known.get(order.agent());
     if (order.activates()
         && last != null
         && last.answer().isDone()
-        && Math.abs(now - last.atMillis()) > FRESH_FOR_A_START.toMillis()) {
+        && now - last.atMillis() > FRESH_FOR_A_START.toMillis()) {
       known.remove(order.agent());
     }
     return known
