@@ -29,6 +29,7 @@ import io.systole.admin.nodes.NodeFencing;
 import io.systole.admin.plan.Step;
 import io.systole.cib.CibEdit;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -147,6 +148,16 @@ final class PromiseTest {
                       .replace("'N'", "'" + number + "'")),
               true));
     }
+    cluster.apply(restart("k"));
+    assertEquals(4, cluster.operations().size(), cluster.operations()::toString);
+  }
+
+  @Test
+  void instancesWithNumberedAndPlainHistoriesRestart() throws Exception {
+    String cib = Xml.write(running("<clone id='k'><p id='a'/></clone>").root());
+    String numbered = cib.replaceFirst("(<lrm_resource id=.a)", "$1:0");
+    assertEquals(cib.length() + 2, numbered.length());
+    SimulatedCluster cluster = new SimulatedCluster(Xml.parse(numbered));
     cluster.apply(restart("k"));
     assertEquals(4, cluster.operations().size(), cluster.operations()::toString);
   }

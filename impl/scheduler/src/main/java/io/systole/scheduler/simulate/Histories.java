@@ -20,6 +20,10 @@ final class Histories {
     if (history == null) {
       history = node.history(resource);
     }
+    if (history == null) {
+      // An instance may have a numbered history on this node, and a plain one on another.
+      history = node.history(primitive.attribute("long-id", resource));
+    }
     if (history != null) {
       return history;
     }
