@@ -185,6 +185,9 @@ public class SimulatedCluster extends Session {
   /** Is called before each real change. */
   protected void changing() throws AdminException {}
 
+  /** Is called after each real change, before its answer. */
+  protected void changed() throws AdminException {}
+
   @Override
   public AgentCatalog agentCatalog() {
     return TestAgents.CATALOG;
@@ -247,6 +250,9 @@ public class SimulatedCluster extends Session {
         cib = real ? after : cib;
         if (real && live && configures) {
           settle();
+        }
+        if (real) {
+          changed();
         }
         return Element.of("changed", "version", after.version().toString());
       } catch (CibException e) {

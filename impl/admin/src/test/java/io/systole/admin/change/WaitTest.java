@@ -1,5 +1,8 @@
 package io.systole.admin.change;
 
+import io.systole.xml.Element;
+import static io.systole.admin.Cibs.acls;
+import io.systole.admin.Cibs;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.meta;
@@ -75,6 +78,8 @@ final class WaitTest {
   @Test
   void aClusterWithoutNodesHasNotFormed() throws Exception {
     assertTrue(Outcome.hasFormed(cluster.root()));
+    assertTrue(Outcome.hasFormed(Element.of("cib")));
+    assertTrue(Outcome.hasFormed(Cibs.of("", acls()).withoutChildren(part -> part.is("status"))));
     assertFalse(Outcome.hasFormed(cluster.root().withoutChildren(part -> part.is("status"))));
   }
 

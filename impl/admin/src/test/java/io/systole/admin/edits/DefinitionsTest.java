@@ -1,5 +1,6 @@
 package io.systole.admin.edits;
 
+import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.meta;
@@ -161,6 +162,80 @@ final class DefinitionsTest {
         .exports("+cib put resources");
     saved("<p id='a'><params><nvpair name='a=b' value='1'/></params></p>")
         .exports("+cib put resources");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          <op name='monitor' interval='5s' role='Promoted'/> | 1
+          <op name='monitor' interval='5s'/><op name='monitor' interval='6s'/> | 2
+          <op name='stop' interval='0'/> | 1
+          <op name='monitor' interval='5s'/> | 2
+          """)
+  void onlyALoneMonitorGetsOneForThePromotedInstance(String operations, int count) throws Exception {
+    SimulatedCluster cluster = saved("<p id='a' type='stateful'><operations>" + operations + "</operations></p>");
+    cluster.apply(cloning("a", true));
+    assertEquals(count, OperationSettings.all(cluster.find("a").orElseThrow()).size());
+    assertEquals(count > 1 && !operations.contains("6s"), cluster.find("a-monitor-promoted").isPresent());
+  }
+
+  @Test
+  void forcePassesWhatAnAgentLacks() throws Exception {
+    SimulatedCluster cluster = saved("<group id='g'><p id='b' type='address'><params ip='1'/></p></group>");
+    cluster.apply(creation("a", "absent", settings("", "", "", ""), CreateResource.Flag.FORCE, CreateResource.Flag.BARE, CreateResource.Flag.PROMOTABLE));
+    cluster.apply(creation("c", "address", settings("ip=1", "", "", ""), CreateResource.Flag.FORCE));
+    cluster.apply(new UpdateResource("g", settings("odd=1", "", "", ""), true));
+    cluster.exports("+clone a --meta notify=false --meta promotable=true", "+update g odd=1");
+    cluster.refuses(creation("d", "plain", settings("", "", "", ""), CreateResource.Flag.PROMOTABLE), "cannot promote");
+    cluster.refuses(change("g", "", "", "monitor"), "has no agent");
+    cluster.refuses(change("g", "monitor", "", ""), "has no agent");
+  }
+
+  @Test
+  void onlyTheSameValuesOfTheSameAgentCollide() throws Exception {
+    SimulatedCluster cluster = saved("<p id='b'><params ip='1'/></p><p id='c' type='address'><params ip='2'/></p>");
+    cluster.apply(creation("a", "address", settings("ip=1", "", "", "")));
+    cluster.apply(creation("pdu", "stonith:fence_apc", settings("ip=h username=u pcmk_host_list=n1", "", "", "")));
+    cluster.exports("+create a ocf:test:address ip=1", "+create pdu stonith:fence_apc");
+  }
+
+  @Test
+  void theLastOperationIsRemovedByItsName() throws Exception {
+    SimulatedCluster cluster = saved("<p id='a'><operations><op name='monitor' interval='5s'/></operations></p>");
+    cluster.refuses(change("a", "", "", "stop"), "There are: monitor interval=5s.");
+    cluster.apply(change("a", "", "", "monitor"));
+    cluster.refuses(change("a", "", "", "monitor"), "It has none.");
+  }
+
+  @Test
+  void aResourceHasTheAgentOfItsTemplate() throws Exception {
+    SimulatedCluster cluster =
+        saved("<template id='t' type='address'><params nic='1'/><operations><op name='monitor' interval='7s'/></operations></template><p id='a' template='t'/>");
+    cluster.apply(parameters("t", "ip=1"));
+    cluster.refuses(parameters("a", "fake=1"), "no parameter 'fake'");
+    cluster.refuses(parameters("a", "nic="), "no parameter of a");
+    cluster.apply(change("a", "", "monitor interval=9s", ""));
+    cluster.apply(change("a", "monitor interval=9s timeout=1s", "", ""));
+    assertEquals(
+        "[monitor interval=7s, monitor interval=9s timeout=1s]",
+        ResourceSettings.of(cluster.find("a").orElseThrow()).operations().toString());
+  }
+
+  @Test
+  void hiddenOperationsAreNotChanged() throws Exception {
+    saved("<p id='a'><operations id-ref='o'/></p><p id='b'><operations id='o'><op name='monitor' interval='8s'/></operations></p>", acls("write a"))
+        .asAlice()
+        .refuses(new UpdateResource("a", settings("", "", "", "monitor"), true), "cannot see");
+  }
+
+  @Test
+  void onlyAParameterForAnAddressHasToBeOne() throws Exception {
+    SimulatedCluster cluster = saved("<p id='a' type='address'/>");
+    cluster.apply(parameters("a", "nic=1.2.3.256 ip=1.2.3.255"));
+    cluster.refuses(parameters("a", "ip=1.2.3.256"), "no IP address");
   }
 
   private static String cell(ArgumentsAccessor row, int at) {

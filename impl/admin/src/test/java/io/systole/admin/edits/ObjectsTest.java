@@ -1,5 +1,6 @@
 package io.systole.admin.edits;
 
+import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.options;
@@ -58,7 +59,10 @@ final class ObjectsTest {
       textBlock =
           """
           location | a b c | "" | do not fit
+          ticket | a b c | "" | do not fit
           order | a | "" | do not fit
+          order | a b | id=c | the resource 'c' exists
+          order | a b | id=cib-bootstrap-options | the id 'cib-bootstrap-options' exists
           order | a a | "" | named twice
           order | a x | "" | no resource 'x'
           order | a b | knd=1 | Did you mean kind
@@ -210,6 +214,50 @@ final class ObjectsTest {
                 new DeleteObjects(DeleteObjects.Type.ALERT, words("a")))
             .map(edit -> String.join(" ", edit.words()))
             .toList());
+  }
+
+  @Test
+  void aRuleFitsOnlyTheLocationOfOneResource() throws Exception {
+    for (AddConstraint wrong : List.of(constraint("order", "a", ""), constraint("location", "a n1", ""))) {
+      cluster.refuses(new AddConstraint(wrong.type(), wrong.subjects(), Optional.of("defined x"), pairs("")), "do not fit");
+    }
+    cluster.apply(new AddElement("tags", Cibs.xml("<tag id='t'><obj_ref id='a'/></tag>")));
+    cluster.refuses(constraint("order", "t x", ""), "no resource 'x'");
+  }
+
+  @Test
+  void aLevelBelongsToOneTarget() throws Exception {
+    for (AddFenceLevel level :
+        List.of(level("n1", 1, "pdu"), level("n1", 2, "pdu"), level("n2", 1, "pdu"), level("a=b", 1, "pdu"), level("A=b", 1, "pdu"),
+            new AddFenceLevel(new LevelTarget("n1", true), 1, words("pdu"), Optional.of("own")))) {
+      cluster.apply(level);
+    }
+    cluster.refuses(level("=b", 1, "pdu"), "no node");
+    cluster.refuses(level("a=b", 1, "pdu"), "level 1 already");
+    cluster.apply(new DeleteFenceLevels(new LevelTarget("n1", false), Optional.of(1)));
+    cluster.exports("-add n1 1 pdu/", "+add n1 2 pdu/", "+add n2 1 pdu/", "+add n1 1 pdu --pattern --id own/");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          CLUSTER | nonsense=1 | See: systole options
+          CLUSTER | batch-limt=1 | Did you mean batch-limit
+          RESOURCE_DEFAULTS | timeout=1 | See: systole options
+          OPERATION_DEFAULTS | resource-stickiness=1 | See: systole options
+          """)
+  void anUnknownOptionGetsAHint(SetOptions.Scope scope, String pair, String hint) throws Exception {
+    cluster.refuses(new SetOptions(scope, pairs(pair), false), hint);
+  }
+
+  @Test
+  void aTransientValueIsMentioned() throws Exception {
+    cluster.cib().setTransient("n1", "site", Optional.of("west"));
+    assertEquals("0.2.0", cluster.apply(attributes("n1", "site=east rack=1")).result().toString());
+    assertEquals("note: a transient value of site counts until n1 leaves the cluster", cluster.notices());
   }
 
   private static AddConstraint located(String rule) throws AdminException {

@@ -1,5 +1,6 @@
 package io.systole.admin.edits;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.delete;
@@ -232,5 +233,45 @@ final class SettingWriterTest {
     assertThrows(
         AdminException.class,
         () -> SettingWriter.replaceParameter(draft, draft.resource("c"), "fake", "lrm://"));
+  }
+
+  @Test
+  void aParameterHasNoOtherSpelling() throws Exception {
+    SimulatedCluster cluster = saved("<p id='a'><params master-max='1'/></p>");
+    cluster.apply(new UpdateResource("a", settings("promoted-max=2", "", "", ""), true));
+    assertEquals("master-max=1 promoted-max=2", cluster.values("a"));
+  }
+
+  @Test
+  void aNewValueGoesIntoTheUsualSet() throws Exception {
+    SimulatedCluster cluster = saved("<p id='a'><params id='s' score='1'/><params id='a-instance_attributes'/><params id='t'/></p>");
+    cluster.apply(parameters("a", "fake=1"));
+    assertTrue(cluster.find("a-instance_attributes-fake").isPresent());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          <op_expression name='stop'/> | -1
+          <date_expression operation='gt' start='2090-01-01'/> | 1
+          """)
+  void aDefaultOverrulesARuleButNoException(String condition, String score) throws Exception {
+    SimulatedCluster cluster = saved("", "<op_defaults><meta timeout='1'><rule score='0'>" + condition + "</rule></meta></op_defaults>");
+    cluster.apply(new SetOptions(SetOptions.Scope.OPERATION_DEFAULTS, pairs("timeout=2"), false));
+    assertEquals(Optional.of(score), cluster.find("op_defaults-options").orElseThrow().attribute("score"));
+  }
+
+  @Test
+  void aSecretReplacesAReferenceToAPair() throws Exception {
+    Draft draft =
+        new Draft(
+            Cibs.of("<p id='a'><params><nvpair id-ref='v' name='fake'/></params></p><p id='b'><params><nvpair id='v' name='state' value='1'/></params></p>"),
+            Optional.empty());
+    SettingWriter.replaceParameter(draft, draft.resource("a"), "fake", "lrm://");
+    SimulatedCluster after = new SimulatedCluster(draft.cib());
+    assertEquals("fake=lrm:// state=1", after.values("a") + " " + after.values("b"));
   }
 }

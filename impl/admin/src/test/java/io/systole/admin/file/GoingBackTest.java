@@ -1,5 +1,11 @@
 package io.systole.admin.file;
 
+import io.systole.admin.BusyCib;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import io.systole.cib.CibEdit;
+import org.junit.jupiter.api.function.Executable;
+import static io.systole.admin.Requests.words;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.file;
@@ -108,6 +114,40 @@ final class GoingBackTest {
             new Apply(
                 WantedConfiguration.read(cut.toString(), _ -> new Ungroup("a")), Optional.empty()),
             "neither XML nor a command");
+  }
+
+  @Test
+  void onlyServicesThatWorkAndShallGoOnAreGuarded() throws Exception {
+    String off = "<meta target-role='Stopped'/>";
+    SimulatedCluster cluster = running("<p id='a'/><p id='b'/><p id='c'>" + off + "</p>");
+    Apply next = guarded(Cibs.of("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
+    assertEquals(List.of("g"), cluster.apply(next).result().revert().orElseThrow().services());
+    assertEquals(Optional.empty(), cluster.apply(guarded(cluster.root())).result().revert());
+  }
+
+  @Test
+  void aNewOrderDiffersFromThePendingOne() throws Exception {
+    SimulatedCluster cluster = new SimulatedCluster(Cibs.of(""));
+    long before = Instant.now().plus(LIMIT).getEpochSecond();
+    long first = cluster.apply(guarded(Cibs.of("<p id='a'/>"))).result().revert().orElseThrow().deadline();
+    assertTrue(before <= first && first <= Instant.now().plus(LIMIT).getEpochSecond());
+    assertTrue(cluster.apply(guarded(Cibs.of(""))).result().revert().orElseThrow().deadline() > first);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db, true", "mail, false"})
+  void aGuardedServiceThatIsBusyHasNotRecovered(String guarded, boolean refused) throws Exception {
+    SimulatedCluster cluster =
+        new SimulatedCluster(
+            new BusyCib().resource("db", "n1").started("db", "n1").resource("mail", "n1").started("mail", "n1")
+                .runs("db", "stop", "n1").build());
+    cluster.interfere(new PendingRevert(1, words(guarded)).edits().toArray(CibEdit[]::new));
+    Executable second = () -> Changes.onCopy(cluster, cluster.root(), guarded(Cibs.of("")));
+    if (refused) {
+      assertEquals(AdminException.Kind.UNSAFE, assertThrows(AdminException.class, second).kind());
+    } else {
+      assertDoesNotThrow(second);
+    }
   }
 
   private static Apply guarded(Element cib) {

@@ -106,6 +106,15 @@ final class DrainTest {
     assertFalse(outlook.toString().contains("web"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true", "3, true"})
+  void theOtherNodesNeedAMajority(int expectedVotes, boolean lost) throws Exception {
+    NodeConfiguration.Engine engine =
+        new NodeConfiguration.Engine(
+            NodeConfiguration.EngineType.COROSYNC, expectedVotes, false, Optional.empty(), ImmutableList.of());
+    assertEquals(lost, !outlook("", engine, () -> fail("no device votes")).obstacles().isEmpty());
+  }
+
   private static Drain.Outlook outlookOf(
       Element cib, String node, NodeConfiguration.Engine engine, Drain.Count count)
       throws AdminException {

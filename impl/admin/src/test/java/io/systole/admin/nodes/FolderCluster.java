@@ -1,5 +1,12 @@
 package io.systole.admin.nodes;
 
+import io.systole.node.config.RemoteNodeTrust;
+import org.junit.jupiter.api.function.Executable;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.node.config.StoreSize;
+import io.systole.node.config.CoordinationSettings;
 import static io.systole.admin.SimulatedCluster.running;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,9 +31,14 @@ import java.util.function.Predicate;
 /** The nodes n1 and n2 on Corosync, and the new machine n3. Their machines are folders. */
 final class FolderCluster extends SimulatedCluster {
 
+  static final String CONF = "/etc/corosync/corosync.conf";
+  static final String THREE = "n1=10.0.0.1,n2=10.0.0.2,n3=10.0.0.3";
+
   private final Path folder;
   private final Set<String> unreachable = new HashSet<>();
   private Optional<CibEdit> awaited = Optional.empty();
+  private Optional<NodeConfiguration.Watchdog> watchdog = Optional.empty();
+  private Optional<CoordinationSettings> store = Optional.empty();
 
   FolderCluster(Path folder, String resources, String... sections)
       throws IOException, AdminException {
@@ -50,7 +62,7 @@ final class FolderCluster extends SimulatedCluster {
   void setUp(String node, String cluster, String places) throws IOException, AdminException {
     machine(node)
         .put(
-            "/etc/corosync/corosync.conf",
+CONF,
             new Setup(cluster, new NodeName(node), Setup.places(places), 1000).corosyncConf(),
             "rw-r--r--");
     machine(node).put("/etc/corosync/authkey", "the key", "r--------");
@@ -67,6 +79,40 @@ final class FolderCluster extends SimulatedCluster {
 
   void cutOff(String node) {
     unreachable.add(node);
+  }
+
+  void useWatchdog() {
+    watchdog =
+        Optional.of(new NodeConfiguration.Watchdog(folder.resolve("watchdog"), Duration.ofSeconds(15)));
+  }
+
+  /** Configures a store for applications. None of its replicas answers. */
+  void useStore() {
+    store =
+        Optional.of(
+            new CoordinationSettings(
+                "127.0.0.1", 0, 0, new StoreSize(1 << 20, LIMIT, ImmutableSortedMap.of()),
+                Optional.empty(), Optional.empty(), ImmutableSortedMap.of()));
+  }
+
+  /** Plans the addition of n3. It does not wait for a store. */
+  Procedure addition(boolean standby, boolean force) throws AdminException {
+    return new NodeAddition(
+            this,
+            this::reach,
+            new NodeAddition.Request(Setup.places(THREE).getLast(), standby, force, Duration.ZERO))
+        .plan();
+  }
+
+  /** Plans a removal. It does not wait for a store. */
+  Procedure removal(String node, boolean skipOffline) throws AdminException {
+    return new NodeRemoval(this, this::reach, new NodeRemoval.Request(node, skipOffline, Duration.ZERO))
+        .plan();
+  }
+
+  static void refused(String reason, Executable request) {
+    AdminException refusal = assertThrows(AdminException.class, request);
+    assertTrue((refusal.getMessage() + refusal.remedy()).contains(reason), refusal::getMessage);
   }
 
   /** The next wait ends only by this edit. */
@@ -116,7 +162,7 @@ final class FolderCluster extends SimulatedCluster {
 
   @Override
   public NodeConfiguration configuration() {
-    return new NodeConfiguration(
+    NodeConfiguration plain = new NodeConfiguration(
         DefaultConfiguration.FILE,
         "shop",
         new NodeName("n1"),
@@ -128,6 +174,7 @@ final class FolderCluster extends SimulatedCluster {
         new NodeConfiguration.Engine(
             NodeConfiguration.EngineType.COROSYNC, 2, true, Optional.empty(), ImmutableList.of()),
         new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-        NodeConfiguration.Supervision.DEFAULT);
+        new NodeConfiguration.Supervision(LIMIT, LIMIT, LIMIT, LIMIT, 1, LIMIT, watchdog, Optional.empty()));
+    return new NodeConfiguration(plain.file(), plain.cluster(), plain.node(), plain.state(), plain.run(), plain.log(), plain.group(), plain.trace(), plain.engine(), plain.agents(), plain.supervision(), plain.remote(), plain.remoteNodes(), store);
   }
 }

@@ -136,12 +136,112 @@ final class MembershipTest {
     assertEquals(Optional.of("quorum.two_node"), two.firstDifference(byHand("")));
   }
 
+  @Test
+  void theIdsEndAtTheLimitOfTheTransport() throws Exception {
+    Setup.Place place = Setup.places("c=10.0.0.3").getFirst();
+    assertEquals(65_535, byHand("").with(place, 65_534).node("c").orElseThrow().id());
+    for (int highest : List.of(65_535, Integer.MAX_VALUE)) {
+      assertThrows(AdminException.class, () -> byHand("").with(place, highest));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          "" | c=10.0.0.3 | quorum.expected_votes | ""
+          expected_votes: 0 | c=10.0.0.3 | quorum.expected_votes | 0
+          expected_votes: 2 | a | quorum.expected_votes | 1
+          expected_votes: 1 | a | quorum.expected_votes | 1
+          expected_votes: 2;expected_votes: 4 | a | quorum.expected_votes | 3
+          "" | c=host | nodelist.node3.ring0_addr | host
+          device {;model: net;votes: 2;} | a | quorum.device.votes | 1
+          device {;model: other;votes: 2;} | a | quorum.device.votes | 2
+          device {;model: net;net {;votes: 7;};} | a | quorum.device.net.votes | 7
+          """)
+  void aValueFollowsAChange(String quorum, String change, String key, String value) throws Exception {
+    Membership before = byHand(quorum.replace(';', '\n') + "\n");
+    Membership after = change.contains("=") ? add(before, change) : before.without(change);
+    assertEquals(value, after.text().value(key).orElse(""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"last_man_standing: 1, false", "last_man_standing: 0, true", "auto_tie_breaker: 0, true"})
+  void twoNodeYieldsToOtherWaysToBreakATie(String option, boolean twoNode) throws Exception {
+    Membership two = add(byHand(option + "\n"), "c=10.0.0.3").without("c");
+    assertEquals(twoNode, two.text().conf().twoNode());
+    assertEquals(twoNode, two.warnings().toString().contains("fence each other"));
+  }
+
+  @Test
+  void aVersionOfZeroIsNoCounter() throws Exception {
+    Membership two = of(text(byHand("")).replace("version: 7", "version: 0"));
+    assertEquals(Optional.of("0"), two.without("a").text().value("totem.config_version"));
+    assertEquals(Optional.empty(), two.firstDifference(byHand("")));
+  }
+
+  @Test
+  void aNodeHasItsOwnVotes() throws Exception {
+    Membership two = of(text(byHand("")).replace("name: a", "name: a\nquorum_votes: 3"));
+    assertEquals(List.of(3, 1, 0, 3), List.of(two.votes("a"), two.votes("b"), two.votes("c"), two.quorum()));
+  }
+
+  @Test
+  void eachLinkHasItsOwnVersionOfIp() throws Exception {
+    Membership one = setUp("a=10.0.0.1+fd00::1");
+    assertEquals(text(setUp("a=10.0.0.1+fd00::1,b=10.0.0.2+fd00::2")), text(add(one, "b=10.0.0.2+fd00::2")));
+    assertThrows(AdminException.class, () -> add(one, "b=10.0.0.2+10.1.0.2"));
+    assertEquals(List.of("a", "b"), add(setUp("a=host"), "b=fd00::2").names());
+  }
+
+  @Test
+  void aRemovalKeepsAllOtherLines() throws Exception {
+    String note = "# Highest nodeid so far, for 'systole node add': ";
+    String text = text(byHand(""));
+    assertEquals(
+        text.replace("version: 7", "version: 8")
+            .replace("nodelist", note + "5\nnodelist")
+            .replace("\tnode {\n\t\tring0_addr: 10.0.0.2\n\t\tname: b\n\t\tnodeid: 2\n\t}\n", ""),
+        text(of(note + "5\n" + text + note + "x\n").without("b")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          q {;} | q {;  k: 2;}
+          q {;;   j: 1;} | q {;;   j: 1;   k: 2;}
+          q {; k: 1; j: 1;} | q {; k: 2; j: 1;}
+          q {; k: 1;};q {; j: 1;};r {; k: 1;} | q {; k: 2;};q {; j: 1;};r {; k: 1;}
+          q {; s {;  k: 1; }; k: 1; t {; };} | q {; s {;  k: 1; }; k: 2; t {; };}
+          q {; k: 1; s {;  k: 1; };} | q {; k: 2; s {;  k: 1; };}
+          q {;k:2;} | q {;k:2;}
+          """)
+  void aKeyIsWrittenInItsPlace(String before, String after) throws Exception {
+    CorosyncText text = of(before.replace(';', '\n')).text();
+    assertEquals(after.replace(';', '\n'), text(new Membership(text.withValue("q", "k", Optional.of("2")))));
+  }
+
+  @Test
+  void aFaultyFileIsRefused() throws Exception {
+    FolderCluster.refused("Correct the file", () -> of("totem {"));
+    FolderCluster.refused("no section nodelist.node", () -> add(of(""), "a=10.0.0.1"));
+  }
+
+  private static Membership of(String text) throws AdminException {
+    return Membership.of(text.getBytes(ISO_8859_1));
+  }
+
   private static String device(String votes, String algorithm) {
     return "device {\nmodel: net\n" + votes + "net {\nalgorithm: " + algorithm + "\n}\n}\n";
   }
 
   private static Membership byHand(String quorum) throws AdminException {
-    return Membership.of(BY_HAND.formatted(quorum).getBytes(ISO_8859_1));
+    return of(BY_HAND.formatted(quorum));
   }
 
   private static Membership setUp(String nodes) throws AdminException {

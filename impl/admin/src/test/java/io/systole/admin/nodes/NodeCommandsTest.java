@@ -1,5 +1,11 @@
 package io.systole.admin.nodes;
 
+import io.systole.admin.change.Changes;
+import java.time.Instant;
+import static io.systole.admin.nodes.FolderCluster.CONF;
+import static io.systole.admin.nodes.FolderCluster.THREE;
+import static io.systole.admin.nodes.FolderCluster.refused;
+import static io.systole.admin.nodes.FolderCluster.presence;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
@@ -29,8 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Nodes are drained, added and removed. */
 final class NodeCommandsTest {
 
-  private static final String CONF = "/etc/corosync/corosync.conf";
-  private static final String THREE = "n1=10.0.0.1,n2=10.0.0.2,n3=10.0.0.3";
 
   @TempDir private Path folder;
 
@@ -58,9 +62,11 @@ final class NodeCommandsTest {
     assertFalse(CibFragments.isSetUntilReboot(cluster.root(), "2", "standby"));
     assertTrue(CibFragments.isSetUntilReboot(cluster.root(), "2", "fencing-hold"));
     cluster.apply(NodeActions.set("n2", "standby", false));
+    assertFalse(CibFragments.isSetUntilReboot(cluster.root(), "2", "fencing-hold"));
     assertEquals(
         "Move a ( n1 -> n2 )",
         cluster.preview(NodeActions.asIfStopping("n1")).plan().caused().getFirst().text());
+    assertEquals("n1", Changes.preview(cluster, NodeActions.asIfStopping("N1"), Instant.now()).result());
     assertThrows(IllegalStateException.class, () -> cluster.apply(NodeActions.asIfStopping("n1")));
   }
 
@@ -75,7 +81,7 @@ final class NodeCommandsTest {
             constraints("<rsc_location rsc='a' node='" + preferred + "' score='9'/>"));
     cluster.happensLater(FolderCluster.presence(3, true));
     List<String> titles = new ArrayList<>();
-    addition(cluster, asked, false).run(step -> titles.add(step.title()));
+    cluster.addition(asked, false).run(step -> titles.add(step.title()));
     assertEquals(asked, titles.getLast().contains("put it in standby"));
     for (String node : words("n1 n2 n3")) {
       assertTrue(cluster.machine(node).text(CONF).contains("name: n3"));
@@ -88,7 +94,7 @@ final class NodeCommandsTest {
     assertEquals(standby, Running.node(cluster.state(), "n3").standby());
     assertEquals(standby && !asked, cluster.notices().contains("would interrupt a"));
     assertEquals(List.of(), cluster.operations());
-    assertEquals(List.of(), addition(cluster, asked, false).steps());
+    assertEquals(List.of(), cluster.addition(asked, false).steps());
   }
 
   @ParameterizedTest
@@ -132,7 +138,7 @@ final class NodeCommandsTest {
           cluster.program("n3", "systemctl", "[ $1 = cat ] || [ $3 = nginx ]");
       default -> cluster.cutOff(words(reason).getFirst());
     }
-    refused(reason, () -> addition(cluster, false, false));
+    refused(reason, () -> cluster.addition(false, false));
   }
 
   @Test
@@ -143,7 +149,7 @@ final class NodeCommandsTest {
             "<p id='a'><params peer='n2'/></p>",
             constraints("<rsc_location id='l' rsc='a' node='n2' score='-1'/>"));
     cluster.happensLater(FolderCluster.presence(2, false));
-    Procedure removal = removal(cluster, "N2", false);
+    Procedure removal = cluster.removal("N2", false);
     assertEquals(List.of("peer of a still names n2"), removal.warnings());
     assertEquals(
         List.of("- rsc_location l", "- node 2", "- node_state 2"),
@@ -164,17 +170,17 @@ final class NodeCommandsTest {
         new FolderCluster(
             folder,
             "<p id='a'/><p id='b'/><p id='far' provider='pacemaker' type='remote'><meta target-role='Stopped'/></p>");
-    refused("is this node", () -> removal(cluster, "n1", false));
-    refused("no node 'n9'", () -> removal(cluster, "n9", false));
-    refused("a remote node", () -> removal(cluster, "far", false));
-    refused("still runs b", () -> removal(cluster, "n2", false));
+    refused("is this node", () -> cluster.removal("n1", false));
+    refused("no node 'n9'", () -> cluster.removal("n9", false));
+    refused("a remote node", () -> cluster.removal("far", false));
+    refused("still runs b", () -> cluster.removal("n2", false));
     cluster.apply(delete("b"));
     cluster.votes(2, 2);
-    refused("without n2 the cluster has 1 votes", () -> removal(cluster, "n2", false));
+    refused("without n2 the cluster has 1 votes", () -> cluster.removal("n2", false));
     cluster.cutOff("n2");
-    refused("cannot be reached", () -> removal(cluster, "n2", false));
+    refused("cannot be reached", () -> cluster.removal("n2", false));
     cluster.votes(1, 2);
-    refused("the cluster has 1 votes", () -> removal(cluster, "n2", false));
+    refused("the cluster has 1 votes", () -> cluster.removal("n2", false));
   }
 
   @Test
@@ -182,40 +188,19 @@ final class NodeCommandsTest {
     FolderCluster cluster = new FolderCluster(folder, "");
     cluster.setUp("n1", "shop", THREE);
     cluster.cutOff("n2");
-    refused("n2 cannot be reached", () -> removal(cluster, "n3", true));
+    refused("n2 cannot be reached", () -> cluster.removal("n3", true));
     cluster.interfere(FolderCluster.presence(2, false));
-    refused("--skip-offline", () -> removal(cluster, "n3", false));
+    refused("--skip-offline", () -> cluster.removal("n3", false));
     assertTrue(
-        removal(cluster, "n3", true)
+        cluster.removal("n3", true)
             .warnings()
             .getFirst()
             .contains("n2 keeps the old corosync.conf"));
     cluster.setUp("n3", "other", THREE);
-    assertTrue(removal(cluster, "n3", true).warnings().getFirst().contains("no longer set up"));
-    assertEquals(5, addition(cluster, false, true).steps().size());
+    assertTrue(cluster.removal("n3", true).warnings().getFirst().contains("no longer set up"));
+    assertEquals(5, cluster.addition(false, true).steps().size());
     cluster.cutOff("n3");
     assertTrue(
-        removal(cluster, "n3", true).warnings().getFirst().contains("keeps the cluster's keys"));
-  }
-
-  private static void refused(String reason, Executable request) {
-    AdminException refusal = assertThrows(AdminException.class, request);
-    assertTrue((refusal.getMessage() + refusal.remedy()).contains(reason), refusal::getMessage);
-  }
-
-  private static Procedure addition(FolderCluster cluster, boolean standby, boolean force)
-      throws AdminException {
-    return new NodeAddition(
-            cluster,
-            cluster::reach,
-            new NodeAddition.Request(Setup.places(THREE).getLast(), standby, force, LIMIT))
-        .plan();
-  }
-
-  private static Procedure removal(FolderCluster cluster, String node, boolean skipOffline)
-      throws AdminException {
-    return new NodeRemoval(
-            cluster, cluster::reach, new NodeRemoval.Request(node, skipOffline, LIMIT))
-        .plan();
+        cluster.removal("n3", true).warnings().getFirst().contains("keeps the cluster's keys"));
   }
 }
