@@ -1,5 +1,8 @@
 package io.systole.admin.edits;
 
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.xml.Element;
+import java.util.Optional;
 import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.creation;
@@ -236,6 +239,23 @@ final class DefinitionsTest {
     SimulatedCluster cluster = saved("<p id='a' type='address'/>");
     cluster.apply(parameters("a", "nic=1.2.3.256 ip=1.2.3.255"));
     cluster.refuses(parameters("a", "ip=1.2.3.256"), "no IP address");
+  }
+
+  @Test
+  void aPromotedMonitorComesFromItsOwnAgent() throws Exception {
+    SimulatedCluster cluster =
+        saved("<group id='g'><p id='a'/><p id='b' type='leading'><operations><op name='monitor' interval='5s'/></operations></p></group>");
+    cluster.apply(cloning("g", true));
+    cluster.exports("+role=Promoted timeout=3s", "+--meta notify=false");
+  }
+
+  @Test
+  void theElementOfANewMemberNeedsNoNeighbour() throws Exception {
+    CreateResource plain = creation("a", "plain", settings("", "", "", ""));
+    CreateResource member =
+        new CreateResource("a", plain.agent(), plain.settings(), Optional.of(GroupPosition.of("g", Optional.of("b"), Optional.empty())), plain.flags());
+    AgentCatalog agents = saved("").agentCatalog();
+    assertEquals(Element.of("group", "id", "g").plus(plain.element(agents)), member.element(agents));
   }
 
   private static String cell(ArgumentsAccessor row, int at) {

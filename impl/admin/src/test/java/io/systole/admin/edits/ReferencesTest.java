@@ -151,4 +151,11 @@ final class ReferencesTest {
     cluster.apply(delete("a"));
     assertEquals("fake=1", cluster.values("b"));
   }
+
+  @Test
+  void aGroupOutlivesTheMoveOfAllItsMembers() throws Exception {
+    SimulatedCluster cluster = saved("<group id='g'><meta priority='1'/><p id='a'/><p id='b'/></group>");
+    cluster.apply(group("g", "b a"));
+    assertEquals("priority=1", cluster.values("a"));
+  }
 }
