@@ -101,7 +101,9 @@ public final class Cibs {
         Element.builder(
             given.is("p") ? "primitive" : SETS.getOrDefault(given.name(), given.name()));
     boolean set = SETS.containsKey(given.name());
-    if ((set || !given.attributes().isEmpty()) && !given.has("id-ref") && !given.name().matches("cib|podman|network")) {
+    if ((set || !given.attributes().isEmpty())
+        && !given.has("id-ref")
+        && !given.name().matches("cib|podman|network")) {
       result.attribute("id", "auto" + ++ids);
     }
     if ((given.is("p") && !given.has("template")) || given.is("template")) {

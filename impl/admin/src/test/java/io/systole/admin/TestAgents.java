@@ -33,11 +33,19 @@ final class TestAgents {
             "");
         write(
             folder, "stateful", "", "<action name='promote' timeout='9s'/><action name='notify'/>");
-        write(folder, "leading", "", "<action name='promote'/><action name='monitor' role='Promoted' interval='9s' timeout='3s'/>");
+        write(
+            folder,
+            "leading",
+            "",
+            "<action name='promote'/><action name='monitor' role='Promoted' interval='9s' timeout='3s'/>");
         AgentCatalog catalog = session.agentCatalog();
         for (String agent :
             List.of(
-                "ocf:test:plain", "ocf:test:address", "ocf:test:stateful", "ocf:test:leading", "stonith:fence_apc")) {
+                "ocf:test:plain",
+                "ocf:test:address",
+                "ocf:test:stateful",
+                "ocf:test:leading",
+                "stonith:fence_apc")) {
           AgentMetadata _ = catalog.describe(AgentCatalog.parse(agent));
         }
         return catalog;

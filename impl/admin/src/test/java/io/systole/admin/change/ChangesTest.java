@@ -1,57 +1,58 @@
 package io.systole.admin.change;
 
-import io.systole.cib.acl.CibUser;
-import org.junit.jupiter.api.function.Executable;
-import io.systole.xml.Element;
-import io.systole.admin.view.CibView;
-import io.systole.cib.Cib;
-import static io.systole.admin.SimulatedCluster.LIMIT;
-import com.google.common.collect.Range;
-import java.util.Set;
-import static io.systole.admin.Requests.role;
-import io.systole.admin.edits.Draft;
-import io.systole.admin.AdminException;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static io.systole.admin.Cibs.acls;
-import static io.systole.admin.Requests.restart;
-import io.systole.admin.view.Visibility;
-import io.systole.admin.Cibs;
-import static io.systole.admin.Requests.delete;
-import static io.systole.admin.SimulatedCluster.saved;
-import static io.systole.admin.SimulatedCluster.running;
-import static io.systole.admin.Requests.constraint;
-import io.systole.admin.access.CibFragments;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.systole.admin.Cibs.constraints;
+import static io.systole.admin.Requests.constraint;
+import static io.systole.admin.Requests.delete;
+import static io.systole.admin.Requests.file;
+import static io.systole.admin.Requests.meta;
+import static io.systole.admin.Requests.operations;
+import static io.systole.admin.Requests.place;
+import static io.systole.admin.Requests.rename;
+import static io.systole.admin.Requests.restart;
+import static io.systole.admin.Requests.role;
+import static io.systole.admin.Requests.words;
+import static io.systole.admin.SimulatedCluster.LIMIT;
+import static io.systole.admin.SimulatedCluster.running;
+import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Range;
+import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.actions.ReportedFailure;
+import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.Restart;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.TemporaryStop;
+import io.systole.admin.file.Apply;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.Running;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.Visibility;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibVersion;
+import io.systole.cib.acl.CibUser;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static io.systole.admin.Requests.words;
-import io.systole.scheduler.state.ClusterState;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import io.systole.admin.SimulatedCluster;
-import io.systole.admin.status.Running;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.systole.cib.CibEdit;
-import static io.systole.admin.Requests.rename;
-import io.systole.admin.plan.Step;
-import io.systole.admin.file.Apply;
-import static io.systole.admin.Requests.operations;
-import io.systole.admin.actions.ReportedFailure;
-import static io.systole.admin.Requests.file;
-import java.util.ArrayList;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.systole.admin.actions.Restart;
-import io.systole.admin.edits.TemporaryStop;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.time.Instant;
-import static io.systole.admin.Requests.place;
-import org.junit.jupiter.api.Test;
-import io.systole.admin.actions.ResourceControl;
-import static io.systole.admin.Requests.meta;
-import io.systole.cib.CibVersion;
-import java.util.List;
 
 /** An action is previewed and applied with its notes, its result and the rights of its caller. */
 final class ChangesTest {
@@ -83,10 +84,16 @@ final class ChangesTest {
     Action<String> action =
         target -> {
           target.access().setTransient("n1", "site", Optional.of("east"));
-          target.call(() -> calls.add("called"), CibFragments.transientAttribute(target.cib(), "n1", "standby", Optional.of("on")));
+          target.call(
+              () -> calls.add("called"),
+              CibFragments.transientAttribute(target.cib(), "n1", "standby", Optional.of("on")));
           return "done";
         };
-    assertEquals(Set.of("a"), cluster.preview(action).plan().caused().stream().map(Step::resource).collect(Collectors.toSet()));
+    assertEquals(
+        Set.of("a"),
+        cluster.preview(action).plan().caused().stream()
+            .map(Step::resource)
+            .collect(Collectors.toSet()));
     assertEquals(List.of(), calls);
     assertEquals("done", cluster.apply(action).result());
     assertEquals(List.of("called"), calls);
@@ -111,7 +118,8 @@ final class ChangesTest {
             return true;
           }
         };
-    assertEquals("0.3.0", Changes.apply(cluster, noting, Instant.now(), shown::add).result().toString());
+    assertEquals(
+        "0.3.0", Changes.apply(cluster, noting, Instant.now(), shown::add).result().toString());
     assertEquals("note: mind this", cluster.notices());
     assertEquals(2, shown.size());
     assertTrue(shown.getFirst().lines().contains("note: mind this"));
@@ -122,7 +130,8 @@ final class ChangesTest {
   void aPreviewedFileIsAppliedAgainWhileItsBasisHolds() throws Exception {
     Overtaken cluster = new Overtaken(Range.singleton(1));
     Apply.Applied applied =
-        Changes.applyAsPreviewed(cluster, file(Cibs.of("<p id='a'/>")), Preview.basisOf(cluster.root()));
+        Changes.applyAsPreviewed(
+            cluster, file(Cibs.of("<p id='a'/>")), Preview.basisOf(cluster.root()));
     assertEquals("0.3.0 true", applied.version() + " " + applied.changes());
     assertEquals(applied.version(), cluster.apply(file(cluster.root())).result().version());
   }
@@ -132,7 +141,11 @@ final class ChangesTest {
     Overtaken lucky = new Overtaken(Range.closed(2, 10));
     lucky.apply(delete("a"));
     lucky.noted("Waiting for a to stop");
-    assertTrue(lucky.preview(delete("b")).steps().contains("End the temporary stop, and change the configuration"));
+    assertTrue(
+        lucky
+            .preview(delete("b"))
+            .steps()
+            .contains("End the temporary stop, and change the configuration"));
     Overtaken unlucky = new Overtaken(Range.closed(2, 11));
     assertThrows(AdminException.class, () -> unlucky.apply(delete("a")));
     assertEquals(12, unlucky.changes);
@@ -150,7 +163,9 @@ final class ChangesTest {
             }
           }
         };
-    assertEquals("no answer", assertThrows(AdminException.class, () -> cluster.apply(restart("a"))).getMessage());
+    assertEquals(
+        "no answer",
+        assertThrows(AdminException.class, () -> cluster.apply(restart("a"))).getMessage());
     assertEquals(List.of("stop a n1", "start a n1"), cluster.operations());
   }
 
@@ -177,24 +192,32 @@ final class ChangesTest {
 
   @Test
   void aWaitJudgesWhatThePlanTouches() throws Exception {
-    SimulatedCluster cluster = running(TWO + "<clone id='k'><p id='c'/></clone>", constraints("<rsc_order first='a' then='k'/>"));
+    SimulatedCluster cluster =
+        running(
+            TWO + "<clone id='k'><p id='c'/></clone>",
+            constraints("<rsc_order first='a' then='k'/>"));
     assertEquals(Set.of("a", "c"), cluster.apply(role("a", "Stopped")).expectation().resources());
     assertEquals(Set.of("a"), cluster.apply(role("a", "Stopped")).expectation().resources());
-    assertEquals(Set.of("a", "b", "k", "c"), cluster.apply(_ -> "nothing").expectation().resources());
+    assertEquals(
+        Set.of("a", "b", "k", "c"), cluster.apply(_ -> "nothing").expectation().resources());
     assertEquals(Set.of("b"), saved(TWO).apply(meta("b", "priority=1")).expectation().resources());
     assertEquals(Set.of("a", "b"), saved("").apply(file(Cibs.of(TWO))).expectation().resources());
   }
 
   @Test
   void aMoveAndABanExplainThemselves() throws Exception {
-    SimulatedCluster cluster = running(TWO, constraints("<rsc_location id='never' rsc='a' node='n2' score='-INFINITY'/>"));
-    assertTrue(cluster.apply(place(false, "a", "n2")).result().explanation().toString().contains("never"));
-    assertTrue(cluster.apply(place(true, "b", "n2")).result().explanation().toString().contains("n1"));
+    SimulatedCluster cluster =
+        running(TWO, constraints("<rsc_location id='never' rsc='a' node='n2' score='-INFINITY'/>"));
+    assertTrue(
+        cluster.apply(place(false, "a", "n2")).result().explanation().toString().contains("never"));
+    assertTrue(
+        cluster.apply(place(true, "b", "n2")).result().explanation().toString().contains("n1"));
     cluster.refuses(place(true, "c", "n2"), "no resource 'c'");
     assertEquals(List.of(), ResourceControl.clear(cluster.cib(), cluster.root(), _ -> false));
     assertEquals(
         List.of("cli-prefer-a"),
-        ResourceControl.clear(cluster.cib(), cluster.root(), one -> one.attribute("rsc", "").equals("a")));
+        ResourceControl.clear(
+            cluster.cib(), cluster.root(), one -> one.attribute("rsc", "").equals("a")));
     cluster.exports("+never", "-cli-prefer", "+cli-ban");
   }
 
@@ -212,22 +235,35 @@ final class ChangesTest {
   @Test
   void anErrorNamesNothingHidden() throws Exception {
     SimulatedCluster cluster =
-        saved(TWO, constraints("<rsc_order id='secret' first='a' then='b'/>"), acls("write /cib", "deny secret")).asAlice();
-    String problem = assertThrows(AdminException.class, () -> cluster.apply(constraint("order", "b a", ""))).getMessage();
+        saved(
+                TWO,
+                constraints("<rsc_order id='secret' first='a' then='b'/>"),
+                acls("write /cib", "deny secret"))
+            .asAlice();
+    String problem =
+        assertThrows(AdminException.class, () -> cluster.apply(constraint("order", "b a", "")))
+            .getMessage();
     assertTrue(problem.contains(Visibility.HIDDEN) && !problem.contains("secret"), problem);
   }
 
   @Test
   void anOutcomeNamesNothingHidden() throws Exception {
-    SimulatedCluster cluster = running(TWO, acls("read /cib", "deny b", "deny //lrm_resource[@id='a']"));
-    Expectation all = Expectation.NONE.with(words("a b")).with(Goal.stopped("a")).with(Goal.stopped("b"));
+    SimulatedCluster cluster =
+        running(TWO, acls("read /cib", "deny b", "deny //lrm_resource[@id='a']"));
+    Expectation all =
+        Expectation.NONE.with(words("a b")).with(Goal.stopped("a")).with(Goal.stopped("b"));
     assertEquals(
         "[Service[id=a, asWanted=true, nodes=[n1]], Service[id=b, asWanted=true, nodes=[n2]]]",
         Outcome.of(cluster.state(), all).services().toString());
     ClusterState state = cluster.state();
-    ReportedFailure.record(cluster.cib(), state, Running.instances(state, "a").getFirst(), Running.node(state, "n1"));
-    Outcome outcome = Outcome.of(cluster.state(), all, Visibility.of(cluster.root(), cluster.asAlice().cib().query("")));
-    assertEquals(List.of(List.of(Visibility.HIDDEN)), outcome.services().stream().map(Outcome.Service::nodes).toList());
+    ReportedFailure.record(
+        cluster.cib(), state, Running.instances(state, "a").getFirst(), Running.node(state, "n1"));
+    Outcome outcome =
+        Outcome.of(
+            cluster.state(), all, Visibility.of(cluster.root(), cluster.asAlice().cib().query("")));
+    assertEquals(
+        List.of(List.of(Visibility.HIDDEN)),
+        outcome.services().stream().map(Outcome.Service::nodes).toList());
     assertEquals(List.of(), outcome.failures());
     assertEquals(List.of("a did not stop"), outcome.missed());
   }
@@ -258,8 +294,12 @@ final class ChangesTest {
           c | <rsc_order first='vm' then='g' symmetrical='false'/> | c | true
           c vm | <rsc_order first='g' then='vm'/> | c, vm | true
           """)
-  void onlyAnAwaitedTailLeavesItsGroupToStop(String ids, String order, String names, boolean banned) throws Exception {
-    SimulatedCluster cluster = running("<group id='g'><p id='a'/><p id='b'/><p id='c'/></group><p id='vm'/>", constraints(order));
+  void onlyAnAwaitedTailLeavesItsGroupToStop(String ids, String order, String names, boolean banned)
+      throws Exception {
+    SimulatedCluster cluster =
+        running(
+            "<group id='g'><p id='a'/><p id='b'/><p id='c'/></group><p id='vm'/>",
+            constraints(order));
     Target target = Target.read(cluster, cluster.cib());
     CibVersion _ = delete(ids).perform(target);
     ChangeStep.Hold hold = assertInstanceOf(ChangeStep.Hold.class, target.steps().getFirst());
@@ -276,7 +316,8 @@ final class ChangesTest {
   void aBasisWithoutSecretsHoldsForOneVersion() throws Exception {
     SimulatedCluster cluster = saved("<p id='a'><params password='x'/></p>");
     String basis = Preview.basisWithoutSecrets(cluster.root());
-    assertEquals(basis, Preview.basisWithoutSecrets(Cibs.of("<p id='a'><params password='y'/></p>")));
+    assertEquals(
+        basis, Preview.basisWithoutSecrets(Cibs.of("<p id='a'><params password='y'/></p>")));
     assertTrue(Preview.isBasisOf(basis, cluster.root()));
     cluster.interfere(new CibEdit.Bump());
     assertFalse(Preview.isBasisOf(basis, cluster.root()));
@@ -297,9 +338,14 @@ final class ChangesTest {
           <meta id-ref='shared'/> | a | g | target-role | true
           <meta id-ref='shared'/> | c | g | target-role | false
           """)
-  void onlyAHiddenContradictionOfAMemberCounts(String set, String denied, String id, String name, boolean refused) throws Exception {
+  void onlyAHiddenContradictionOfAMemberCounts(
+      String set, String denied, String id, String name, boolean refused) throws Exception {
     Element cib =
-        Cibs.of("<group id='g'><p id='a'>" + set + "</p></group><p id='c'><meta id='shared' target-role='Started'/></p>", acls("write /cib", "deny " + denied));
+        Cibs.of(
+            "<group id='g'><p id='a'>"
+                + set
+                + "</p></group><p id='c'><meta id='shared' target-role='Started'/></p>",
+            acls("write /cib", "deny " + denied));
     CibView view = CibView.of(Cib.of(cib), CibUser.of("alice", List.of()));
     Executable check = () -> HiddenParts.checkMembers(view, id, name, "Stopped");
     if (refused) {

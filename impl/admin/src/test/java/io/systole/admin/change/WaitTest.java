@@ -1,8 +1,6 @@
 package io.systole.admin.change;
 
-import io.systole.xml.Element;
 import static io.systole.admin.Cibs.acls;
-import io.systole.admin.Cibs;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.meta;
@@ -14,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ReportedFailure;
@@ -21,6 +20,7 @@ import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.status.Running;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

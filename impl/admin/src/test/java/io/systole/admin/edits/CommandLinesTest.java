@@ -1,27 +1,28 @@
 package io.systole.admin.edits;
 
+import static io.systole.admin.Requests.constraint;
+import static io.systole.admin.Requests.operations;
+import static io.systole.admin.Requests.options;
 import static io.systole.admin.Requests.pairs;
-import java.util.stream.Stream;
+import static io.systole.admin.Requests.settings;
+import static io.systole.admin.Requests.words;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.cib.resources.SetKind;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import io.systole.admin.Cibs;
-import java.util.Optional;
-import static io.systole.admin.Requests.operations;
-import com.google.common.collect.ImmutableSet;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static io.systole.admin.Requests.constraint;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.systole.admin.Requests.words;
-import io.systole.admin.AdminException;
-import static io.systole.admin.Requests.options;
 import io.systole.xml.Element;
-import org.junit.jupiter.params.ParameterizedTest;
-import static io.systole.admin.Requests.settings;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An edit names the command that has its effect. */
 final class CommandLinesTest {
@@ -38,8 +39,16 @@ final class CommandLinesTest {
             "fence-level delete n.* --pattern",
             "options set a=1"),
         Stream.of(
-                new UpdateResource("a", settings("x=1", "", "", "stop"), operations("monitor interval=5"), operations("start"), true),
-                new CreateResource("a", AgentCatalog.parse("ocf:test:plain"), settings("", "", "", ""),
+                new UpdateResource(
+                    "a",
+                    settings("x=1", "", "", "stop"),
+                    operations("monitor interval=5"),
+                    operations("start"),
+                    true),
+                new CreateResource(
+                    "a",
+                    AgentCatalog.parse("ocf:test:plain"),
+                    settings("", "", "", ""),
                     Optional.of(GroupPosition.of("g", Optional.empty(), Optional.of("b"))),
                     ImmutableSet.of(CreateResource.Flag.FORCE, CreateResource.Flag.BARE)),
                 new CloneResource("a", Optional.of("k"), true, pairs("")),
@@ -52,39 +61,71 @@ final class CommandLinesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a with b, a b", "a with, a with", "with a b, with a b", "a b c, a b c", "a on b then c, a b c"})
+  @CsvSource({
+    "a with b, a b",
+    "a with, a with",
+    "with a b, with a b",
+    "a b c, a b c",
+    "a on b then c, a b c"
+  })
   void aFillerStandsBetweenTwoSubjects(String given, String subjects) {
     assertEquals(words(subjects), AddConstraint.withoutFillers(words(given)));
   }
 
   @Test
   void aPlaceInAGroupHasOneNeighbour() throws Exception {
-    assertThrows(AdminException.class, () -> GroupPosition.of("g", Optional.of("a"), Optional.of("b")));
-    assertEquals(Optional.of("a"), GroupPosition.of("g", Optional.of("a"), Optional.empty()).before());
+    assertThrows(
+        AdminException.class, () -> GroupPosition.of("g", Optional.of("a"), Optional.of("b")));
+    assertEquals(
+        Optional.of("a"), GroupPosition.of("g", Optional.of("a"), Optional.empty()).before());
   }
 
   @Test
   void anUnknownKindOfConstraintIsRefused() {
-    assertTrue(assertThrows(AdminException.class, () -> AddConstraint.Type.named("ordr")).remedy().contains("order"));
+    assertTrue(
+        assertThrows(AdminException.class, () -> AddConstraint.Type.named("ordr"))
+            .remedy()
+            .contains("order"));
   }
 
   @ParameterizedTest
-  @CsvSource({"'', '', '', '', true", "a=1, '', '', '', false", "'', a=1, '', '', false", "'', '', a=1, '', false", "'', '', '', stop, false"})
+  @CsvSource({
+    "'', '', '', '', true",
+    "a=1, '', '', '', false",
+    "'', a=1, '', '', false",
+    "'', '', a=1, '', false",
+    "'', '', '', stop, false"
+  })
   void eachKindOfSettingCounts(ArgumentsAccessor row) throws Exception {
     List<String> cells = row.toList().stream().map(String::valueOf).toList();
-    assertEquals(row.getBoolean(4), settings(cells.get(0), cells.get(1), cells.get(2), cells.get(3)).isEmpty());
+    assertEquals(
+        row.getBoolean(4),
+        settings(cells.get(0), cells.get(1), cells.get(2), cells.get(3)).isEmpty());
   }
 
   @Test
   void onlyNamedPairsWithoutAConditionAreSpelledOut() throws Exception {
     Element owner =
-        Cibs.xml("<p id='a'><params x='1'>" + Cibs.LATER + "</params><params y='2'><nvpair id-ref='v'/></params><params y='3'/></p>");
+        Cibs.xml(
+            "<p id='a'><params x='1'>"
+                + Cibs.LATER
+                + "</params><params y='2'><nvpair id-ref='v'/></params><params y='3'/></p>");
     assertEquals(pairs("y=2"), Pairs.of(owner, SetKind.PARAMETERS));
   }
 
   @ParameterizedTest
-  @CsvSource({"'', '', '', true", "stop, '', '', false", "'', stop, '', false", "'', '', stop, false"})
-  void anUpdateWithAnyOperationIsNotEmpty(String set, String added, String removed, boolean empty) throws Exception {
-    assertEquals(empty, new UpdateResource("a", settings("", "", "", set), operations(added), operations(removed), false).isEmpty());
+  @CsvSource({
+    "'', '', '', true",
+    "stop, '', '', false",
+    "'', stop, '', false",
+    "'', '', stop, false"
+  })
+  void anUpdateWithAnyOperationIsNotEmpty(String set, String added, String removed, boolean empty)
+      throws Exception {
+    assertEquals(
+        empty,
+        new UpdateResource(
+                "a", settings("", "", "", set), operations(added), operations(removed), false)
+            .isEmpty());
   }
 }

@@ -1,8 +1,5 @@
 package io.systole.admin.edits;
 
-import io.systole.admin.agents.AgentCatalog;
-import io.systole.xml.Element;
-import java.util.Optional;
 import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.creation;
@@ -19,7 +16,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.xml.Element;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
@@ -178,36 +178,54 @@ final class DefinitionsTest {
           <op name='stop' interval='0'/> | 1
           <op name='monitor' interval='5s'/> | 2
           """)
-  void onlyALoneMonitorGetsOneForThePromotedInstance(String operations, int count) throws Exception {
-    SimulatedCluster cluster = saved("<p id='a' type='stateful'><operations>" + operations + "</operations></p>");
+  void onlyALoneMonitorGetsOneForThePromotedInstance(String operations, int count)
+      throws Exception {
+    SimulatedCluster cluster =
+        saved("<p id='a' type='stateful'><operations>" + operations + "</operations></p>");
     cluster.apply(cloning("a", true));
     assertEquals(count, OperationSettings.all(cluster.find("a").orElseThrow()).size());
-    assertEquals(count > 1 && !operations.contains("6s"), cluster.find("a-monitor-promoted").isPresent());
+    assertEquals(
+        count > 1 && !operations.contains("6s"), cluster.find("a-monitor-promoted").isPresent());
   }
 
   @Test
   void forcePassesWhatAnAgentLacks() throws Exception {
-    SimulatedCluster cluster = saved("<group id='g'><p id='b' type='address'><params ip='1'/></p></group>");
-    cluster.apply(creation("a", "absent", settings("", "", "", ""), CreateResource.Flag.FORCE, CreateResource.Flag.BARE, CreateResource.Flag.PROMOTABLE));
-    cluster.apply(creation("c", "address", settings("ip=1", "", "", ""), CreateResource.Flag.FORCE));
+    SimulatedCluster cluster =
+        saved("<group id='g'><p id='b' type='address'><params ip='1'/></p></group>");
+    cluster.apply(
+        creation(
+            "a",
+            "absent",
+            settings("", "", "", ""),
+            CreateResource.Flag.FORCE,
+            CreateResource.Flag.BARE,
+            CreateResource.Flag.PROMOTABLE));
+    cluster.apply(
+        creation("c", "address", settings("ip=1", "", "", ""), CreateResource.Flag.FORCE));
     cluster.apply(new UpdateResource("g", settings("odd=1", "", "", ""), true));
     cluster.exports("+clone a --meta notify=false --meta promotable=true", "+update g odd=1");
-    cluster.refuses(creation("d", "plain", settings("", "", "", ""), CreateResource.Flag.PROMOTABLE), "cannot promote");
+    cluster.refuses(
+        creation("d", "plain", settings("", "", "", ""), CreateResource.Flag.PROMOTABLE),
+        "cannot promote");
     cluster.refuses(change("g", "", "", "monitor"), "has no agent");
     cluster.refuses(change("g", "monitor", "", ""), "has no agent");
   }
 
   @Test
   void onlyTheSameValuesOfTheSameAgentCollide() throws Exception {
-    SimulatedCluster cluster = saved("<p id='b'><params ip='1'/></p><p id='c' type='address'><params ip='2'/></p>");
+    SimulatedCluster cluster =
+        saved("<p id='b'><params ip='1'/></p><p id='c' type='address'><params ip='2'/></p>");
     cluster.apply(creation("a", "address", settings("ip=1", "", "", "")));
-    cluster.apply(creation("pdu", "stonith:fence_apc", settings("ip=h username=u pcmk_host_list=n1", "", "", "")));
+    cluster.apply(
+        creation(
+            "pdu", "stonith:fence_apc", settings("ip=h username=u pcmk_host_list=n1", "", "", "")));
     cluster.exports("+create a ocf:test:address ip=1", "+create pdu stonith:fence_apc");
   }
 
   @Test
   void theLastOperationIsRemovedByItsName() throws Exception {
-    SimulatedCluster cluster = saved("<p id='a'><operations><op name='monitor' interval='5s'/></operations></p>");
+    SimulatedCluster cluster =
+        saved("<p id='a'><operations><op name='monitor' interval='5s'/></operations></p>");
     cluster.refuses(change("a", "", "", "stop"), "There are: monitor interval=5s.");
     cluster.apply(change("a", "", "", "monitor"));
     cluster.refuses(change("a", "", "", "monitor"), "It has none.");
@@ -216,7 +234,8 @@ final class DefinitionsTest {
   @Test
   void aResourceHasTheAgentOfItsTemplate() throws Exception {
     SimulatedCluster cluster =
-        saved("<template id='t' type='address'><params nic='1'/><operations><op name='monitor' interval='7s'/></operations></template><p id='a' template='t'/>");
+        saved(
+            "<template id='t' type='address'><params nic='1'/><operations><op name='monitor' interval='7s'/></operations></template><p id='a' template='t'/>");
     cluster.apply(parameters("t", "ip=1"));
     cluster.refuses(parameters("a", "fake=1"), "no parameter 'fake'");
     cluster.refuses(parameters("a", "nic="), "no parameter of a");
@@ -229,7 +248,9 @@ final class DefinitionsTest {
 
   @Test
   void hiddenOperationsAreNotChanged() throws Exception {
-    saved("<p id='a'><operations id-ref='o'/></p><p id='b'><operations id='o'><op name='monitor' interval='8s'/></operations></p>", acls("write a"))
+    saved(
+            "<p id='a'><operations id-ref='o'/></p><p id='b'><operations id='o'><op name='monitor' interval='8s'/></operations></p>",
+            acls("write a"))
         .asAlice()
         .refuses(new UpdateResource("a", settings("", "", "", "monitor"), true), "cannot see");
   }
@@ -244,7 +265,8 @@ final class DefinitionsTest {
   @Test
   void aPromotedMonitorComesFromItsOwnAgent() throws Exception {
     SimulatedCluster cluster =
-        saved("<group id='g'><p id='a'/><p id='b' type='leading'><operations><op name='monitor' interval='5s'/></operations></p></group>");
+        saved(
+            "<group id='g'><p id='a'/><p id='b' type='leading'><operations><op name='monitor' interval='5s'/></operations></p></group>");
     cluster.apply(cloning("g", true));
     cluster.exports("+role=Promoted timeout=3s", "+--meta notify=false");
   }
@@ -253,9 +275,15 @@ final class DefinitionsTest {
   void theElementOfANewMemberNeedsNoNeighbour() throws Exception {
     CreateResource plain = creation("a", "plain", settings("", "", "", ""));
     CreateResource member =
-        new CreateResource("a", plain.agent(), plain.settings(), Optional.of(GroupPosition.of("g", Optional.of("b"), Optional.empty())), plain.flags());
+        new CreateResource(
+            "a",
+            plain.agent(),
+            plain.settings(),
+            Optional.of(GroupPosition.of("g", Optional.of("b"), Optional.empty())),
+            plain.flags());
     AgentCatalog agents = saved("").agentCatalog();
-    assertEquals(Element.of("group", "id", "g").plus(plain.element(agents)), member.element(agents));
+    assertEquals(
+        Element.of("group", "id", "g").plus(plain.element(agents)), member.element(agents));
   }
 
   private static String cell(ArgumentsAccessor row, int at) {

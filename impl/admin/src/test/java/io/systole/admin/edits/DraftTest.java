@@ -1,26 +1,27 @@
 package io.systole.admin.edits;
 
-import static io.systole.admin.SimulatedCluster.saved;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.systole.admin.Requests.cloning;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import io.systole.admin.Cibs;
-import java.time.Duration;
-import java.util.Optional;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.systole.admin.Requests.constraint;
-import java.time.Instant;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.systole.admin.Requests.words;
-import static io.systole.admin.Requests.parameters;
 import static io.systole.admin.Requests.creation;
-import io.systole.xml.Element;
-import org.junit.jupiter.params.ParameterizedTest;
+import static io.systole.admin.Requests.parameters;
 import static io.systole.admin.Requests.settings;
+import static io.systole.admin.Requests.words;
+import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.Cibs;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ids, sections and nodes of a draft, and the edits of a file of commands. */
 final class DraftTest {
@@ -56,11 +57,13 @@ final class DraftTest {
 
   @ParameterizedTest
   @CsvSource({"true, a with c, a with c", "true, a b c, c b a", "false, a with c, c with a"})
-  void aFileHasAChainOnlyWithFillersThatItDoesNotNeed(boolean file, String subjects, String set) throws Exception {
+  void aFileHasAChainOnlyWithFillersThatItDoesNotNeed(boolean file, String subjects, String set)
+      throws Exception {
     Draft draft = file ? Draft.forReplay(Cibs.of(""), Optional.empty()) : draft("");
     words(subjects).forEach(id -> draft.put(Draft.RESOURCES, Element.of("primitive", "id", id)));
     constraint("colocation", subjects, "").edit(draft);
-    assertEquals(words(set), AddConstraint.of(draft.objects(Draft.CONSTRAINTS).getFirst()).subjects());
+    assertEquals(
+        words(set), AddConstraint.of(draft.objects(Draft.CONSTRAINTS).getFirst()).subjects());
   }
 
   @Test
@@ -78,9 +81,11 @@ final class DraftTest {
   @ParameterizedTest
   @ValueSource(strings = {"<meta id='s' priority='1'/>", "<meta id-ref='s'/>"})
   void membersThatAreSetAsideKeepTheirContainers(String set) throws Exception {
-    Draft draft = draft("<clone id='k'>" + set + "<group id='g'><p id='a'/><p id='b'/></group></clone>");
+    Draft draft =
+        draft("<clone id='k'>" + set + "<group id='g'><p id='a'/><p id='b'/></group></clone>");
     TemporaryStop.setAside(draft, List.of("b"));
-    assertEquals(words("cli-restart-k cli-restart-g b"), draft.path("b").stream().map(Element::id).toList());
+    assertEquals(
+        words("cli-restart-k cli-restart-g b"), draft.path("b").stream().map(Element::id).toList());
     assertEquals(
         List.of(Element.of("meta_attributes", "id-ref", "s"), draft.resource("cli-restart-g")),
         draft.resource("cli-restart-k").children());

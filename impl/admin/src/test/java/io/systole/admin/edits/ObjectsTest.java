@@ -218,8 +218,11 @@ final class ObjectsTest {
 
   @Test
   void aRuleFitsOnlyTheLocationOfOneResource() throws Exception {
-    for (AddConstraint wrong : List.of(constraint("order", "a", ""), constraint("location", "a n1", ""))) {
-      cluster.refuses(new AddConstraint(wrong.type(), wrong.subjects(), Optional.of("defined x"), pairs("")), "do not fit");
+    for (AddConstraint wrong :
+        List.of(constraint("order", "a", ""), constraint("location", "a n1", ""))) {
+      cluster.refuses(
+          new AddConstraint(wrong.type(), wrong.subjects(), Optional.of("defined x"), pairs("")),
+          "do not fit");
     }
     cluster.apply(new AddElement("tags", Cibs.xml("<tag id='t'><obj_ref id='a'/></tag>")));
     cluster.refuses(constraint("order", "t x", ""), "no resource 'x'");
@@ -228,14 +231,20 @@ final class ObjectsTest {
   @Test
   void aLevelBelongsToOneTarget() throws Exception {
     for (AddFenceLevel level :
-        List.of(level("n1", 1, "pdu"), level("n1", 2, "pdu"), level("n2", 1, "pdu"), level("a=b", 1, "pdu"), level("A=b", 1, "pdu"),
+        List.of(
+            level("n1", 1, "pdu"),
+            level("n1", 2, "pdu"),
+            level("n2", 1, "pdu"),
+            level("a=b", 1, "pdu"),
+            level("A=b", 1, "pdu"),
             new AddFenceLevel(new LevelTarget("n1", true), 1, words("pdu"), Optional.of("own")))) {
       cluster.apply(level);
     }
     cluster.refuses(level("=b", 1, "pdu"), "no node");
     cluster.refuses(level("a=b", 1, "pdu"), "level 1 already");
     cluster.apply(new DeleteFenceLevels(new LevelTarget("n1", false), Optional.of(1)));
-    cluster.exports("-add n1 1 pdu/", "+add n1 2 pdu/", "+add n2 1 pdu/", "+add n1 1 pdu --pattern --id own/");
+    cluster.exports(
+        "-add n1 1 pdu/", "+add n1 2 pdu/", "+add n2 1 pdu/", "+add n1 1 pdu --pattern --id own/");
   }
 
   @ParameterizedTest
@@ -257,7 +266,8 @@ final class ObjectsTest {
   void aTransientValueIsMentioned() throws Exception {
     cluster.cib().setTransient("n1", "site", Optional.of("west"));
     assertEquals("0.2.0", cluster.apply(attributes("n1", "site=east rack=1")).result().toString());
-    assertEquals("note: a transient value of site counts until n1 leaves the cluster", cluster.notices());
+    assertEquals(
+        "note: a transient value of site counts until n1 leaves the cluster", cluster.notices());
   }
 
   private static AddConstraint located(String rule) throws AdminException {

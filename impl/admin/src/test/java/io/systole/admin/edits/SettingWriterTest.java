@@ -1,6 +1,5 @@
 package io.systole.admin.edits;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.systole.admin.Cibs.acls;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.delete;
@@ -16,6 +15,7 @@ import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Cibs;
@@ -244,7 +244,9 @@ final class SettingWriterTest {
 
   @Test
   void aNewValueGoesIntoTheUsualSet() throws Exception {
-    SimulatedCluster cluster = saved("<p id='a'><params id='s' score='1'/><params id='a-instance_attributes'/><params id='t'/></p>");
+    SimulatedCluster cluster =
+        saved(
+            "<p id='a'><params id='s' score='1'/><params id='a-instance_attributes'/><params id='t'/></p>");
     cluster.apply(parameters("a", "fake=1"));
     assertTrue(cluster.find("a-instance_attributes-fake").isPresent());
   }
@@ -259,16 +261,23 @@ final class SettingWriterTest {
           <date_expression operation='gt' start='2090-01-01'/> | 1
           """)
   void aDefaultOverrulesARuleButNoException(String condition, String score) throws Exception {
-    SimulatedCluster cluster = saved("", "<op_defaults><meta timeout='1'><rule score='0'>" + condition + "</rule></meta></op_defaults>");
+    SimulatedCluster cluster =
+        saved(
+            "",
+            "<op_defaults><meta timeout='1'><rule score='0'>"
+                + condition
+                + "</rule></meta></op_defaults>");
     cluster.apply(new SetOptions(SetOptions.Scope.OPERATION_DEFAULTS, pairs("timeout=2"), false));
-    assertEquals(Optional.of(score), cluster.find("op_defaults-options").orElseThrow().attribute("score"));
+    assertEquals(
+        Optional.of(score), cluster.find("op_defaults-options").orElseThrow().attribute("score"));
   }
 
   @Test
   void aSecretReplacesAReferenceToAPair() throws Exception {
     Draft draft =
         new Draft(
-            Cibs.of("<p id='a'><params><nvpair id-ref='v' name='fake'/></params></p><p id='b'><params><nvpair id='v' name='state' value='1'/></params></p>"),
+            Cibs.of(
+                "<p id='a'><params><nvpair id-ref='v' name='fake'/></params></p><p id='b'><params><nvpair id='v' name='state' value='1'/></params></p>"),
             Optional.empty());
     SettingWriter.replaceParameter(draft, draft.resource("a"), "fake", "lrm://");
     SimulatedCluster after = new SimulatedCluster(draft.cib());

@@ -1,28 +1,27 @@
 package io.systole.admin.file;
 
-import io.systole.admin.BusyCib;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import io.systole.cib.CibEdit;
-import org.junit.jupiter.api.function.Executable;
-import static io.systole.admin.Requests.words;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.restart;
+import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.BusyCib;
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.Ungroup;
 import io.systole.admin.nodes.NodeActions;
+import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.cib.resources.ResolvedConfiguration;
@@ -33,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,7 +120,8 @@ final class GoingBackTest {
   void onlyServicesThatWorkAndShallGoOnAreGuarded() throws Exception {
     String off = "<meta target-role='Stopped'/>";
     SimulatedCluster cluster = running("<p id='a'/><p id='b'/><p id='c'>" + off + "</p>");
-    Apply next = guarded(Cibs.of("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
+    Apply next =
+        guarded(Cibs.of("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
     assertEquals(List.of("g"), cluster.apply(next).result().revert().orElseThrow().services());
     assertEquals(Optional.empty(), cluster.apply(guarded(cluster.root())).result().revert());
   }
@@ -129,9 +130,11 @@ final class GoingBackTest {
   void aNewOrderDiffersFromThePendingOne() throws Exception {
     SimulatedCluster cluster = new SimulatedCluster(Cibs.of(""));
     long before = Instant.now().plus(LIMIT).getEpochSecond();
-    long first = cluster.apply(guarded(Cibs.of("<p id='a'/>"))).result().revert().orElseThrow().deadline();
+    long first =
+        cluster.apply(guarded(Cibs.of("<p id='a'/>"))).result().revert().orElseThrow().deadline();
     assertTrue(before <= first && first <= Instant.now().plus(LIMIT).getEpochSecond());
-    assertTrue(cluster.apply(guarded(Cibs.of(""))).result().revert().orElseThrow().deadline() > first);
+    assertTrue(
+        cluster.apply(guarded(Cibs.of(""))).result().revert().orElseThrow().deadline() > first);
   }
 
   @ParameterizedTest
@@ -139,8 +142,13 @@ final class GoingBackTest {
   void aGuardedServiceThatIsBusyHasNotRecovered(String guarded, boolean refused) throws Exception {
     SimulatedCluster cluster =
         new SimulatedCluster(
-            new BusyCib().resource("db", "n1").started("db", "n1").resource("mail", "n1").started("mail", "n1")
-                .runs("db", "stop", "n1").build());
+            new BusyCib()
+                .resource("db", "n1")
+                .started("db", "n1")
+                .resource("mail", "n1")
+                .started("mail", "n1")
+                .runs("db", "stop", "n1")
+                .build());
     cluster.interfere(new PendingRevert(1, words(guarded)).edits().toArray(CibEdit[]::new));
     Executable second = () -> Changes.onCopy(cluster, cluster.root(), guarded(Cibs.of("")));
     if (refused) {

@@ -111,7 +111,11 @@ final class DrainTest {
   void theOtherNodesNeedAMajority(int expectedVotes, boolean lost) throws Exception {
     NodeConfiguration.Engine engine =
         new NodeConfiguration.Engine(
-            NodeConfiguration.EngineType.COROSYNC, expectedVotes, false, Optional.empty(), ImmutableList.of());
+            NodeConfiguration.EngineType.COROSYNC,
+            expectedVotes,
+            false,
+            Optional.empty(),
+            ImmutableList.of());
     assertEquals(lost, !outlook("", engine, () -> fail("no device votes")).obstacles().isEmpty());
   }
 

@@ -1,24 +1,22 @@
 package io.systole.admin.nodes;
 
-import io.systole.node.config.RemoteNodeTrust;
-import org.junit.jupiter.api.function.Executable;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import com.google.common.collect.ImmutableSortedMap;
-import io.systole.node.config.StoreSize;
-import io.systole.node.config.CoordinationSettings;
 import static io.systole.admin.SimulatedCluster.running;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.CibEdit;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.CoordinationSettings;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.node.config.StoreSize;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +25,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.function.Executable;
 
 /** The nodes n1 and n2 on Corosync, and the new machine n3. Their machines are folders. */
 final class FolderCluster extends SimulatedCluster {
@@ -62,7 +61,7 @@ final class FolderCluster extends SimulatedCluster {
   void setUp(String node, String cluster, String places) throws IOException, AdminException {
     machine(node)
         .put(
-CONF,
+            CONF,
             new Setup(cluster, new NodeName(node), Setup.places(places), 1000).corosyncConf(),
             "rw-r--r--");
     machine(node).put("/etc/corosync/authkey", "the key", "r--------");
@@ -83,7 +82,8 @@ CONF,
 
   void useWatchdog() {
     watchdog =
-        Optional.of(new NodeConfiguration.Watchdog(folder.resolve("watchdog"), Duration.ofSeconds(15)));
+        Optional.of(
+            new NodeConfiguration.Watchdog(folder.resolve("watchdog"), Duration.ofSeconds(15)));
   }
 
   /** Configures a store for applications. None of its replicas answers. */
@@ -91,8 +91,13 @@ CONF,
     store =
         Optional.of(
             new CoordinationSettings(
-                "127.0.0.1", 0, 0, new StoreSize(1 << 20, LIMIT, ImmutableSortedMap.of()),
-                Optional.empty(), Optional.empty(), ImmutableSortedMap.of()));
+                "127.0.0.1",
+                0,
+                0,
+                new StoreSize(1 << 20, LIMIT, ImmutableSortedMap.of()),
+                Optional.empty(),
+                Optional.empty(),
+                ImmutableSortedMap.of()));
   }
 
   /** Plans the addition of n3. It does not wait for a store. */
@@ -106,7 +111,8 @@ CONF,
 
   /** Plans a removal. It does not wait for a store. */
   Procedure removal(String node, boolean skipOffline) throws AdminException {
-    return new NodeRemoval(this, this::reach, new NodeRemoval.Request(node, skipOffline, Duration.ZERO))
+    return new NodeRemoval(
+            this, this::reach, new NodeRemoval.Request(node, skipOffline, Duration.ZERO))
         .plan();
   }
 
@@ -162,19 +168,39 @@ CONF,
 
   @Override
   public NodeConfiguration configuration() {
-    NodeConfiguration plain = new NodeConfiguration(
-        DefaultConfiguration.FILE,
-        "shop",
-        new NodeName("n1"),
-        folder.resolve("state"),
-        folder.resolve("run"),
-        folder.resolve("log"),
-        Optional.empty(),
-        Optional.empty(),
-        new NodeConfiguration.Engine(
-            NodeConfiguration.EngineType.COROSYNC, 2, true, Optional.empty(), ImmutableList.of()),
-        new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-        new NodeConfiguration.Supervision(LIMIT, LIMIT, LIMIT, LIMIT, 1, LIMIT, watchdog, Optional.empty()));
-    return new NodeConfiguration(plain.file(), plain.cluster(), plain.node(), plain.state(), plain.run(), plain.log(), plain.group(), plain.trace(), plain.engine(), plain.agents(), plain.supervision(), plain.remote(), plain.remoteNodes(), store);
+    NodeConfiguration plain =
+        new NodeConfiguration(
+            DefaultConfiguration.FILE,
+            "shop",
+            new NodeName("n1"),
+            folder.resolve("state"),
+            folder.resolve("run"),
+            folder.resolve("log"),
+            Optional.empty(),
+            Optional.empty(),
+            new NodeConfiguration.Engine(
+                NodeConfiguration.EngineType.COROSYNC,
+                2,
+                true,
+                Optional.empty(),
+                ImmutableList.of()),
+            new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
+            new NodeConfiguration.Supervision(
+                LIMIT, LIMIT, LIMIT, LIMIT, 1, LIMIT, watchdog, Optional.empty()));
+    return new NodeConfiguration(
+        plain.file(),
+        plain.cluster(),
+        plain.node(),
+        plain.state(),
+        plain.run(),
+        plain.log(),
+        plain.group(),
+        plain.trace(),
+        plain.engine(),
+        plain.agents(),
+        plain.supervision(),
+        plain.remote(),
+        plain.remoteNodes(),
+        store);
   }
 }

@@ -161,14 +161,19 @@ final class MembershipTest {
           device {;model: other;votes: 2;} | a | quorum.device.votes | 2
           device {;model: net;net {;votes: 7;};} | a | quorum.device.net.votes | 7
           """)
-  void aValueFollowsAChange(String quorum, String change, String key, String value) throws Exception {
+  void aValueFollowsAChange(String quorum, String change, String key, String value)
+      throws Exception {
     Membership before = byHand(quorum.replace(';', '\n') + "\n");
     Membership after = change.contains("=") ? add(before, change) : before.without(change);
     assertEquals(value, after.text().value(key).orElse(""));
   }
 
   @ParameterizedTest
-  @CsvSource({"last_man_standing: 1, false", "last_man_standing: 0, true", "auto_tie_breaker: 0, true"})
+  @CsvSource({
+    "last_man_standing: 1, false",
+    "last_man_standing: 0, true",
+    "auto_tie_breaker: 0, true"
+  })
   void twoNodeYieldsToOtherWaysToBreakATie(String option, boolean twoNode) throws Exception {
     Membership two = add(byHand(option + "\n"), "c=10.0.0.3").without("c");
     assertEquals(twoNode, two.text().conf().twoNode());
@@ -185,13 +190,15 @@ final class MembershipTest {
   @Test
   void aNodeHasItsOwnVotes() throws Exception {
     Membership two = of(text(byHand("")).replace("name: a", "name: a\nquorum_votes: 3"));
-    assertEquals(List.of(3, 1, 0, 3), List.of(two.votes("a"), two.votes("b"), two.votes("c"), two.quorum()));
+    assertEquals(
+        List.of(3, 1, 0, 3), List.of(two.votes("a"), two.votes("b"), two.votes("c"), two.quorum()));
   }
 
   @Test
   void eachLinkHasItsOwnVersionOfIp() throws Exception {
     Membership one = setUp("a=10.0.0.1+fd00::1");
-    assertEquals(text(setUp("a=10.0.0.1+fd00::1,b=10.0.0.2+fd00::2")), text(add(one, "b=10.0.0.2+fd00::2")));
+    assertEquals(
+        text(setUp("a=10.0.0.1+fd00::1,b=10.0.0.2+fd00::2")), text(add(one, "b=10.0.0.2+fd00::2")));
     assertThrows(AdminException.class, () -> add(one, "b=10.0.0.2+10.1.0.2"));
     assertEquals(List.of("a", "b"), add(setUp("a=host"), "b=fd00::2").names());
   }
@@ -223,7 +230,8 @@ final class MembershipTest {
           """)
   void aKeyIsWrittenInItsPlace(String before, String after) throws Exception {
     CorosyncText text = of(before.replace(';', '\n')).text();
-    assertEquals(after.replace(';', '\n'), text(new Membership(text.withValue("q", "k", Optional.of("2")))));
+    assertEquals(
+        after.replace(';', '\n'), text(new Membership(text.withValue("q", "k", Optional.of("2")))));
   }
 
   @Test

@@ -1,40 +1,36 @@
 package io.systole.admin.nodes;
 
-import io.systole.admin.change.Changes;
-import java.time.Instant;
-import static io.systole.admin.nodes.FolderCluster.CONF;
-import static io.systole.admin.nodes.FolderCluster.THREE;
-import static io.systole.admin.nodes.FolderCluster.refused;
-import static io.systole.admin.nodes.FolderCluster.presence;
 import static io.systole.admin.Cibs.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
+import static io.systole.admin.nodes.FolderCluster.CONF;
+import static io.systole.admin.nodes.FolderCluster.THREE;
+import static io.systole.admin.nodes.FolderCluster.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Changes;
 import io.systole.admin.status.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes are drained, added and removed. */
 final class NodeCommandsTest {
-
 
   @TempDir private Path folder;
 
@@ -66,7 +62,8 @@ final class NodeCommandsTest {
     assertEquals(
         "Move a ( n1 -> n2 )",
         cluster.preview(NodeActions.asIfStopping("n1")).plan().caused().getFirst().text());
-    assertEquals("n1", Changes.preview(cluster, NodeActions.asIfStopping("N1"), Instant.now()).result());
+    assertEquals(
+        "n1", Changes.preview(cluster, NodeActions.asIfStopping("N1"), Instant.now()).result());
     assertThrows(IllegalStateException.class, () -> cluster.apply(NodeActions.asIfStopping("n1")));
   }
 
@@ -192,7 +189,8 @@ final class NodeCommandsTest {
     cluster.interfere(FolderCluster.presence(2, false));
     refused("--skip-offline", () -> cluster.removal("n3", false));
     assertTrue(
-        cluster.removal("n3", true)
+        cluster
+            .removal("n3", true)
             .warnings()
             .getFirst()
             .contains("n2 keeps the old corosync.conf"));

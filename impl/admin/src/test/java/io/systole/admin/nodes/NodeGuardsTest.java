@@ -1,41 +1,42 @@
 package io.systole.admin.nodes;
 
-import java.time.Instant;
-import io.systole.admin.change.Changes;
-import java.nio.file.Path;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.systole.admin.Requests.meta;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.systole.admin.Cibs;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static io.systole.admin.Requests.options;
-import io.systole.admin.view.CibView;
-import io.systole.admin.status.Running;
-import java.util.Optional;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.systole.cib.CibEdit;
-import java.time.Duration;
-import io.systole.node.config.DefaultConfiguration;
-import static io.systole.admin.Requests.place;
-import io.systole.admin.change.Action;
-import static io.systole.admin.SimulatedCluster.LIMIT;
-import io.systole.xml.Element;
 import static io.systole.admin.Requests.constraint;
-import org.junit.jupiter.api.Test;
+import static io.systole.admin.Requests.meta;
+import static io.systole.admin.Requests.options;
+import static io.systole.admin.Requests.place;
 import static io.systole.admin.Requests.words;
-import io.systole.admin.SimulatedCluster;
-import java.nio.file.Files;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
-import java.util.List;
 import static io.systole.admin.nodes.FolderCluster.CONF;
 import static io.systole.admin.nodes.FolderCluster.THREE;
-import static io.systole.admin.nodes.FolderCluster.refused;
 import static io.systole.admin.nodes.FolderCluster.presence;
+import static io.systole.admin.nodes.FolderCluster.refused;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.status.Running;
+import io.systole.admin.view.CibView;
+import io.systole.cib.CibEdit;
+import io.systole.node.config.DefaultConfiguration;
+import io.systole.xml.Element;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each condition of the addition and the removal of a node, alone. */
 final class NodeGuardsTest {
@@ -48,7 +49,8 @@ final class NodeGuardsTest {
     cluster.useStore();
     List<Procedure.Step> steps = cluster.addition(false, false).steps();
     steps.getFirst().action().run();
-    assertEquals("-INFINITY", cluster.find("systole-joining-n3").orElseThrow().attribute("score", ""));
+    assertEquals(
+        "-INFINITY", cluster.find("systole-joining-n3").orElseThrow().attribute("score", ""));
     cluster.happensLater(presence(3, true));
     steps.getLast().action().run();
     assertEquals(Optional.empty(), cluster.find("systole-joining-n3"));
@@ -87,9 +89,13 @@ final class NodeGuardsTest {
   void onlySettingsThatFitTheNodeStay(String node, String conf, boolean replaced) throws Exception {
     FolderCluster cluster = new FolderCluster(folder, "");
     String file = DefaultConfiguration.FILE.toString();
-    cluster.machine("n3").put(file,
-        "<systole cluster='shop' node='%s'><engine type='corosync' corosync-conf='/etc/corosync/%s'/></systole>".formatted(node, conf),
-        "rw-r--r--");
+    cluster
+        .machine("n3")
+        .put(
+            file,
+            "<systole cluster='shop' node='%s'><engine type='corosync' corosync-conf='/etc/corosync/%s'/></systole>"
+                .formatted(node, conf),
+            "rw-r--r--");
     assertEquals(replaced, cluster.addition(false, false).steps().get(1).details().contains(file));
   }
 
@@ -109,7 +115,8 @@ final class NodeGuardsTest {
     FolderCluster cluster = new FolderCluster(folder, "");
     for (String node : words("n1 n2")) {
       FolderMachine machine = cluster.machine(node);
-      machine.put(CONF, machine.text(CONF).replace("two_node: 1", "device {\nmodel: net\n}"), "rw-r--r--");
+      machine.put(
+          CONF, machine.text(CONF).replace("two_node: 1", "device {\nmodel: net\n}"), "rw-r--r--");
     }
     cluster.votes(3, 2);
     assertTrue(cluster.addition(false, false).warnings().getFirst().contains("even number"));
@@ -120,7 +127,9 @@ final class NodeGuardsTest {
     FolderCluster cluster =
         new FolderCluster(folder, "<primitive id='pdu' class='stonith' type='fence_apc'/>");
     cluster.apply(options("stonith-enabled=true"));
-    cluster.interfere(new CibEdit.Modify("status", Cibs.xml("<node_state id='2' in_ccm='false' crmd='offline'/>"), false));
+    cluster.interfere(
+        new CibEdit.Modify(
+            "status", Cibs.xml("<node_state id='2' in_ccm='false' crmd='offline'/>"), false));
     refused("n2 is unclean", () -> cluster.addition(false, false));
     refused("n2 is unclean", () -> cluster.removal("n2", false));
     assertEquals(
@@ -147,7 +156,8 @@ final class NodeGuardsTest {
     FolderMachine own = cluster.machine("n1");
     cluster.setUp("n1", "shop", "n1=10.0.0.1,n2=10.0.0.2,n4=10.0.0.4");
     own.put(CONF, own.text(CONF).replace("quorum {", "quorum {\nexpected_votes: 2"), "rw-r--r--");
-    refused("with 4 nodes the watchdog could no longer fence", () -> cluster.addition(false, false));
+    refused(
+        "with 4 nodes the watchdog could no longer fence", () -> cluster.addition(false, false));
   }
 
   @Test
@@ -195,10 +205,18 @@ final class NodeGuardsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"node_state, online, down, true", "node_state, offline, member, true", "node_state, offline, down, false", "node, online, member, false"})
-  void aNodeIsDownIfNothingOfItIsExpected(String entry, String controller, String expected, boolean up) {
+  @CsvSource({
+    "node_state, online, down, true",
+    "node_state, offline, member, true",
+    "node_state, offline, down, false",
+    "node, online, member, false"
+  })
+  void aNodeIsDownIfNothingOfItIsExpected(
+      String entry, String controller, String expected, boolean up) {
     Executable check =
-        () -> NodeRemoval.checkDown(List.of(Element.of(entry, "crmd", controller, "expected", expected)), "n2");
+        () ->
+            NodeRemoval.checkDown(
+                List.of(Element.of(entry, "crmd", controller, "expected", expected)), "n2");
     if (up) {
       refused("may still run resources", check);
     } else {
@@ -221,7 +239,8 @@ final class NodeGuardsTest {
     FolderCluster cluster = new FolderCluster(folder, "");
     cluster.useStore();
     Action<String> drain =
-        new Drain(cluster, "n1", Duration.ZERO).action(true, false, _ -> cluster.interfere(presence(2, false)));
+        new Drain(cluster, "n1", Duration.ZERO)
+            .action(true, false, _ -> cluster.interfere(presence(2, false)));
     refused("no quorum: 0 of 2 are left", () -> cluster.apply(drain));
     assertFalse(Running.node(cluster.state(), "n1").standby());
   }
@@ -231,7 +250,9 @@ final class NodeGuardsTest {
   void aDrainFailsIfAServiceDoesNotFollow(boolean banned) throws Exception {
     FolderCluster cluster = new FolderCluster(folder, "<p id='a'/>");
     Action<?> meanwhile = banned ? place(true, "a", "n2") : meta("a", "is-managed=false");
-    Action<String> drain = new Drain(cluster, "n1", LIMIT).action(true, false, _ -> assertDoesNotThrow(() -> cluster.apply(meanwhile)));
+    Action<String> drain =
+        new Drain(cluster, "n1", LIMIT)
+            .action(true, false, _ -> assertDoesNotThrow(() -> cluster.apply(meanwhile)));
     refused("a did not move as planned", () -> cluster.apply(drain));
   }
 
@@ -248,11 +269,20 @@ final class NodeGuardsTest {
     cluster.apply(place(true, "a", "n2"));
     cluster.apply(NodeActions.set("n2", "standby", true));
     Action<String> undrain = new Drain(cluster, "n2", LIMIT).action(false, false, _ -> {});
-    refused("a did not move as planned", () -> Changes.apply(cluster, undrain, Instant.now(), _ -> assertDoesNotThrow(() -> cluster.apply(place(true, "a", "n1")))));
+    refused(
+        "a did not move as planned",
+        () ->
+            Changes.apply(
+                cluster,
+                undrain,
+                Instant.now(),
+                _ -> assertDoesNotThrow(() -> cluster.apply(place(true, "a", "n1")))));
   }
 
   /** The place and the verb of each step. */
   private static List<String> titles(Procedure procedure) {
-    return procedure.steps().stream().map(step -> step.title().replaceFirst("(: \\w+).*", "$1")).toList();
+    return procedure.steps().stream()
+        .map(step -> step.title().replaceFirst("(: \\w+).*", "$1"))
+        .toList();
   }
 }
