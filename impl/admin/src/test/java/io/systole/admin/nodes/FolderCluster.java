@@ -2,16 +2,21 @@ package io.systole.admin.nodes;
 
 import static io.systole.admin.SimulatedCluster.running;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.CibEdit;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.CoordinationSettings;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.node.config.StoreSize;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,13 +25,19 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.function.Executable;
 
 /** The nodes n1 and n2 on Corosync, and the new machine n3. Their machines are folders. */
 final class FolderCluster extends SimulatedCluster {
 
+  static final String CONF = "/etc/corosync/corosync.conf";
+  static final String THREE = "n1=10.0.0.1,n2=10.0.0.2,n3=10.0.0.3";
+
   private final Path folder;
   private final Set<String> unreachable = new HashSet<>();
   private Optional<CibEdit> awaited = Optional.empty();
+  private Optional<NodeConfiguration.Watchdog> watchdog = Optional.empty();
+  private Optional<CoordinationSettings> store = Optional.empty();
 
   FolderCluster(Path folder, String resources, String... sections)
       throws IOException, AdminException {
@@ -50,7 +61,7 @@ final class FolderCluster extends SimulatedCluster {
   void setUp(String node, String cluster, String places) throws IOException, AdminException {
     machine(node)
         .put(
-            "/etc/corosync/corosync.conf",
+            CONF,
             new Setup(cluster, new NodeName(node), Setup.places(places), 1000).corosyncConf(),
             "rw-r--r--");
     machine(node).put("/etc/corosync/authkey", "the key", "r--------");
@@ -67,6 +78,47 @@ final class FolderCluster extends SimulatedCluster {
 
   void cutOff(String node) {
     unreachable.add(node);
+  }
+
+  void useWatchdog() {
+    watchdog =
+        Optional.of(
+            new NodeConfiguration.Watchdog(folder.resolve("watchdog"), Duration.ofSeconds(15)));
+  }
+
+  /** Configures a store for applications. None of its replicas answers. */
+  void useStore() {
+    store =
+        Optional.of(
+            new CoordinationSettings(
+                "127.0.0.1",
+                0,
+                0,
+                new StoreSize(1 << 20, LIMIT, ImmutableSortedMap.of()),
+                Optional.empty(),
+                Optional.empty(),
+                ImmutableSortedMap.of()));
+  }
+
+  /** Plans the addition of n3. It does not wait for a store. */
+  Procedure addition(boolean standby, boolean force) throws AdminException {
+    return new NodeAddition(
+            this,
+            this::reach,
+            new NodeAddition.Request(Setup.places(THREE).getLast(), standby, force, Duration.ZERO))
+        .plan();
+  }
+
+  /** Plans a removal. It does not wait for a store. */
+  Procedure removal(String node, boolean skipOffline) throws AdminException {
+    return new NodeRemoval(
+            this, this::reach, new NodeRemoval.Request(node, skipOffline, Duration.ZERO))
+        .plan();
+  }
+
+  static void refused(String reason, Executable request) {
+    AdminException refusal = assertThrows(AdminException.class, request);
+    assertTrue((refusal.getMessage() + refusal.remedy()).contains(reason), refusal::getMessage);
   }
 
   /** The next wait ends only by this edit. */
@@ -116,18 +168,39 @@ final class FolderCluster extends SimulatedCluster {
 
   @Override
   public NodeConfiguration configuration() {
+    NodeConfiguration plain =
+        new NodeConfiguration(
+            DefaultConfiguration.FILE,
+            "shop",
+            new NodeName("n1"),
+            folder.resolve("state"),
+            folder.resolve("run"),
+            folder.resolve("log"),
+            Optional.empty(),
+            Optional.empty(),
+            new NodeConfiguration.Engine(
+                NodeConfiguration.EngineType.COROSYNC,
+                2,
+                true,
+                Optional.empty(),
+                ImmutableList.of()),
+            new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
+            new NodeConfiguration.Supervision(
+                LIMIT, LIMIT, LIMIT, LIMIT, 1, LIMIT, watchdog, Optional.empty()));
     return new NodeConfiguration(
-        DefaultConfiguration.FILE,
-        "shop",
-        new NodeName("n1"),
-        folder.resolve("state"),
-        folder.resolve("run"),
-        folder.resolve("log"),
-        Optional.empty(),
-        Optional.empty(),
-        new NodeConfiguration.Engine(
-            NodeConfiguration.EngineType.COROSYNC, 2, true, Optional.empty(), ImmutableList.of()),
-        new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-        NodeConfiguration.Supervision.DEFAULT);
+        plain.file(),
+        plain.cluster(),
+        plain.node(),
+        plain.state(),
+        plain.run(),
+        plain.log(),
+        plain.group(),
+        plain.trace(),
+        plain.engine(),
+        plain.agents(),
+        plain.supervision(),
+        plain.remote(),
+        plain.remoteNodes(),
+        store);
   }
 }
