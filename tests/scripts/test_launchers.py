@@ -64,14 +64,19 @@ class LaunchersTest(unittest.TestCase):
     def test_an_archive_is_tried_once_per_boot_and_change(self) -> None:
         archive = self.with_archive("tools", "sound")
         mark = archive.with_suffix(".tried")
-        for change, trials in ((lambda: None, 1), (lambda: None, 1),
-                               (lambda: mark.write_text("an earlier boot\n"), 2),
-                               (lambda: os.utime(archive, (2**32, 2**32)), 3)):
-            change()
+
+        def launch_and_count(trials: int) -> None:
             said = self.launch("systole", "why")
             self.assertIn(f"-XX:AOTCache={archive}", said)
             self.assertIn("-XX:-AOTAdapterCaching", said)
             self.assertEqual(trials, len((self.jdk / "trials").read_text()))
+
+        launch_and_count(1)
+        launch_and_count(1)
+        mark.write_text("an earlier boot\n")
+        launch_and_count(2)
+        os.utime(archive, (2**32, 2**32))
+        launch_and_count(3)
 
     def test_memory_is_the_least_of_the_machine_and_the_cgroups(self) -> None:
         for number, (cgroup, limit, value, mebibytes) in enumerate((
