@@ -1,6 +1,8 @@
 package io.systole.admin.laws;
 
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toSet;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
@@ -53,9 +55,10 @@ record Deed(
           Map<Facts.Key, String> named = Maps.filterKeys(facts, names::test);
           return named.values().stream().allMatch(parts.getLast()::equals)
               && named.keySet().stream()
-                  .map(Facts.Key::owner)
-                  .collect(toImmutableSet())
-                  .equals(owners);
+                  .collect(partitioningBy(Facts.Key::isLater, mapping(Facts.Key::owner, toSet())))
+                  .values()
+                  .stream()
+                  .allMatch(owners::equals);
         },
         Map.of(),
         "");

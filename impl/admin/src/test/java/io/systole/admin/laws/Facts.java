@@ -30,7 +30,12 @@ final class Facts {
    * @param owner a primitive, a node, or the empty string for the cluster
    * @param where the node and the time for which the value was read
    */
-  record Key(String owner, String kind, String name, String where) {}
+  record Key(String owner, String kind, String name, String where) {
+
+    boolean isLater() {
+      return where.endsWith(" later");
+    }
+  }
 
   private Facts() {}
 
