@@ -86,7 +86,8 @@ final class RemoteLoginTest {
                 .filter(thread -> thread.getName().startsWith("remote-password-"))
                 .count()
             <= 2);
-    assertEquals("cib_result", logIn(connect(), "pw").orElseThrow().name());
+    // The guesser's own address has a delay by now, which may be longer than the limit.
+    assertEquals("cib_result", logInFrom(InetAddress.ofLiteral("127.0.0.2")).name());
   }
 
   /** It sends a byte now and then, so that no single read takes long. */
@@ -125,26 +126,35 @@ final class RemoteLoginTest {
     }
     // The limit of the idle ones ends before that of whoever comes when they are closed.
     open.get(1).getInputStream().read();
-    Optional<Element> late = Optional.empty();
-    for (int i = 0; i < 100 && late.isEmpty(); i++) {
-      late = tryLogIn();
-    }
-    assertEquals("cib_result", late.orElseThrow().name());
+    assertEquals("cib_result", logInFrom(InetAddress.getLoopbackAddress()).name());
     PacemakerFrames.write(
         session.getOutputStream(), 2, Element.of("cib_command", "cib_op", "noop"));
     assertTrue(PacemakerFrames.read(session.getInputStream(), XmlLimits.MESSAGE).isPresent());
   }
 
-  private Optional<Element> tryLogIn() {
+  /** A client sees the end of its connection before the server has freed that place. */
+  private Element logInFrom(InetAddress address) {
+    Optional<Element> answer = Optional.empty();
+    for (int i = 0; i < 100 && answer.isEmpty(); i++) {
+      answer = tryLogIn(address);
+    }
+    return answer.orElseThrow();
+  }
+
+  private Optional<Element> tryLogIn(InetAddress address) {
     try {
-      return logIn(connect(), "pw");
+      return logIn(connect(address), "pw");
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
   private Socket connect() throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port());
+    return connect(InetAddress.getLoopbackAddress());
+  }
+
+  private Socket connect(InetAddress from) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port(), from, 0);
     synchronized (open) {
       open.add(socket);
     }
