@@ -27,7 +27,11 @@ public final class ClusterGrowth {
   record Cost(String event, int multicasts, long characters, Duration processorTime) {}
 
   ClusterGrowth(int nodes) {
-    run = new Simulation(SimulationOptions.of(1, nodes).quiet());
+    this(nodes, 1);
+  }
+
+  ClusterGrowth(int nodes, long seed) {
+    run = new Simulation(SimulationOptions.of(seed, nodes).quiet());
     run.cluster().wire().tap(sent::add);
   }
 
