@@ -169,7 +169,12 @@ final class ControllerDecisions implements Trace {
         "recurs", Tla.of(interval > 0),
         "counter",
             Tla.of(node + " " + FailCountKey.of(resource, operation, interval).timeAttribute()),
-        "at", Tla.of(Long.parseLong(entry.attribute("last-rc-change", "-1"))));
+        "at", date(entry.attribute("last-rc-change", "-1")));
+  }
+
+  /** TLC's numbers end in 2038. The specification only asks whether two dates are equal. */
+  private static Tla date(String seconds) {
+    return Tla.of(Long.parseLong(seconds) % Integer.MAX_VALUE);
   }
 
   private static Tla state(ControllerState state) {
@@ -181,7 +186,7 @@ final class ControllerDecisions implements Trace {
         .forEach((of, values) ->
             values.forEach((name, value) -> {
               if (FailCountKey.ofTime(name).isPresent()) {
-                counted.put(Tla.of(of + " " + name), Tla.of(Long.parseLong(value)));
+                counted.put(Tla.of(of + " " + name), date(value));
               }
             }));
     Optional<Epoch> confirmed =
@@ -219,7 +224,7 @@ final class ControllerDecisions implements Trace {
                     "counter",
                     Tla.of(node + " " + name),
                     "at",
-                    Tla.of(Long.parseLong(at.get()))));
+                    date(at.get())));
         default -> {}
       }
     }
