@@ -52,21 +52,9 @@ public record Drain(Session session, String node, Duration limit) {
 
   public Outlook outlook() throws AdminException {
     Element cib = session.clusterCib();
-    NodeConfiguration self = session.configuration();
-    String own = self.node().value();
     return withQuorum(
         new CibQuestion.Drained(node).ask(session.cib(), cib),
-        lossOfQuorum(
-            Services.present(cib),
-            node,
-            self.engine(),
-            () -> RunningCorosync.votes(Machine.from(own).of(own))));
-  }
-
-  /** Asks Corosync. Only it knows whether a quorum device gives its votes now. */
-  @FunctionalInterface
-  interface Count {
-    RunningCorosync.Votes votes() throws AdminException;
+        lossOfQuorum(Services.present(cib), node, QuorumOutlook.of(session.configuration())));
   }
 
   static Outlook withQuorum(Outlook services, Optional<String> loss) {
@@ -104,25 +92,11 @@ public record Drain(Session session, String node, Duration limit) {
         obstacles.stream().map(visibility::text).distinct().toList());
   }
 
-  static Optional<String> lossOfQuorum(
-      ClusterState now, String node, NodeConfiguration.Engine engine, Count count) {
-    List<Node> online = now.nodes().stream().filter(one -> one.isMember() && one.online()).toList();
-    long others = online.stream().filter(one -> !one.name().equals(node)).count();
-    String loss = "the other nodes would have no quorum: ";
-    if (engine.quorum().voting().device().isEmpty()) {
-      return others < NodeFencing.nodesForQuorum(engine).orElse(1)
-          ? Optional.of(loss + lenientFormat("%s of %s are left", others, engine.expectedVotes()))
-          : Optional.empty();
-    }
+  static Optional<String> lossOfQuorum(ClusterState now, String node, QuorumOutlook quorum) {
     try {
-      RunningCorosync.Votes votes = count.votes();
-      long left = votes.present() - (online.size() - others);
-      String share = lenientFormat("%s of %s needed votes are left", left, votes.quorum());
-      return left < votes.quorum()
-          ? Optional.of(loss + share + "; check the quorum device")
-          : Optional.empty();
+      return quorum.loss(now, node).map(why -> "the other nodes would have no quorum: " + why);
     } catch (AdminException e) {
-      return Optional.of("the votes of the quorum device are unknown: " + e.getMessage());
+      return Optional.of("the votes that Corosync counts are unknown: " + e.getMessage());
     }
   }
 

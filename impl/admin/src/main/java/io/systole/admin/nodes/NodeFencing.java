@@ -1,5 +1,10 @@
 package io.systole.admin.nodes;
 
+import io.systole.admin.change.Target;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.simulate.Services;
+import java.util.stream.Stream;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
@@ -32,23 +37,30 @@ public final class NodeFencing {
       if (action.equals("on")) {
         target.call(call);
       } else {
-        Optional<Integer> quorum =
-            session.isNode() && session.redirection().isEmpty()
-                ? nodesForQuorum(session.configuration().engine())
-                : Optional.empty();
-        target.fence(new Fencing(node, action, quorum), call);
+        target.fence(new Fencing(node, action, keepsQuorum(target, node)), call);
       }
       return node;
     };
   }
 
-  /** A quorum device is taken to give its votes. A remote node does not know the number. */
-  static Optional<Integer> nodesForQuorum(NodeConfiguration.Engine engine) {
-    int device = engine.quorum().voting().device().map(Voting.QuorumDevice::votes).orElse(0);
-    return engine.type() == NodeConfiguration.EngineType.REMOTE
-        ? Optional.empty()
-        : Optional.of(
-            engine.twoNode() ? 1 : Math.max(1, (engine.expectedVotes() + device) / 2 + 1 - device));
+  /** Empty where the votes are not known: outside the cluster's nodes, or without their states. */
+  private static Optional<Boolean> keepsQuorum(Target target, String node) throws AdminException {
+    Session session = target.session();
+    if (!session.isNode()
+        || session.redirection().isPresent()
+        || session.configuration().engine().type() == NodeConfiguration.EngineType.REMOTE) {
+      return Optional.empty();
+    }
+    ClusterState now = Services.present(target.cib());
+    if (Stream.ofNullable(now.node(node)).noneMatch(Node::online)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(QuorumOutlook.of(session.configuration()).loss(now, node).isEmpty());
+    } catch (AdminException e) {
+      target.note("The preview assumes that quorum is kept: " + e.getMessage());
+      return Optional.of(true);
+    }
   }
 
   /**

@@ -36,8 +36,8 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
     Membership apply(Membership before) throws AdminException;
   }
 
-  /** The votes that the running Corosync counts, and those that it needs. */
-  record Votes(int present, int quorum) {}
+  /** The votes that the running Corosync counts, and those that it needs and expects. */
+  record Votes(int present, int quorum, int expected) {}
 
   /**
    * Fails unless root asks on a node that has Corosync.
@@ -75,7 +75,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
   static Votes votes(Machine local) throws AdminException {
     // The status is not 0 without quorum.
     String text = local.must("corosync-quorumtool -s 2>&1 || true");
-    return new Votes(number(text, "Total votes"), number(text, "Quorum"));
+    return new Votes(number(text, "Total votes"), number(text, "Quorum"), number(text, "Expected votes"));
   }
 
   /** Fails while a node has to be fenced, or the cluster has no quorum. */

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
  * allow, and the cluster then plans with the nodes and the quorum that are left.
  *
  * @param action {@code reboot} or {@code off}
- * @param quorum how many nodes have quorum. If it is empty, a majority of the CIB's has, or one of
- *     two
+ * @param keepsQuorum whether the other nodes do. If it is empty, they need a majority of the CIB's
+ *     nodes, or one of two
  */
-public record Fencing(String node, String action, Optional<Integer> quorum) {
+public record Fencing(String node, String action, Optional<Boolean> keepsQuorum) {
 
   /** Whether the node has a vote. The scheduler's own plan shows the fencing of any other. */
   public boolean hitsMember(ClusterState cluster) {
@@ -57,11 +57,11 @@ public record Fencing(String node, String action, Optional<Integer> quorum) {
   private Element struck(ClusterState before) {
     List<Node> members = before.nodes().stream().filter(Node::isMember).toList();
     List<String> online = members.stream().filter(Node::online).map(Node::name).toList();
-    int needed = quorum.orElse(members.size() == 2 ? 1 : members.size() / 2 + 1);
+    int needed = members.size() == 2 ? 1 : members.size() / 2 + 1;
     return Playthrough.inject(
             before,
             new Injections(
-                online.contains(node) && online.size() <= needed ? "0" : "",
+                online.contains(node) && !keepsQuorum.orElse(online.size() > needed) ? "0" : "",
                 "",
                 ImmutableList.of(new Injections.NodeChange(Presence.DOWN, node)),
                 ImmutableList.of(),

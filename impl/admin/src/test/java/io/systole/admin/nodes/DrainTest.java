@@ -66,12 +66,12 @@ final class DrainTest {
             true,
             EngineQuorum.of(conf),
             Optional.empty());
-    Drain.Count count =
+    QuorumOutlook.Count count =
         () -> {
           if (present < 0) {
             throw AdminException.usage("not root", "");
           }
-          return new RunningCorosync.Votes(present, 2);
+          return new RunningCorosync.Votes(present, 2, 3);
         };
     String found = String.join("", outlook("", engine, count).obstacles());
     assertTrue(words.isEmpty() ? found.isEmpty() : found.contains(words), found);
@@ -90,7 +90,7 @@ final class DrainTest {
   }
 
   private static Drain.Outlook outlook(
-      String changes, NodeConfiguration.Engine engine, Drain.Count count) throws Exception {
+      String changes, NodeConfiguration.Engine engine, QuorumOutlook.Count count) throws Exception {
 
     return outlookOf(SampleCluster.cib(changes), "a", engine, count);
   }
@@ -120,10 +120,10 @@ final class DrainTest {
   }
 
   private static Drain.Outlook outlookOf(
-      Element cib, String node, NodeConfiguration.Engine engine, Drain.Count count)
+      Element cib, String node, NodeConfiguration.Engine engine, QuorumOutlook.Count count)
       throws AdminException {
     return Drain.withQuorum(
         Drain.ofServices(CibView.of(cib), node),
-        Drain.lossOfQuorum(Services.present(cib), node, engine, count));
+        Drain.lossOfQuorum(Services.present(cib), node, new QuorumOutlook(engine, count)));
   }
 }

@@ -1,5 +1,9 @@
 package io.systole.node.config;
 
+import java.util.stream.Stream;
+import com.google.common.primitives.Longs;
+import com.google.common.collect.Lists;
+import com.google.common.base.Splitter;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -14,8 +18,13 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
 
-/** How an engine counts votes, and how long it takes to do so after a node is lost. */
-public record EngineQuorum(Voting voting, EngineTimes times) {
+/**
+ * How an engine counts votes, and how long it takes to do so after a node is lost.
+ *
+ * @param tieBreakers with {@code auto_tie_breaker}, the ids of nodes. Of two halves, the one with
+ *     the first of them that was a member keeps quorum
+ */
+public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
 
   /** The embedded engine verifies a suspicion before it changes the view. */
   private static final Duration DETECTION = JGroupsOptions.DEFAULT_SILENCE.plusSeconds(1);
@@ -30,7 +39,7 @@ public record EngineQuorum(Voting voting, EngineTimes times) {
             Optional.of(expectedVotes),
             twoNode ? ImmutableSet.of(Voting.Option.TWO_NODE) : ImmutableSet.of(),
             Optional.empty()),
-        new EngineTimes(DETECTION, DETECTION));
+        new EngineTimes(DETECTION, DETECTION), ImmutableList.of());
   }
 
   /** Corosync delivers nothing without the token, so only a quorum device causes a lag. */
@@ -54,7 +63,24 @@ public record EngineQuorum(Voting voting, EngineTimes times) {
             options,
             device),
         new EngineTimes(
-            lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag));
+            lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag),
+        options.contains(Voting.Option.AUTO_TIE_BREAKER) ? tieBreakers(conf) : ImmutableList.of());
+  }
+
+  private static ImmutableList<Long> tieBreakers(CorosyncConf conf)
+      throws CorosyncConf.MalformedException {
+    ImmutableList<Long> ids =
+        ImmutableList.sortedCopyOf(Lists.transform(conf.nodes(), CorosyncConf.Node::id));
+    String choice = conf.values().getOrDefault("quorum.auto_tie_breaker_node", "lowest");
+    return switch (choice) {
+      case "lowest" -> ids;
+      case "highest" -> ids.reverse();
+      default ->
+          Splitter.on(' ')
+              .splitToStream(choice)
+              .flatMap(word -> Stream.ofNullable(Longs.tryParse(word)))
+              .collect(ImmutableList.toImmutableList());
+    };
   }
 
   private static Optional<Voting.QuorumDevice> device(
