@@ -1,5 +1,7 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.scheduler.state.Resource;
+import org.jspecify.annotations.Nullable;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
@@ -75,6 +77,13 @@ public final class InterruptedPlan {
    * Whether an ordering ties two actions. Capacity and fencing tie them only where they have to.
    */
   public boolean follows(Synapse then, Synapse first) {
+    return follows(
+        then,
+        first,
+        !then.action().attribute("on_node").equals(first.action().attribute("on_node")));
+  }
+
+  private boolean follows(Synapse then, Synapse first, boolean onTwoNodes) {
     return then.inputs().contains(first.actionId())
         || then.inputs().stream()
             .map(id -> requireNonNull(byId.get(id)))
@@ -82,7 +91,27 @@ public final class InterruptedPlan {
                 one -> one.action().is("pseudo_event") && before(one).contains(first.actionId()))
             .filter(
                 one -> !one.action().attribute("operation", "").matches("stonith|load_stopped.*"))
-            .anyMatch(one -> follows(one, first));
+            .filter(one -> !(onTwoNodes && interleave(one, then)))
+            .anyMatch(one -> follows(one, first, onTwoNodes));
+  }
+
+  /** The graph orders two such clones as wholes, but an instance depends only on its own node. */
+  private boolean interleave(Synapse first, Synapse then) {
+    Resource earlier = cloneOf(first);
+    Resource later = cloneOf(then);
+    if (earlier == null || later == null || earlier == later) {
+      return false;
+    }
+    boolean down = then.action().attribute("operation", "").matches("stop|demote");
+    return (down ? earlier : later).interleave();
+  }
+
+  private @Nullable Resource cloneOf(Synapse point) {
+    Element action = point.action();
+    String suffix = "_" + action.attribute("operation", "") + "_0";
+    String id = action.attribute("operation_key", "").replace(suffix, "");
+    Resource resource = live.plan().cluster().resource(id);
+    return resource != null && resource.isClone() ? resource : null;
   }
 
   /** Whether the plan fences the node of an action. */

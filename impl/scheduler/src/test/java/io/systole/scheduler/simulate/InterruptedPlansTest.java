@@ -31,6 +31,12 @@ class InterruptedPlansTest {
     assertEquals(List.of(), breaches(RandomCib.of(seed)));
   }
 
+  /** An instance has no partner on its node, and need not wait for one elsewhere. */
+  @Test
+  void holdsForInterleavedClonesWithAnOptionalOrder() {
+    assertEquals(List.of(), breaches(RandomCib.of(1380)));
+  }
+
   @Test
   void holdsForPacemakersRegressionSuite() throws Exception {
     Path folder = SuiteTest.folder();
