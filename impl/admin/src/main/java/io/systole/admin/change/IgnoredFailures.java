@@ -1,5 +1,7 @@
 package io.systole.admin.change;
 
+import io.systole.scheduler.simulate.RevivedFailure;
+import java.util.List;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.status.Running;
@@ -11,7 +13,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.Set;
 
-/** A failed stop with {@code on-fail=ignore} counts again when its resource is not configured. */
+/** Refuses a change that causes a {@link RevivedFailure}. */
 final class IgnoredFailures {
 
   private IgnoredFailures() {}
@@ -22,20 +24,13 @@ final class IgnoredFailures {
         .containsAll(CibFragments.resourceIds(before.whole()))) {
       return;
     }
-    ClusterState old = Services.present(before.whole());
-    for (Resource orphan : Services.present(after).resources()) {
-      String id = orphan.configId();
-      if (orphan.isPrimitive()
-          && orphan.orphan()
-          && orphan.status().failed()
-          && !Running.places(old, id)
-              .containsAll(Running.nodes(orphan).stream().map(Node::name).toList())) {
-        String name = before.visibility().name(id);
-        throw new AdminException(
-            AdminException.Kind.UNSAFE,
-            "an ignored failure of " + name + " would count again, and could have its node fenced",
-            "Nothing was changed. First run: systole resource cleanup " + name);
-      }
+    List<RevivedFailure> revived = RevivedFailure.between(before.whole(), after);
+    if (!revived.isEmpty()) {
+      String name = before.visibility().name(revived.getFirst().orphan().configId());
+      throw new AdminException(
+          AdminException.Kind.UNSAFE,
+          "an ignored failure of " + name + " would count again, and could have its node fenced",
+          "Nothing was changed. First run: systole resource cleanup " + name);
     }
   }
 }

@@ -1,5 +1,10 @@
 package io.systole.daemons.revert;
 
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import com.google.common.collect.ImmutableList;
+import java.util.Optional;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Values;
 import io.systole.cib.xpath.CibXPath;
@@ -53,19 +58,24 @@ record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes)
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {
-      String path =
-          "/cib/status/node_state[@id="
-              + CibXPath.quoted(node.id())
-              + "]/lrm/lrm_resources/lrm_resource[@id="
-              + CibXPath.quoted(id)
-              + "]";
-      Element _ = cib.ask(Element.of("change").plus(Element.of("delete", "xpath", path)));
+      Element _ = cib.ask(CibEditCodec.write(CibChange.of(ImmutableList.of(erasure(node, id)))));
     }
     for (String name : node.attributes().keySet()) {
       if (FailCountKey.isAbout(name, id)) {
         Element _ = attributes.ask(Element.of("update", "node", node.name(), "name", name));
       }
     }
+  }
+
+  /** Removes the history of a resource on a node. */
+  static CibEdit erasure(Node node, String id) {
+    String path =
+        "/cib/status/node_state[@id="
+            + CibXPath.quoted(node.id())
+            + "]/lrm/lrm_resources/lrm_resource[@id="
+            + CibXPath.quoted(id)
+            + "]";
+    return new CibEdit.At(path, CibEdit.At.Way.DELETE, Optional.empty(), false);
   }
 
   private static Stream<Resource> instances(ClusterState cluster, String id) {

@@ -1,5 +1,8 @@
 package io.systole.daemons.revert;
 
+import io.systole.scheduler.simulate.RevivedFailure;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
@@ -66,11 +69,15 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
       return commit(cib, List.of(), new RevertDecided(RevertOutcome.SUPERSEDED, down));
     }
     Element restored = ConfigurationFile.merged(cib.root(), step.get().before().root(), false);
+    List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
+    // Nobody is there to clean up first, as a command would ask.
+    for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
+      Stream.of(failure.orphan().id(), failure.orphan().configId())
+          .distinct()
+          .forEach(id -> edits.add(RecentFailures.erasure(failure.node(), id)));
+    }
     Optional<RevertDecided> decision =
-        commit(
-            cib,
-            ConfigurationEdits.between(cib.root(), restored),
-            new RevertDecided(RevertOutcome.REVERTED, down));
+        commit(cib, edits, new RevertDecided(RevertOutcome.REVERTED, down));
     reverted.accept(step.get().time(), down);
     return decision;
   }

@@ -59,6 +59,41 @@ final class RevertTest {
     assertEquals(List.of("db"), cleared);
   }
 
+  /** Without its {@code on-fail} the failed stop would have the node fenced. */
+  @ParameterizedTest
+  @CsvSource({"stop, 1, 0", "stop, 0, 1", "start, 0, 1"})
+  void onlyTheIgnoredFailureOfARemovedResourceIsErased(String last, int status, int histories)
+      throws Exception {
+    change(List.of(new CibEdit.Create("nodes", Element.of("node", "id", "1", "uname", "n1"))));
+    Element added =
+        Xml.parse(
+            """
+            <primitive id='new' class='ocf' provider='test' type='spy'><operations>
+            <op id='new-stop' name='stop' interval='0' on-fail='ignore'/></operations></primitive>
+            """);
+    change(
+        ImmutableList.<CibEdit>builder()
+            .add(new CibEdit.Create("resources", added))
+            .addAll(ORDER.edits())
+            .build());
+    Element state =
+        Xml.parse(
+            """
+            <node_state id='1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'>
+            <lrm id='1'><lrm_resources><lrm_resource id='new' class='ocf' provider='test' type='spy'>
+            <lrm_rsc_op id='new_last_0' operation='%s' interval='0' call-id='1' rc-code='%d' op-status='0' transition-key='1:1:0:dc'/>
+            </lrm_resource></lrm_resources></lrm></node_state>
+            """
+                .formatted(last, status));
+    change(List.of(new CibEdit.Create("status", state)));
+    // The CIB manager's history has one entry for each configuration.
+    history.remove(history.size() - 2);
+    assertEquals(Optional.of(RevertOutcome.REVERTED), attempt(ORDER, false));
+    assertEquals(
+        histories,
+        history.getLast().root().descendants().filter(one -> one.is("lrm_resource")).count());
+  }
+
   @Test
   void aHealthyChangeStays() throws Exception {
     PendingRevert order = new PendingRevert(1, ImmutableList.of());

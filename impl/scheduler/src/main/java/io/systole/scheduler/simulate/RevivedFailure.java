@@ -1,0 +1,42 @@
+package io.systole.scheduler.simulate;
+
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A failed stop with {@code on-fail=ignore} counts again when its resource is not configured. That
+ * can have its node fenced.
+ *
+ * @param orphan the resource after its removal
+ */
+public record RevivedFailure(Resource orphan, Node node) {
+
+  /** Those that a change of the configuration causes. Both CIBs have the same status. */
+  public static List<RevivedFailure> between(Element before, Element after) {
+    List<RevivedFailure> failed =
+        Services.present(after).resources().stream()
+            .filter(one -> one.isPrimitive() && one.orphan() && one.status().failed())
+            .flatMap(one -> one.status().running().stream().map(at -> new RevivedFailure(one, at)))
+            .toList();
+    if (failed.isEmpty()) {
+      return failed;
+    }
+    Set<List<String>> active = places(Services.present(before));
+    return failed.stream().filter(one -> !active.contains(place(one.orphan, one.node))).toList();
+  }
+
+  private static Set<List<String>> places(ClusterState cluster) {
+    return cluster.resources().stream()
+        .flatMap(one -> one.status().running().stream().map(node -> place(one, node)))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static List<String> place(Resource resource, Node node) {
+    return List.of(resource.configId(), node.name());
+  }
+}
