@@ -1,16 +1,11 @@
 package io.systole.admin.change;
 
-import io.systole.scheduler.simulate.RevivedFailure;
-import java.util.List;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
-import io.systole.admin.status.Running;
 import io.systole.admin.view.CibView;
-import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.simulate.RevivedFailure;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Set;
 
 /** Refuses a change that causes a {@link RevivedFailure}. */

@@ -1,6 +1,5 @@
 package io.systole.admin.nodes;
 
-import static com.google.common.base.Strings.lenientFormat;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import io.systole.admin.AdminException;
@@ -19,7 +18,6 @@ import io.systole.admin.store.ReplicaWaits;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.view.Visibility;
-import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Services;

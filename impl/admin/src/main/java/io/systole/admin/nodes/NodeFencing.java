@@ -1,24 +1,23 @@
 package io.systole.admin.nodes;
 
-import io.systole.admin.change.Target;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.simulate.Services;
-import java.util.stream.Stream;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
+import io.systole.admin.change.Target;
 import io.systole.admin.plan.Fencing;
 import io.systole.agents.FenceAgents;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.fencing.Conclusion;
-import io.systole.protocol.watchdog.Voting;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Fences a node at the request of an administrator. */
 public final class NodeFencing {

@@ -34,8 +34,7 @@ record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count)
 
   static QuorumOutlook of(NodeConfiguration self) {
     String own = self.node().value();
-    return new QuorumOutlook(
-        self.engine(), () -> RunningCorosync.votes(Machine.from(own).of(own)));
+    return new QuorumOutlook(self.engine(), () -> RunningCorosync.votes(Machine.from(own).of(own)));
   }
 
   /** Describes the loss of quorum, if there is one. Fails if Corosync is needed and silent. */
@@ -56,7 +55,8 @@ record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count)
           .filter(_ -> !winsTie(left, running.expected(), online, node));
     }
     long expected = voting.expectedVotes().map(Long::valueOf).orElseGet(this::configuredVotes);
-    return left >= (engine.twoNode() ? 1 : expected / 2 + 1) || winsTie(left, expected, online, node)
+    return left >= (engine.twoNode() ? 1 : expected / 2 + 1)
+            || winsTie(left, expected, online, node)
         ? Optional.empty()
         : Optional.of(lenientFormat("%s of %s are left", left, expected));
   }

@@ -75,7 +75,8 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
   static Votes votes(Machine local) throws AdminException {
     // The status is not 0 without quorum.
     String text = local.must("corosync-quorumtool -s 2>&1 || true");
-    return new Votes(number(text, "Total votes"), number(text, "Quorum"), number(text, "Expected votes"));
+    return new Votes(
+        number(text, "Total votes"), number(text, "Quorum"), number(text, "Expected votes"));
   }
 
   /** Fails while a node has to be fenced, or the cluster has no quorum. */

@@ -69,7 +69,15 @@ final class FolderCluster extends SimulatedCluster {
 
   void votes(int present, int quorum) throws IOException {
     program(
-        "n1", "corosync-quorumtool", "echo 'Expected votes: " + (2 * quorum - 1) + "\nTotal votes: " + present + "\nQuorum: " + quorum + "'");
+        "n1",
+        "corosync-quorumtool",
+        "echo 'Expected votes: "
+            + (2 * quorum - 1)
+            + "\nTotal votes: "
+            + present
+            + "\nQuorum: "
+            + quorum
+            + "'");
   }
 
   void program(String node, String name, String script) throws IOException {

@@ -1,10 +1,9 @@
 package io.systole.daemons.revert;
 
-import io.systole.cib.CibEditCodec;
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
-import com.google.common.collect.ImmutableList;
-import java.util.Optional;
+import io.systole.cib.CibEditCodec;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Values;
 import io.systole.cib.xpath.CibXPath;
@@ -16,6 +15,7 @@ import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;

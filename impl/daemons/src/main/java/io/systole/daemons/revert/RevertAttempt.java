@@ -1,8 +1,5 @@
 package io.systole.daemons.revert;
 
-import io.systole.scheduler.simulate.RevivedFailure;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
@@ -16,13 +13,16 @@ import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.node.journal.ClusterEvent.RevertDecided;
 import io.systole.node.journal.ClusterEvent.RevertOutcome;
+import io.systole.scheduler.simulate.RevivedFailure;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Keeps or undoes a change whose deadline has passed. It blocks. Its change is bound to the version

@@ -1,14 +1,13 @@
 package io.systole.node.config;
 
-import java.util.stream.Stream;
-import com.google.common.primitives.Longs;
-import com.google.common.collect.Lists;
-import com.google.common.base.Splitter;
 import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.cluster.jgroups.JGroupsOptions;
 import io.systole.protocol.watchdog.EngineTimes;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How an engine counts votes, and how long it takes to do so after a node is lost.
@@ -39,7 +39,8 @@ public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long>
             Optional.of(expectedVotes),
             twoNode ? ImmutableSet.of(Voting.Option.TWO_NODE) : ImmutableSet.of(),
             Optional.empty()),
-        new EngineTimes(DETECTION, DETECTION), ImmutableList.of());
+        new EngineTimes(DETECTION, DETECTION),
+        ImmutableList.of());
   }
 
   /** Corosync delivers nothing without the token, so only a quorum device causes a lag. */
@@ -62,8 +63,7 @@ public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long>
             number(values, "quorum.expected_votes").filter(expected -> expected > 0),
             options,
             device),
-        new EngineTimes(
-            lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag),
+        new EngineTimes(lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag),
         options.contains(Voting.Option.AUTO_TIE_BREAKER) ? tieBreakers(conf) : ImmutableList.of());
   }
 

@@ -1,7 +1,5 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.scheduler.state.Resource;
-import org.jspecify.annotations.Nullable;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
@@ -20,6 +18,7 @@ import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A live plan that has run up to one of its operations, which is still under way. */
 public final class InterruptedPlan {
