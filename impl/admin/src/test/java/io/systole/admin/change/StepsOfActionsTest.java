@@ -150,6 +150,24 @@ final class StepsOfActionsTest {
     assertEquals(List.of("stop a n2", "start a n2"), cluster.operations());
   }
 
+  @Test
+  void aResourceThatIsNotClonedRestartsOnItsNode() throws Exception {
+    SimulatedCluster cluster = running("<p id='a'/>");
+    cluster.apply(new Restart("a", Optional.of("n1"), LIMIT, _ -> {}));
+    assertEquals(List.of("stop a n1", "start a n1"), cluster.operations());
+  }
+
+  @Test
+  void aUserWhoMayOnlyStopAResourceIsRefusedBeforeItStops() {
+    SimulatedCluster cluster =
+        running("<p id='a'/>", acls("read /cib", "write //constraints")).asAlice();
+    assertEquals(
+        AdminException.Kind.NOT_ALLOWED,
+        assertThrows(AdminException.class, () -> cluster.apply(delete("a"))).kind());
+    assertEquals(List.of(), cluster.operations());
+    assertThrows(AdminException.class, () -> cluster.preview(delete("a")));
+  }
+
   @ParameterizedTest
   @CsvSource({"restart g", "restart b", "delete b", "rename a"})
   void aSignalUndoesTheHold(String request) {
