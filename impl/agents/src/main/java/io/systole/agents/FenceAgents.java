@@ -1,6 +1,11 @@
 package io.systole.agents;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
@@ -21,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /**
@@ -57,10 +62,13 @@ public final class FenceAgents {
   private static final ImmutableSet<String> FOR_THE_CLUSTER =
       ImmutableSet.of("action", "crm_feature_set", "provides", "stonith-timeout", "priority");
 
+  private static final int MAX_KNOWN = 1_000;
+
   private final AgentSettings settings;
   private final CommandRunner commands;
   private final FencePlugins plugins;
-  private final Map<String, Known> known = new ConcurrentHashMap<>();
+  private final Cache<Version, AgentMetadata> known =
+      CacheBuilder.newBuilder().maximumSize(MAX_KNOWN).build();
 
   public FenceAgents(AgentSettings settings) {
     this(settings, new CommandRunner(new ProcessGroups()));
@@ -123,22 +131,21 @@ public final class FenceAgents {
   }
 
   /**
-   * Returns the metadata of an agent. It is cached until the agent's file changes.
+   * Returns the metadata of an agent. It is cached until the agent's file changes. Callers at the
+   * same time share one run, so that a slow machine gets no further load.
    *
    * @throws AgentException if there is no such agent, or if its metadata is invalid
    */
   public AgentMetadata metadata(String agent) throws AgentException {
     Path program = find(agent).orElseThrow(() -> new AgentException(missing(agent)));
     try {
-      FileTime changed = Files.getLastModifiedTime(program);
-      Known before = known.get(agent);
-      if (before != null && before.program().equals(program) && before.changed().equals(changed)) {
-        return before.metadata();
-      }
-      AgentMetadata metadata = AgentMetadata.parse(askForMetadata(agent, program));
-      known.put(agent, new Known(program, changed, metadata));
-      return metadata;
-    } catch (IOException | XmlException e) {
+      return known.get(
+          new Version(agent, program, Files.getLastModifiedTime(program)),
+          () -> AgentMetadata.parse(askForMetadata(agent, program)));
+    } catch (ExecutionException e) {
+      Throwables.throwIfInstanceOf(requireNonNull(e.getCause()), AgentException.class);
+      throw new AgentException("the metadata of " + agent + " is not understood", e.getCause());
+    } catch (IOException e) {
       throw new AgentException("the metadata of " + agent + " is not understood", e);
     }
   }
@@ -228,7 +235,7 @@ public final class FenceAgents {
     };
   }
 
-  private record Known(Path program, FileTime changed, AgentMetadata metadata) {}
+  private record Version(String agent, Path program, FileTime changed) {}
 
   private String askForMetadata(String agent, Path program) throws AgentException {
     if (!FencePlugins.isPlugin(agent)) {

@@ -13,11 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +170,34 @@ final class FenceAgentsTest {
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     assertEquals("fence_test", agentsOfTheFolder().metadata("fence_test").name());
     assertFalse(Files.exists(folder.resolve("harm")));
+  }
+
+  @Test
+  void callersAtTheSameTimeShareOneRunForTheMetadata() throws Exception {
+    Path program = folder.resolve("fence_test");
+    Files.writeString(
+        program,
+        """
+        #!/bin/sh
+        echo asked >>"$0.calls"
+        until [ -e "$0.go" ]; do sleep 0.05; done
+        echo '<resource-agent name="fence_test"/>'
+        """);
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+    FenceAgents slow = agentsOfTheFolder();
+    List<FutureTask<AgentMetadata>> answers = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      answers.add(new FutureTask<>(() -> slow.metadata("fence_test")));
+      Thread caller = Thread.ofPlatform().daemon().start(answers.getLast());
+      while (caller.getState() == Thread.State.RUNNABLE && !Thread.interrupted()) {
+        Thread.onSpinWait();
+      }
+    }
+    Files.createFile(folder.resolve("fence_test.go"));
+    for (FutureTask<AgentMetadata> answer : answers) {
+      assertEquals("fence_test", answer.get().name());
+    }
+    assertEquals(List.of("asked"), Files.readAllLines(folder.resolve("fence_test.calls")));
   }
 
   private String offSays(Map<String, String> parameters) {
