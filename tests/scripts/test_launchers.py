@@ -102,6 +102,20 @@ class LaunchersTest(unittest.TestCase):
                 env={"PATH": os.defpath, "SYSTOLE_JAVA": f"{self.jdk}/bin/java"})
             self.assertEqual(expected, int(said))
 
+    def test_only_the_supervisor_and_the_engine_keep_a_high_priority(self) -> None:
+        (self.jdk / "bin/java").write_text("#!/bin/sh\nnice\n")
+
+        def niceness(wanted: int, *command: str) -> int:
+            return int(subprocess.check_output(
+                ["nice", "-n", str(wanted - os.nice(0)), *command], stderr=subprocess.DEVNULL,
+                env={"PATH": os.defpath, "JAVA_HOME": str(self.jdk)}))
+
+        if niceness(-15, "nice") != -15:
+            self.skipTest("this user cannot raise a priority")
+        for role, before, after in (("node", -15, -15), ("messaging", -15, -15), ("core", -15, -5),
+                                    ("executor", -15, -5), ("core", -5, -5), ("core", 3, 3)):
+            self.assertEqual(after, niceness(before, "sh", f"{self.image}/bin/systoled", role))
+
     def test_no_killed_service_stops_a_unit_with_agents(self) -> None:
         for name in ("systole", "systole-remote"):
             lines = (SCRIPTS.parent / f"units/{name}.service").read_text().splitlines()
