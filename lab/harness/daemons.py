@@ -23,10 +23,14 @@ def pattern(name: str) -> str:
 
 def find(nodes: Namespaces, node: str, name: str) -> list[int]:
     """The processes of a node that match `pattern(name)`. A node that is off has none."""
+    return matching(nodes, node, pattern(name))
+
+
+def matching(nodes: Namespaces, node: str, line: str) -> list[int]:
     first = nodes.pid(node)
     space = namespace(first) if first else None
     return [pid for pid in map(int, filter(str.isdigit, os.listdir("/proc")))
-            if space and namespace(pid) == space and re.search(pattern(name), command(pid))]
+            if space and namespace(pid) == space and re.search(line, command(pid))]
 
 
 def namespace(pid: int) -> str | None:

@@ -1,0 +1,1 @@
+"""Years of service: ageing under load, and the change of a key."""
