@@ -29,10 +29,13 @@ SWITCH_PORT = 623  # known to fence_machine, too
 PREPARE = r"""
 cd /root
 dpkg --install systole.deb
-install -D -t /usr/lib/ocf/resource.d/lab Ledger
-install -t /usr/sbin fence_machine
+install -D -t /usr/lib/ocf/resource.d/lab Ledger Hog
+install -t /usr/sbin fence_machine writer ask.py
 # The ledger has to outlast a loss of power.
 ln -s /dev/console /var/log/ledger
+# Debian 12 has DLM's agent in the package of Pacemaker.
+apt-get -qq -o APT::Sandbox::User=root download pacemaker
+dpkg-deb --fsys-tarfile pacemaker_*.deb | tar -xC / ./usr/lib/ocf/resource.d/pacemaker/controld
 mkdir -p /usr/lib/modules
 mv /usr/lib/uml/modules/* /usr/lib/modules
 printf '%s\n' '#!/bin/sh' 'ip address add "$address" dev vec0 && ip link set vec0 up' \
@@ -56,7 +59,8 @@ def install_system(folder: Path) -> Path:
     tree = folder / "tree"
     unpack(debian_archive(NEEDED, folder, UNWANTED), tree)
     make_packages(tree / "root")
-    for file in (*(TOP / "lab/agents/kernels").iterdir(), TOP / "lab/agents/Ledger"):
+    for file in (*(TOP / "lab/agents/kernels").iterdir(), TOP / "lab/agents/Ledger",
+                 TOP / "docs/clients/ask.py"):
         shutil.copy(file, tree / "root")
     call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARE, seconds=900)
     hosts = "".join(f"{address} {name}\n" for name, address, _ in table(9))

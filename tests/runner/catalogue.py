@@ -149,7 +149,13 @@ class Catalogue:
                 on_image("lost-nodes", "lab/trials/lost-nodes", 900, LAB),
                 on_image("evidence", "lab/trials/evidence", 200, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB),
-                on_image("kernel-watchdog", "lab/trials/own-kernels watchdog", 420, DEBIAN)]
+                on_image("kernel-watchdog", "lab/trials/own-kernels watchdog", 420, DEBIAN),
+                on_image("kernel-power", "lab/trials/own-kernels power", 2400, DEBIAN),
+                on_image("kernel-hogs",
+                         "lab/trials/own-kernels memory-hog memory-hog-with-swap cpu-hog", 600,
+                         DEBIAN),
+                on_image("kernel-storage", "lab/trials/own-kernels storage", 600, DEBIAN),
+                on_image("long-life", "lab/trials/long-life", 4200, LAB)]
 
     def trials(self) -> list[Stage]:
         lasting = trials_in("lab/trials/lasting/test_lasting.py")

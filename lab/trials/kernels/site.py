@@ -29,7 +29,7 @@ cat >/etc/systole/systole.xml <<X
 X
 systemctl --quiet enable corosync systole
 sync""")
-        self.each("systemctl start --no-block corosync systole")
+        self.each("systemctl start corosync systole")
         self.await_members()
         self.note("all nodes have joined")
 
@@ -45,5 +45,7 @@ sync""")
     def await_return(self, *nodes: KernelNode) -> None:
         for node in nodes:
             node.await_boot()
+            # A command of Systole would take the processor from the daemons that start.
+            self.until("systemctl is-active systole", node.name)
         self.await_members()
         self.note("all nodes have joined")

@@ -1,5 +1,6 @@
 """Trials on nodes with their own kernels. Each has new nodes."""
 import platform
+from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 from pathlib import Path
 
@@ -8,10 +9,15 @@ import pytest
 from harness.kernels import Kernels, install_system
 from harness.machines import memory_disk
 from harness.plugin import use
-from kernels import watchdog
+from kernels import hogs, power, storage, watchdog
 from kernels.site import Site
 
 Boot = Callable[[int], Site]
+
+
+def add_options(parser: ArgumentParser) -> None:
+    parser.add_argument("--count", type=int, default=20, help="losses of power")
+    parser.add_argument("--nodes", type=int, default=2, help="that lose their power")
 
 
 @pytest.fixture(scope="module")
@@ -34,3 +40,23 @@ def boot(request: pytest.FixtureRequest, system: Path) -> Boot:
 
 def test_watchdog(boot: Boot) -> None:
     watchdog.trial(boot(3))
+
+
+def test_power(boot: Boot, options: Namespace) -> None:
+    power.trial(boot(options.nodes), options.count)
+
+
+def test_storage(boot: Boot) -> None:
+    storage.trial(boot(2))
+
+
+def test_memory_hog(boot: Boot) -> None:
+    hogs.memory(boot(1), swap=False)
+
+
+def test_memory_hog_with_swap(boot: Boot) -> None:
+    hogs.memory(boot(1), swap=True)
+
+
+def test_cpu_hog(boot: Boot) -> None:
+    hogs.processor(boot(1))

@@ -9,12 +9,11 @@ from machines.shop import NEEDED, UNWANTED
 
 NEIGHBOURS = ("pacemaker, pacemaker-cli-utils, pcs, crmsh, fping, resource-agents,"
               " resource-agents-paf, postgresql, fence-agents, ipmitool, nginx-light, cluster-glue,"
-              " sbd, corosync-qdevice, corosync-qnetd, booth, drbd-utils, dlm-controld, podman,"
-              " crun")
+              " sbd, corosync-qdevice, corosync-qnetd, booth, dlm-controld, podman, crun")
 # No unit of the cluster starts at boot; sbd above all runs only where a trial has set it up.
 PREPARE = """
 cd /root
-for unit in sbd dlm drbd booth pacemaker corosync corosync-qdevice corosync-qnetd pcsd nginx \\
+for unit in sbd dlm booth pacemaker corosync corosync-qdevice corosync-qnetd pcsd nginx \\
     postgresql pcsd-ruby exim4 logd; do
   [ ! -e "/lib/systemd/system/$unit.service" ] || systemctl --quiet --root=/ disable "$unit.service"
 done

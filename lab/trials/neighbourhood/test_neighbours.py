@@ -7,7 +7,7 @@ import pytest
 from harness.debian import Machines
 from harness.machines import table
 from harness.plugin import use
-from neighbourhood import arbiters, front_ends, remote, sbd, storage
+from neighbourhood import arbiters, front_ends, remote, sbd
 from neighbourhood.disks import Disks
 from neighbourhood.site import Site
 
@@ -42,10 +42,6 @@ def test_sbd_without_disks(boot: Boot) -> None:
 
 def test_remote(boot: Boot) -> None:
     remote.run(boot(5, WITH_PACEMAKER))
-
-
-def test_storage(boot: Boot) -> None:
-    storage.run(boot(2, WITH_PACEMAKER))
 
 
 def test_pcs(boot: Boot) -> None:
