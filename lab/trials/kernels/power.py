@@ -25,7 +25,8 @@ def await_writes(site: Site, nodes: Sequence[KernelNode]) -> None:
               f"writes on {' '.join(node.name for node in nodes)}")
 
 
-def lose(site: Site, lost: Sequence[KernelNode], number: int) -> None:
+def lose(site: Site, lost: Sequence[KernelNode], number: int) -> bool:
+    """Returns whether the loss has dropped a file that was not synced."""
     others = [node for node in site.backend.nodes if node not in lost]
     site.each("systemd-run --quiet --unit writer -p StandardError=journal"
               f" -p StandardOutput=file:/dev/console writer $(uname -n)-{number}")
@@ -43,9 +44,8 @@ def lose(site: Site, lost: Sequence[KernelNode], number: int) -> None:
     for node in others:
         node.run("systemctl stop writer")
     site.await_return(*lost)
-    for node in lost:
-        expect(node.run(f"cat /root/unsynced-{number} 2>/dev/null | tr -d '\\0'"), "",
-               f"effect: a file that {node.name} had not synced")
+    return any(not node.run(f"cat /root/unsynced-{number} 2>/dev/null | tr -d '\\0'")
+               for node in lost)
 
 
 def check_writes(site: Site, node: KernelNode) -> None:
@@ -64,9 +64,14 @@ def trial(site: Site, count: int) -> None:
                   f"<configuration><crm_config>{options}</crm_config><resources>"
                   f"{device('fence_machine', site.names)}</resources></configuration>")
     site.settle()
+    dropping = 0
     for number in range(count):
-        lose(site, nodes if number % 4 == 1 else [nodes[number * 3 // 4 % len(nodes)]], number)
+        lost = nodes if number % 4 == 1 else [nodes[number * 3 // 4 % len(nodes)]]
+        dropping += lose(site, lost, number)
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda node: check_writes(site, node), nodes))
         site.note("all nodes have " + " and ".join(
             f"{len(acknowledged(nodes, kind))} writes to the {kind}" for kind in KINDS))
+    # The kernel may write that file by itself just before a loss.
+    site.note(f"{dropping} of {count} losses have dropped cached data")
+    expect(dropping * 2 >= count, True, "effect: cached data are lost")
