@@ -37,7 +37,8 @@ case $1 in
 boot)
   disk=$here/disks/$(hostname).device # ci/faults gives each node a file system of its own
   [ ! -e "$disk" ] || mount "$(cat "$disk")" /var/lib/pacemaker || exit
-  corosync && "$0" start
+  # Corosync raises the priority of its whole process group.
+  setsid -w corosync && "$0" start
   ;;
 configure) configure ;;
 start)

@@ -4,7 +4,7 @@ export PCMK_logfile=/var/log/pacemaker/pacemaker.log PCMK_logfacility=none
 # shellcheck source=/dev/null # a trial may write more variables there
 [ ! -r /tmp/lab/run/pacemaker.env ] || . /tmp/lab/run/pacemaker.env
 case $1 in
-boot) corosync && "$0" start ;;
+boot) setsid -w corosync && "$0" start ;;
 start) setsid pacemakerd -f </dev/null >>/var/log/pacemaker/console.log 2>&1 & ;;
 stop)
   pid=$(pidof -s pacemakerd) || exit 0

@@ -2,16 +2,18 @@
 import os
 import re
 from collections.abc import Sequence
+from pathlib import Path
 
 from harness import daemons
 from harness.cluster import Cluster
 from harness.commands import must
-from harness.namespaces import Namespaces
+from harness.namespaces import LAB, Namespaces
 from harness.waiting import expect
 
 Sizes = dict[tuple[str, str], int]  # by subject and quantity
 
 PROCESS = re.compile(r"Systoled (\w+) |^(corosync) | (console)\b")
+HISTOGRAMS = Path(LAB, "stack", "heaps")
 STATE = "/var/lib/pacemaker/systole"
 # The second half may exceed the first by so much. Pools and caches come and go.
 MARGINS = {"anonymous KiB": 8192, "live heap KiB": 1024, "threads": 8, "descriptors": 16,
@@ -20,11 +22,12 @@ MARGINS = {"anonymous KiB": 8192, "live heap KiB": 1024, "threads": 8, "descript
 LIMITS = {"largest log KiB": 11 << 10, "largest journal KiB": 5 << 10}
 
 
-def of_process(pid: int) -> dict[str, int]:
+def of_process(pid: int, histogram: Path) -> dict[str, int]:
     sizes = {"pid": pid}
     if not daemons.command(pid).startswith("corosync"):
         classes = must(f"{os.environ['JAVA_HOME']}/bin/jcmd", "-J-XX:TieredStopAtLevel=1",
                        "-J-XX:+UseSerialGC", str(pid), "GC.class_histogram")
+        histogram.write_text(classes)
         sizes["live heap KiB"] = int(classes.split()[-1]) >> 10
     status = dict(line.split(":", 1) for line in daemons.read(pid, "status").splitlines())
     return sizes | {"anonymous KiB": int(status["RssAnon"].split()[0]),
@@ -41,12 +44,16 @@ def of_disk(cluster: Cluster[Namespaces], node: str) -> dict[str, int]:
     return {name: int(cluster.script(node, text).split()[0]) for name, text in questions.items()}
 
 
-def measure(cluster: Cluster[Namespaces]) -> Sizes:
+def measure(cluster: Cluster[Namespaces], round_number: int) -> Sizes:
+    """Also keeps the classes of each heap, which show the cause of a growth."""
+    HISTOGRAMS.mkdir(exist_ok=True)
     subjects = {f"{node} disk": of_disk(cluster, node) for node in cluster.names}
     for node in cluster.names:
         for pid in daemons.matching(cluster.backend, node, PROCESS.pattern):
             if found := PROCESS.search(daemons.command(pid)):
-                subjects[f"{node} {found[found.lastindex or 0]}"] = of_process(pid)
+                name = found[found.lastindex or 0]
+                subjects[f"{node} {name}"] = of_process(
+                    pid, HISTOGRAMS / f"{node}-{name}-{round_number}")
     return {(subject, quantity): value for subject, values in sorted(subjects.items())
             for quantity, value in values.items()}
 

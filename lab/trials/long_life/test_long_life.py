@@ -31,10 +31,10 @@ def test_ageing(cluster: Cluster[Namespaces], options: Namespace) -> None:
     """Memory, threads, descriptors and disk are flat in the second half."""
     load = Load(cluster)
     load.prepare()
-    series = [sizes.measure(cluster)]
-    for _ in range(ROUNDS):
+    series = [sizes.measure(cluster, 0)]
+    for number in range(1, ROUNDS + 1):
         load.run(options.minutes * 60 / ROUNDS)
-        series.append(sizes.measure(cluster))
+        series.append(sizes.measure(cluster, number))
         cluster.note(", ".join(f"{count} {what}" for what, count in load.done.items()))
     sizes.judge(series)
     expect(load.done["late pages"] * 20 < load.done["pages"], True, "few late pages")
