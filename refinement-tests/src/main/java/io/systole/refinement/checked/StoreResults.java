@@ -46,7 +46,7 @@ public final class StoreResults {
   /** Returns how many checks failed. Their results are not stored. */
   private static int update(Manifest manifest) throws IOException {
     CheckedFile file = CheckedFile.read(manifest);
-    ImmutableList<Check> checks = Checks.STORED.of(manifest);
+    ImmutableList<Check> checks = Checks.of(manifest);
     file.retain(checks);
     Check.Graphs graphs = new TlcGraphs(manifest);
     int failed = 0;

@@ -81,17 +81,14 @@ public record Coverage(String protocol, Source source, ImmutableSortedMap<String
 
   /**
    * Returns the coverage faults: rows that are missing without a reason, or excused but covered.
-   *
-   * @param more whether more was counted than in every build, so that what is missing there may be
-   *     there now
    */
-  public ImmutableList<String> faults(Manifest manifest, boolean more) {
+  public ImmutableList<String> faults(Manifest manifest) {
     ImmutableMap<String, String> excused = excused(manifest, source);
     ImmutableList.Builder<String> faults = ImmutableList.builder();
     for (String row : Sets.difference(Sets.newTreeSet(missing()), excused.keySet())) {
       faults.add(row + " is in none of the " + source + ", and the manifest does not say why");
     }
-    Set<String> found = more ? Set.of() : Sets.difference(excused.keySet(), Set.copyOf(missing()));
+    Set<String> found = Sets.difference(excused.keySet(), Set.copyOf(missing()));
     for (String row : ImmutableSortedSet.copyOf(found)) {
       faults.add(row + " is said to be in none of the " + source + ", and it is in some");
     }

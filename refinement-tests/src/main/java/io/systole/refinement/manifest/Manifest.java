@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param folder of the protocol
  * @param machine the module that has the machine's guards
  * @param uses the other protocols whose modules its own modules use
- * @param graphs the models whose graphs the code's are compared with in this build, and how many
- *     labelled edges each has
+ * @param graphs the models whose graphs the code's are compared with, and how many labelled edges
+ *     each has
  * @param unreached what no edge of these graphs takes, with the reason
  * @param untraced what no trace has, with the reason
  * @param models all of them
@@ -89,7 +89,6 @@ public record Manifest(
         fields.size("edges"),
         Math.toIntExact(fields.size("depth")),
         Math.toIntExact(fields.number("seconds")),
-        fields.has("nightly"),
         fields.names("ends"),
         fields.names("settles"));
   }

@@ -14,7 +14,6 @@ import com.google.common.collect.ImmutableList;
  * @param depth the most states on a shortest path; of a model that is violated, the states of the
  *     behaviour that TLC shows
  * @param seconds that it may take on an idle machine; {@code ci/models} reports a longer run
- * @param nightly whether it is too large for every build
  * @param ends operators whose values are sets: what is in one leaves it in the end
  * @param settles operators whose values are true from some time on
  */
@@ -27,7 +26,6 @@ public record Model(
     long edges,
     int depth,
     int seconds,
-    boolean nightly,
     ImmutableList<String> ends,
     ImmutableList<String> settles) {
 
@@ -55,7 +53,6 @@ public record Model(
         edges,
         depth,
         seconds,
-        nightly,
         keep(ends, operator),
         keep(settles, operator));
   }

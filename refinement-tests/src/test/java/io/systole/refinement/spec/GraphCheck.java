@@ -81,10 +81,7 @@ public final class GraphCheck implements Check.Graphs {
       tests.add(DynamicTest.dynamicTest(model.model().name(), () -> check.same(model)));
     }
     // Coverage counts only if all graphs are compared.
-    boolean counted =
-        models.size() == check.manifest.graphs().size()
-            && !check.manifest.graphs().containsValue(Model.UNKNOWN);
-    if (counted && Specs.wantsAll() && KEPT.isEmpty()) {
+    if (Specs.wantsAll() && KEPT.isEmpty()) {
       tests.add(DynamicTest.dynamicTest("coverage", check::coverage));
       for (Check guard : Specs.checks(check.manifest, Check.OfGuard.class)) {
         tests.add(DynamicTest.dynamicTest(guard.name(), () -> StoredResults.of(guard, check)));

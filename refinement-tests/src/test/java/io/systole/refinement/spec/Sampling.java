@@ -29,14 +29,12 @@ public final class Sampling {
   }
 
   /**
-   * How many of {@code count} random runs are made at least. A nightly build and a mutation test
-   * make all.
+   * How many of {@code count} random runs are made at least. A mutation test makes all.
    *
    * @param property that sets the count; if it is given, all runs are made
    */
   public static int atLeast(int count, String property) {
-    boolean all =
-        ALL || Specs.NIGHTLY || !GraphCheck.KEPT.isEmpty() || System.getProperty(property) != null;
+    boolean all = ALL || !GraphCheck.KEPT.isEmpty() || System.getProperty(property) != null;
     return all ? count : Math.ceilDiv(count, SHARE);
   }
 

@@ -31,22 +31,8 @@ public final class Specs {
 
   public static final Path FOLDER = Path.of("..", "spec");
 
-  /** Whether what is too large for every build is checked as well. */
-  static final boolean NIGHTLY = Boolean.getBoolean("systole.nightly");
-
   /** {@code -Dsystole.mutant=TEXT} tries only the mutants whose names have the text. */
   static final String MUTANT = System.getProperty("systole.mutant", "");
-
-  /** {@code -Dsystole.mutants=N} and {@code -Dsystole.guards=N} try more per protocol. */
-  private static final Checks CHECKS =
-      NIGHTLY
-          ? Checks.NIGHTLY
-          : new Checks(
-              false,
-              Integer.getInteger(
-                  "systole.mutants",
-                  MUTANT.isEmpty() ? Checks.STORED.mutants() : Integer.MAX_VALUE),
-              Integer.getInteger("systole.guards", Checks.STORED.guards()));
 
   private static final Path REPORTS = Path.of("target", "coverage");
 
@@ -62,7 +48,7 @@ public final class Specs {
   /** The checks of one kind that this run has. */
   static <C extends Check> List<C> checks(Manifest manifest, Class<C> kind) {
     try {
-      return CHECKS.of(manifest).stream()
+      return Checks.of(manifest).stream()
           .filter(kind::isInstance)
           .filter(check -> check.models().stream().map(Model::name).allMatch(Specs::wants))
           .map(kind::cast)
@@ -99,7 +85,7 @@ public final class Specs {
       return;
     }
     new CoverageReport(REPORTS, FOLDER).add(coverage);
-    assertEquals(ImmutableList.of(), coverage.faults(manifest, NIGHTLY), manifest::protocol);
+    assertEquals(ImmutableList.of(), coverage.faults(manifest), manifest::protocol);
   }
 
   /** The same for steps of traces that are as the specification has them. */

@@ -9,7 +9,6 @@ import io.systole.conformance.tlc.TlcException;
 import io.systole.refinement.checked.Check;
 import io.systole.refinement.checked.CheckFailedException;
 import io.systole.refinement.checked.CheckedFile;
-import io.systole.refinement.checked.Checks;
 import io.systole.refinement.checked.Result;
 import io.systole.refinement.manifest.Manifest;
 import java.io.IOException;
@@ -21,8 +20,7 @@ import java.util.function.Supplier;
 final class StoredResults {
 
   /** Whether TLC runs every check. It does so for a single model or mutant, too. */
-  static final boolean UNUSED =
-      Sampling.ALL || Specs.NIGHTLY || !Specs.wantsAll() || !Specs.MUTANT.isEmpty();
+  static final boolean UNUSED = Sampling.ALL || !Specs.wantsAll() || !Specs.MUTANT.isEmpty();
 
   private static final Supplier<ImmutableMap<String, String>> REPEATED =
       Suppliers.memoize(StoredResults::select);
@@ -37,7 +35,7 @@ final class StoredResults {
   static Result of(Check check, Check.Graphs graphs)
       throws IOException, TlcException, CheckFailedException {
     Optional<Result> stored = CheckedFile.read(check.manifest()).result(check);
-    if (!UNUSED && isStored(check)) {
+    if (!UNUSED) {
       Result result = stored.orElseThrow(() -> new AssertionError(stale(check)));
       // A test of changed code needs no repetition: the specification is the same.
       if (!GraphCheck.KEPT.isEmpty() || !repeated().containsKey(Repetitions.id(check))) {
@@ -66,10 +64,6 @@ final class StoredResults {
         + Repetitions.id(check)
         + ": delete its line in checked.json, and run ci/models "
         + check.manifest().protocol();
-  }
-
-  private static boolean isStored(Check check) throws IOException {
-    return Checks.STORED.of(check.manifest()).contains(check);
   }
 
   private static ImmutableMap<String, String> select() {

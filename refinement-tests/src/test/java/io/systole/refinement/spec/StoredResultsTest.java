@@ -1,6 +1,7 @@
 package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
@@ -27,7 +28,7 @@ class StoredResultsTest {
     int count = 0;
     for (Manifest manifest : Manifest.all(Specs.FOLDER)) {
       CheckedFile file = CheckedFile.read(manifest);
-      List<Check> checks = Checks.STORED.of(manifest);
+      List<Check> checks = Checks.of(manifest);
       for (Check check : checks) {
         assertTrue(file.result(check).isPresent(), () -> StoredResults.stale(check));
       }
@@ -67,7 +68,7 @@ class StoredResultsTest {
   }
 
   @Test
-  void aChangedModuleRepeatsTheChecksThatUseIt() throws IOException {
+  void aChangedModuleRepeatsTheModelsThatUseIt() throws IOException {
     Manifest election = Specs.manifest("election");
     ImmutableMap<String, String> reasons =
         Repetitions.select(
@@ -75,8 +76,21 @@ class StoredResultsTest {
             Set.of(Specs.FOLDER.resolve("lib/Bus.tla")));
 
     assertEquals(
-        Set.copyOf(Checks.STORED.of(election).stream().map(Repetitions::id).toList()),
+        Checks.of(election).stream()
+            .filter(check -> check instanceof Check.OfModel || check instanceof Check.OfGraph)
+            .map(Repetitions::id)
+            .collect(ImmutableSet.toImmutableSet()),
         Maps.filterValues(reasons, Repetitions.CHANGED::equals).keySet());
+  }
+
+  @Test
+  void aLargeModelIsNotRepeated() throws IOException {
+    ImmutableMap<String, String> reasons =
+        Repetitions.select(
+            List.of(Specs.manifest("cib")), Set.of(Specs.FOLDER.resolve("cib/CibNode.tla")));
+
+    assertTrue(reasons.containsKey("cib, graph MCCibRefused"));
+    assertFalse(reasons.containsKey("cib, model CibPartitionCrash"));
   }
 
   @Test
