@@ -62,6 +62,9 @@ final class Fork implements AutoCloseable {
     command.add("-Xmx" + order.heapMegabytes() + "m");
     command.add("-Xss16m");
     command.add("-XX:TieredStopAtLevel=" + (order.brief() ? 1 : 4));
+    // With little inlining the optimising compiler needs a quarter of its time.
+    command.addAll(
+        List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=500", "-XX:MaxInlineLevel=6"));
     command.add("-Djava.io.tmpdir=" + temporary);
     command.add(
         "-DTLA-Library="
@@ -110,7 +113,7 @@ final class Fork implements AutoCloseable {
   private static String classPath() {
     Set<String> places = new LinkedHashSet<>();
     for (Class<?> type :
-        ImmutableSet.of(Tla.class, tlc2.TLC.class, ImmutableList.class, NullMarked.class)) {
+        ImmutableSet.of(tlc2.TLC.class, Tla.class, ImmutableList.class, NullMarked.class)) {
       try {
         places.add(
             Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
