@@ -77,7 +77,7 @@ lab_deploy() {
   printf '#!/bin/sh\n. %s/stack.env\nexport JAVA_HOME SYSTOLE_CONFIG=%s\nexec %s/systole/bin/${0##*/} "$@"\n' \
     "$lab_stack" /var/lib/pacemaker/systole.xml "$lab_stack" >"$lab_stack/field/systole"
   chmod +x "$lab_stack/field/systole"
-  for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node crm_attribute attrd_updater; do
+  for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node crm_attribute crm_failcount attrd_updater; do
     ln -s systole "$lab_stack/field/$name"
   done
   env -u SYSTOLE_ARCHIVE "$lab_stack/systole/bin/systole-archive" --if-missing ||
