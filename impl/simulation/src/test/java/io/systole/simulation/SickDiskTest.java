@@ -12,7 +12,8 @@ import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.controller.DcState;
+import io.systole.protocol.nodes.Office;
+import io.systole.protocol.planning.PlanStage;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,7 @@ class SickDiskTest {
     run.runFor(Duration.ofSeconds(2));
 
     assertEquals(1, run.chaos().client().acknowledged());
-    assertEquals(DcState.Stage.IDLE, coordination(run.node(dc.value())).orElseThrow().stage());
+    assertEquals(PlanStage.IDLE, stage(run.node(dc.value())));
   }
 
   @ParameterizedTest
@@ -80,7 +81,7 @@ class SickDiskTest {
     run.runFor(Duration.ofSeconds(40));
     assertTrue(replica(run.node("n1")).proposals().isEmpty(), "the client waits");
     assertEquals(0, run.chaos().client().acknowledged());
-    assertEquals(DcState.Stage.IDLE, coordination(run.node(dc(run).value())).orElseThrow().stage());
+    assertEquals(PlanStage.IDLE, stage(run.node(dc(run).value())));
 
     sick.disk().fill(false);
     sick.slowDisk(Duration.ZERO);
@@ -141,13 +142,17 @@ class SickDiskTest {
     return node.state(Role.CIB, CibState.class).orElseThrow();
   }
 
-  private static Optional<DcState> coordination(SimNode node) {
+  private static Optional<Office> coordination(SimNode node) {
     return node.state(Role.CONTROLLER, ControllerState.class).flatMap(ControllerState::dc);
+  }
+
+  private static PlanStage stage(SimNode node) {
+    return node.state(Role.CONTROLLER, ControllerState.class).orElseThrow().planner().stage();
   }
 
   private static NodeName dc(Simulation run) {
     return run.nodes().values().stream()
-        .filter(node -> coordination(node).filter(DcState::quorate).isPresent())
+        .filter(node -> coordination(node).filter(Office::quorate).isPresent())
         .findFirst()
         .orElseThrow()
         .name();

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.controller.Votes;
+import io.systole.protocol.leadership.Votes;
 import java.util.Objects;
 import java.util.Optional;
 

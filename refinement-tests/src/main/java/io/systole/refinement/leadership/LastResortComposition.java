@@ -12,7 +12,8 @@ import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
-import io.systole.protocol.controller.LastResort;
+import io.systole.protocol.nodes.FencingPolicy;
+import io.systole.protocol.nodes.LastResort;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import java.util.Map;
@@ -70,7 +71,10 @@ public final class LastResortComposition implements Composition<LastResortCompos
     }
     LastResort rule =
         new LastResort(
-            world.members, voters, !world.settings.contains("no-quorum"), options(world.settings));
+            world.members,
+            voters,
+            !world.settings.contains("no-quorum"),
+            FencingPolicy.of(options(world.settings)));
     if (!rule.silent().isEmpty()) {
       boolean declines = rule.objection().isPresent();
       Set<NodeName> left = declines ? world.members : Sets.difference(world.members, rule.silent());

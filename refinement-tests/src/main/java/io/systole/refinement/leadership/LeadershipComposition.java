@@ -10,7 +10,7 @@ import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.controller.NodeTracker;
+import io.systole.protocol.nodes.NodeTracker;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.leadership.LeadershipWorld.Controller;
 import io.systole.refinement.leadership.LeadershipWorld.Copy;

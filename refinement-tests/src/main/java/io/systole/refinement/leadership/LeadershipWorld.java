@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.controller.NodeTracker;
+import io.systole.protocol.nodes.NodeTracker;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;

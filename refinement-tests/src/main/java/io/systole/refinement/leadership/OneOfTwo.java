@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.lineage.Basis;
 import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.controller.Part;
+import io.systole.protocol.leadership.Part;
 import java.util.Optional;
 
 /** The rule of the code for one quorate node of two, with default options. */

@@ -17,9 +17,7 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerMessage;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.controller.DcState;
-import io.systole.protocol.controller.Service;
-import io.systole.protocol.join.MemberPhase;
+import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
@@ -61,7 +59,7 @@ final class ControllerDecisions implements Trace {
     } else if (step.pre() instanceof ControllerState pre) {
 
       ControllerState post = (ControllerState) step.post();
-      if (!post.orders().left()) {
+      if (!post.participation().left()) {
         event(pre, (ControllerEvent) step.event(), post)
             .ifPresent(event ->
                 decisions.add(
@@ -102,7 +100,7 @@ final class ControllerDecisions implements Trace {
           case ControllerEvent.OperationCancelled over -> over(over.key());
           case ControllerEvent.ResourceForgotten over -> over(over.key());
           case ControllerEvent.CibChanged changed when pre.dc().isPresent() -> {
-            Set<Tla.Function> known = results(pre.daemons().cib()).collect(Collectors.toSet());
+            Set<Tla.Function> known = results(pre.status().cib()).collect(Collectors.toSet());
             yield record(
                 "type", Tla.of("ResultsSeen"),
                 "results",
@@ -130,10 +128,10 @@ final class ControllerDecisions implements Trace {
   /** Those of the members; none while the counts are not known. */
   private static Tla failures(ControllerState dc) {
     Set<NodeName> members =
-        dc.daemons().attributes().isEmpty() ? Set.of() : dc.dc().orElseThrow().members();
+        dc.status().attributes().isEmpty() ? Set.of() : dc.dc().orElseThrow().members();
     return Tla.set(
         members.stream()
-            .flatMap(node -> dc.daemons().cib().nodeState(node).stream())
+            .flatMap(node -> dc.status().cib().nodeState(node).stream())
             .flatMap(node -> results(node.attribute("uname", ""), node))
             .filter(result -> result.get("entry").toString().contains("_last_failure_0"))
             .toList());
@@ -180,7 +178,7 @@ final class ControllerDecisions implements Trace {
   private static Tla state(ControllerState state) {
     Map<Tla, Tla> counted = new TreeMap<>();
     state
-        .daemons()
+        .status()
         .attributes()
         .orElse(ImmutableSortedMap.of())
         .forEach((of, values) ->
@@ -189,13 +187,12 @@ final class ControllerDecisions implements Trace {
                 counted.put(Tla.of(of + " " + name), date(value));
               }
             }));
-    Optional<Epoch> confirmed =
-        state.join().offer().filter(_ -> state.join().phase() == MemberPhase.CONFIRMED);
+    Optional<Epoch> confirmed = state.join().confirmed();
     return Tla.record(
         "orders", orders(state),
         "seen", NAMES.epoch(state.seen()),
         "confirmed", Tla.tuple(confirmed.stream().map(NAMES::epoch).toList()),
-        "executor", Tla.of(state.daemons().has(Service.EXECUTOR)),
+        "executor", Tla.of(state.participation().has(Service.EXECUTOR)),
         "settled", Tla.of(isSettled(state)),
         "awaited", Tla.set(awaited(state).map(ControllerDecisions::key).toList()),
         "counted", Tla.function(counted));
@@ -203,8 +200,7 @@ final class ControllerDecisions implements Trace {
 
   /** A notification leaves no result in the history. */
   private static Stream<TransitionKey> awaited(ControllerState state) {
-    return state.dc().stream()
-        .flatMap(dc -> dc.ledger().underWay().stream())
+    return state.ledger().underWay().stream()
         .filter(intent -> !intent.call().is("notify"))
         .map(Intent::key);
   }
@@ -256,7 +252,7 @@ final class ControllerDecisions implements Trace {
   }
 
   private static boolean isSettled(ControllerState state) {
-    return state.dc().filter(dc -> dc.stage() != DcState.Stage.SETTLING).isPresent();
+    return state.planner().isSettled();
   }
 
   private static Tla key(TransitionKey key) {

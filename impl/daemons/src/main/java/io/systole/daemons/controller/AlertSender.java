@@ -11,7 +11,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.controller.NodeList;
+import io.systole.protocol.leadership.NodeList;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;

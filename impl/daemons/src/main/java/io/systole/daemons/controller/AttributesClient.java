@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -6,7 +6,6 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.controller.DcState;
 import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.transition.ActionStatus;
 import io.systole.xml.Element;
@@ -34,7 +33,7 @@ final class ControllerMessages {
             .attribute("quorate", Boolean.toString(view.filter(View::quorate).isPresent()))
             .attribute("election", word(state.election().phase()))
             .attribute("phase", word(state.join().phase()))
-            .attribute("stage", state.dc().map(c -> word(c.stage())));
+            .attribute("stage", state.dc().map(_ -> word(state.planner().stage())));
     EpochCodec.write(state.seen(), "epoch", "coordinator", told);
     view.ifPresent(known -> known.nodes().forEach(node -> told.child(node(state, known, node))));
     transition(state).ifPresent(told::child);
@@ -76,7 +75,7 @@ final class ControllerMessages {
                 .attribute("failed", run.count(ActionStatus.FAILED))
                 .attribute("ending", run.end().map(ControllerMessages::word))
                 .attribute("reason", run.reason())
-                .attribute("wanted", state.dc().map(DcState::wanted).orElse(""))
+                .attribute("wanted", state.planner().demand().reason())
                 .build());
   }
 

@@ -24,8 +24,8 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerInvariants;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.controller.NodeList;
 import io.systole.protocol.controller.Timer;
+import io.systole.protocol.leadership.NodeList;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -149,7 +149,7 @@ final class ControllerShell implements AutoCloseable {
       case "ask-nodes" -> groups.ask(request);
       case "leave" -> {
         leaving.add(request);
-        if (machine.state().orders().left()) {
+        if (machine.state().participation().left()) {
           left();
         } else {
           handle(
@@ -231,7 +231,7 @@ final class ControllerShell implements AutoCloseable {
         left();
       }
       case ControllerEffect.ProposeEdits propose -> {
-        startState.beforeProposal(machine.state().daemons().cib());
+        startState.beforeProposal(machine.state().status().cib());
         services.cib().propose(propose);
       }
       case ControllerEffect.SynchroniseCib synchronise -> services.cib().synchronise(synchronise);

@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.Locale;
 import java.util.Optional;

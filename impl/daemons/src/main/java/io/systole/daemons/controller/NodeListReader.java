@@ -7,7 +7,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.NodeList;
+import io.systole.protocol.leadership.NodeList;
 import java.util.TreeMap;
 
 /** Passes each change of the list of nodes to the controller. */

@@ -4,8 +4,8 @@ import com.google.common.primitives.Ints;
 import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.HostSettings;
-import io.systole.protocol.controller.NodePlaces;
 import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.status.NodePlaces;
 import java.util.Optional;
 
 /** Reads {@code PCMK_node_action_limit} (Pacemaker Explained, "Host-Local Configuration"). */

@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.StartState;
 import io.systole.kernel.NodeName;
 import io.systole.node.HostSettings;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

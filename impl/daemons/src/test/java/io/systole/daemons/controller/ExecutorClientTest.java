@@ -7,7 +7,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.cib.Cib;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;

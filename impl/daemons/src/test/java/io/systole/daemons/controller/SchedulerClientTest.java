@@ -7,7 +7,7 @@ import io.systole.cib.PatchCodec;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.controller.Service;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

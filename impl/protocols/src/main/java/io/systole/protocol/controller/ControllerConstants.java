@@ -3,7 +3,9 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.status.NodePlaces;
 import io.systole.protocol.watchdog.EngineTimes;
 import java.time.Duration;
 
@@ -76,23 +78,5 @@ public record ControllerConstants(
   public ControllerConstants(
       NodeName self, ImmutableSortedMap<NodeName, String> nodes, String uuid) {
     this(self, nodes, uuid, Duration.ZERO);
-  }
-
-  ControllerConstants with(NodeList list) {
-    return new ControllerConstants(
-        self,
-        list.nodes(),
-        uuid,
-        watchdogTimeout,
-        list.watchdogResetTime(),
-        facts,
-        list.minorityQuorum(),
-        places,
-        startTimeout);
-  }
-
-  /** Whether a node that leaves in order hands its vote over. */
-  boolean handsOver() {
-    return minorityQuorum || nodes.size() == 2;
   }
 }

@@ -7,6 +7,8 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 import io.systole.kernel.ViewId;
+import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;

@@ -10,12 +10,25 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.join.HeldCib;
+import io.systole.protocol.leadership.NodeList;
+import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.status.ReplicaNotices;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The inputs of a node's controller. */
 public sealed interface ControllerEvent {
+
+  /** An event from this node's CIB manager. */
+  sealed interface OfCib extends ControllerEvent {}
+
+  /** An event from this node's executor. */
+  sealed interface OfExecutor extends ControllerEvent {}
+
+  /** An event from this node's fencer. */
+  sealed interface OfFencer extends ControllerEvent {}
 
   // From the engine.
 
@@ -46,7 +59,7 @@ public sealed interface ControllerEvent {
    *
    * @param nowSeconds the time, since 1970, for rules in the CIB that depend on it
    */
-  record CibChanged(Cib cib, long nowSeconds) implements ControllerEvent {}
+  record CibChanged(Cib cib, long nowSeconds) implements OfCib {}
 
   /**
    * This node's CIB manager reports the state of its CIB.
@@ -56,18 +69,18 @@ public sealed interface ControllerEvent {
    */
   record CibStateChanged(
       HeldCib held, Epoch seen, boolean synchronised, Optional<Survivors> survivors)
-      implements ControllerEvent {}
+      implements OfCib {}
 
   /** All replicas now have the CIB that was chosen under {@code epoch}. */
-  record CibSynchronised(Epoch epoch) implements ControllerEvent {}
+  record CibSynchronised(Epoch epoch) implements OfCib {}
 
-  record CibSynchroniseFailed(Epoch epoch, String reason) implements ControllerEvent {}
+  record CibSynchroniseFailed(Epoch epoch, String reason) implements OfCib {}
 
   /** This node's replica does not take part in a round, since it has done so before. */
-  record CibRoundRefused(Epoch epoch) implements ControllerEvent {}
+  record CibRoundRefused(Epoch epoch) implements OfCib {}
 
   /** This node's replica can't store the CIB; without a fault, it stores the CIB again. */
-  record DiskChanged(Optional<String> fault) implements ControllerEvent {}
+  record DiskChanged(Optional<String> fault) implements OfCib {}
 
   /** The engine's list of nodes was read anew. */
   record NodesListed(NodeList list) implements ControllerEvent {}
@@ -83,21 +96,21 @@ public sealed interface ControllerEvent {
    *
    * @param cib the configuration as it would be after them; empty if none waits
    */
-  record ChangesHeld(Optional<Cib> cib) implements ControllerEvent {}
+  record ChangesHeld(Optional<Cib> cib) implements OfCib {}
 
   /**
    * The edits of {@link ControllerEffect.ProposeEdits} with this number are in the CIB.
    *
    * @param version of the CIB that has them
    */
-  record EditsAccepted(long number, CibVersion version) implements ControllerEvent {}
+  record EditsAccepted(long number, CibVersion version) implements OfCib {}
 
   /**
    * The edits of {@link ControllerEffect.ProposeEdits} with this number are not in the CIB.
    *
    * @param again whether the same edits may be accepted later, as when replicas are not in step
    */
-  record EditsRefused(long number, boolean again, String reason) implements ControllerEvent {}
+  record EditsRefused(long number, boolean again, String reason) implements OfCib {}
 
   /**
    * The scheduler answered {@link ControllerEffect.AskScheduler} with this number.
@@ -115,26 +128,26 @@ public sealed interface ControllerEvent {
    * @param rc the exit status
    * @param result an {@code <lrm_resource>} around the entries for the CIB; none for a notification
    */
-  record Executed(TransitionKey key, int rc, Element result) implements ControllerEvent {}
+  record Executed(TransitionKey key, int rc, Element result) implements OfExecutor {}
 
   /** The executor did not take an order. */
-  record ExecuteRefused(TransitionKey key, String reason) implements ControllerEvent {}
+  record ExecuteRefused(TransitionKey key, String reason) implements OfExecutor {}
 
   /** The executor does not have an order, and takes none of that transition any more. */
-  record OrderOutdated(TransitionKey key) implements ControllerEvent {}
+  record OrderOutdated(TransitionKey key) implements OfExecutor {}
 
   /** The executor no longer repeats the operation that the order was about. */
-  record OperationCancelled(TransitionKey key) implements ControllerEvent {}
+  record OperationCancelled(TransitionKey key) implements OfExecutor {}
 
   /** The executor has forgotten the resource that the order was about. */
-  record ResourceForgotten(TransitionKey key, String resource) implements ControllerEvent {}
+  record ResourceForgotten(TransitionKey key, String resource) implements OfExecutor {}
 
   /**
    * All that this node's executor knows, with what is under way as pending.
    *
    * @param history {@code <lrm_resources>}
    */
-  record HistoryTold(Element history) implements ControllerEvent {}
+  record HistoryTold(Element history) implements OfExecutor {}
 
   /**
    * The answer to {@link ControllerEffect.Fence}.
@@ -148,7 +161,7 @@ public sealed interface ControllerEvent {
       boolean succeeded,
       String reason,
       long nowSeconds)
-      implements ControllerEvent {
+      implements OfFencer {
 
     /** An end whose time does not matter. */
     public FenceEnded(
@@ -165,7 +178,7 @@ public sealed interface ControllerEvent {
    */
   record FencingHeard(
       NodeName target, String action, boolean succeeded, Optional<Epoch> asOf, boolean own)
-      implements ControllerEvent {
+      implements OfFencer {
 
     /** A fencing that may be this controller's own. */
     public FencingHeard(NodeName target, String action, boolean succeeded, Optional<Epoch> asOf) {
@@ -179,8 +192,7 @@ public sealed interface ControllerEvent {
    * @param ago how long ago each fencing has succeeded that the cluster had asked for, not an
    *     administrator
    */
-  record FencingsRemembered(NodeName target, ImmutableList<Duration> ago)
-      implements ControllerEvent {}
+  record FencingsRemembered(NodeName target, ImmutableList<Duration> ago) implements OfFencer {}
 
   /** A node attribute has a new value, or none. */
   record AttributeChanged(NodeName node, String name, Optional<String> value)
@@ -200,11 +212,11 @@ public sealed interface ControllerEvent {
   record LeaveRequested(long nowSeconds) implements ControllerEvent {}
 
   /** The fencer has not begun a {@link ControllerEffect.FenceEarly}. */
-  record EarlyFencingDeclined(Epoch epoch, NodeName target) implements ControllerEvent {}
+  record EarlyFencingDeclined(Epoch epoch, NodeName target) implements OfFencer {}
 
   /** An administrator has confirmed that the node is off. Its {@link FencingHeard} follows. */
-  record ConfirmedOff(NodeName node) implements ControllerEvent {}
+  record ConfirmedOff(NodeName node) implements OfFencer {}
 
   /** This node's replica has other notices for the status. */
-  record NoticesChanged(ReplicaNotices notices) implements ControllerEvent {}
+  record NoticesChanged(ReplicaNotices notices) implements OfCib {}
 }

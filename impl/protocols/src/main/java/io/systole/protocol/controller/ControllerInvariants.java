@@ -8,9 +8,10 @@ import io.systole.protocol.election.ElectionInvariants;
 import io.systole.protocol.join.JoinInvariants;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinState;
+import io.systole.protocol.nodes.Office;
 import io.systole.protocol.operations.LedgerInvariants;
+import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.transition.TransitionInvariants;
-import java.util.function.Predicate;
 
 /** The invariants of a controller. */
 public final class ControllerInvariants {
@@ -29,34 +30,29 @@ public final class ControllerInvariants {
             ControllerState::transition,
             t -> TransitionInvariants.ALL.broken(t).isEmpty()),
         invariant("OneEpoch", s -> s.election().seen().equals(s.join().seen())),
-        invariant("CoordinatesItsCompleteRound", ofDc((s, dc) -> coordinatesRound(s, dc))),
-        invariant("OnlyCoordinatorRuns", s -> s.transition().run().isEmpty() || s.dc().isPresent()),
+        invariant(
+            "CoordinatesItsCompleteRound",
+            s ->
+                s.dc().isEmpty()
+                    || s.dc()
+                        .map(Office::epoch)
+                        .equals(s.join().completed().map(JoinRound::epoch))),
+        invariant(
+            "OnlyCoordinatorPlans",
+            s -> s.dc().isEmpty() == (s.planner().stage() == PlanStage.OFF)),
+        invariant("OnlyCoordinatorHasLedger", s -> s.dc().isPresent() || !s.ledger().open()),
         invariant(
             "RunningMeansTransition",
-            ofDc((s, dc) ->
-                (dc.stage() == DcState.Stage.RUNNING) == s.transition().run().isPresent())),
-        invariant("Ledger", ofDc((s, dc) -> LedgerInvariants.ALL.broken(dc.ledger()).isEmpty())),
+            s -> s.planner().isRunning() == s.transition().run().isPresent()),
+        invariant("Ledger", ControllerState::ledger, l -> LedgerInvariants.ALL.broken(l).isEmpty()),
         invariant(
             "UnsentOrdersAreOfTransition",
-            ofDc((s, dc) ->
-                dc.stage() == DcState.Stage.RUNNING
-                    || (dc.ledger().waiting().isEmpty()
-                        && dc.ledger().writes().unsent().isEmpty()))),
+            s ->
+                s.planner().isRunning()
+                    || (s.ledger().waiting().isEmpty() && s.ledger().writes().unsent().isEmpty())),
         invariant(
             "OrdersAreForThisNode",
             ControllerState::orders,
             orders -> orders.outstanding().values().stream().allMatch(o -> o.to().equals(self))));
-  }
-
-  private interface OfDc {
-    boolean holds(ControllerState state, DcState dc);
-  }
-
-  private static Predicate<ControllerState> ofDc(OfDc condition) {
-    return state -> state.dc().stream().allMatch(dc -> condition.holds(state, dc));
-  }
-
-  private static boolean coordinatesRound(ControllerState state, DcState dc) {
-    return state.join().completed().map(JoinRound::epoch).filter(dc.epoch()::equals).isPresent();
   }
 }

@@ -6,6 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.election.Vote;
 import io.systole.protocol.join.JoinMessage;
+import io.systole.protocol.leadership.VoteReport;
 import io.systole.xml.Element;
 import java.util.Optional;
 

@@ -1,5 +1,9 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.nodes.Service;
+
 /**
  * A timer of the controller. Equal values name the same timer: to start one again replaces it, and
  * one that was cancelled or replaced does not fire any more.
@@ -64,6 +68,30 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
 
   public static Timer of(Kind kind) {
     return new Timer(kind, "");
+  }
+
+  static Timer of(Kind kind, NodeName node) {
+    return new Timer(kind, node.value());
+  }
+
+  static Timer of(Kind kind, TransitionKey key) {
+    return new Timer(kind, key.toString());
+  }
+
+  static Timer of(Service daemon) {
+    return new Timer(Kind.DAEMON_LIMIT, daemon.name());
+  }
+
+  NodeName node() {
+    return new NodeName(subject);
+  }
+
+  TransitionKey key() {
+    return TransitionKey.parse(subject).orElseThrow();
+  }
+
+  Service daemon() {
+    return Service.valueOf(subject);
   }
 
   @Override

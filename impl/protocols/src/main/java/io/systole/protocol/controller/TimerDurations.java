@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
+import io.systole.protocol.status.ResultGathering;
 import java.time.Duration;
 
 /** How long each timer runs, by the cluster's options. */
@@ -27,6 +28,9 @@ final class TimerDurations {
   /** The shortest time after which an executor is asked about an operation. */
   static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
 
+  /** An operation that ends sooner costs no change of the CIB. */
+  static final Duration BEFORE_PENDING_ENTRY = Duration.ofMillis(200);
+
   private static final Duration LAST_CALL = Duration.ofSeconds(5);
   private static final Duration DISK_GRACE = Duration.ofSeconds(20);
 
@@ -45,7 +49,7 @@ final class TimerDurations {
       case JOIN_RETRY -> Duration.ofSeconds(1);
       case FENCING -> TransitionGraph.FENCING_PATIENCE;
       case OPERATION -> LEAST_DEADLINE;
-      case PENDING_ENTRY -> PendingEntries.AFTER;
+      case PENDING_ENTRY -> BEFORE_PENDING_ENTRY;
       case TRANSITION_DELAY -> options.duration(ClusterOption.TRANSITION_DELAY);
       case RETURN_HOLD -> Duration.ofSeconds(5);
       case RETURN_LIMIT -> options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT);
@@ -70,6 +74,11 @@ final class TimerDurations {
    */
   static Duration forDaemon(Duration startTimeout) {
     return Comparators.max(DAEMON_LIMIT, startTimeout.dividedBy(6));
+  }
+
+  /** A question to the executor takes a round, so it has a least distance. */
+  static Duration forOperation(Duration timeout, Duration clusterDelay) {
+    return Comparators.max(timeout.plus(clusterDelay), LEAST_DEADLINE);
   }
 
   /** A controller that does not answer has no more time than one that is missing. */

@@ -2,6 +2,8 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.leadership.VoteReport;
+import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
 import io.systole.xml.RequiredAttributes;
 import java.util.TreeMap;

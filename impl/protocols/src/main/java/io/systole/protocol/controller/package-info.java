@@ -1,4 +1,4 @@
-/** All that the controller of a node decides, composed of election, join and transition. */
+/** Routes the events of a node's controller to its machines, and their effects to each other. */
 @NullMarked
 package io.systole.protocol.controller;
 

@@ -42,6 +42,28 @@ public record JoinState(
     return round.filter(r -> r.stage() == JoinStage.COMPLETE);
   }
 
+  /** The round that this node has confirmed. */
+  public Optional<Epoch> confirmed() {
+    return offer.filter(_ -> phase == MemberPhase.CONFIRMED);
+  }
+
+  /** Whether the DC has acknowledged this node in this round, and their view has quorum. */
+  public boolean isAcknowledgedWithQuorum(Epoch epoch) {
+    return phase == MemberPhase.ACKNOWLEDGED
+        && offer.equals(Optional.of(epoch))
+        && view.filter(View::quorate).isPresent();
+  }
+
+  /** The complete round that has left the sender behind, if the message is its late answer. */
+  public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
+    return completed()
+        .filter(complete -> complete.phase(sender) == JoinPhase.NONE)
+        .map(JoinRound::epoch)
+        .filter(epoch ->
+            (message instanceof JoinMessage.JoinRequest request && request.epoch().equals(epoch))
+                || message.equals(new JoinMessage.JoinConfirm(epoch)));
+  }
+
   JoinState inView(View newView) {
     return new JoinState(
         seen,

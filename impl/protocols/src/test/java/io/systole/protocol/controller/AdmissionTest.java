@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.NodeState;
 import io.systole.kernel.Epoch;
+import io.systole.protocol.nodes.Admission;
+import io.systole.protocol.nodes.Service;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +82,7 @@ class AdmissionTest {
     cluster.formView();
     assertEquals(node(3), cluster.dc().name);
     end(request, true);
-    assertFalse(cluster.at(1).state().nodes().isFenced(node(2)));
+    assertFalse(cluster.at(1).state().nodes().tracker().isFenced(node(2)));
   }
 
   @Test

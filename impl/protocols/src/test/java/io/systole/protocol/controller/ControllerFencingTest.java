@@ -20,6 +20,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.protocol.nodes.NodesRefusal;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class ControllerFencingTest {
             .happen(
                 new ControllerEvent.FencingHeard(
                     node(2), "off", true, Optional.of(new Epoch(0, node(3)))));
-    assertEquals(Optional.of(ControllerRefusal.STALE_FENCING), refusal);
+    assertEquals(Optional.of(NodesRefusal.STALE_FENCING), refusal);
     assertEquals("member", state(cluster.cib.root(), 2, "expected"));
     cluster.happen(
         1,
@@ -115,8 +116,8 @@ class ControllerFencingTest {
     var late = new ControllerEvent.FenceEnded(new Epoch(2, node(1)), node(2), "off", true, "");
     // The first such result is noted for the node's admission, so that step is no refusal.
     cluster.happen(1, late);
-    assertEquals(Optional.of(ControllerRefusal.STALE_FENCING), cluster.at(1).happen(late));
-    assertFalse(cluster.at(1).state().nodes().isFenced(node(2)));
+    assertEquals(Optional.of(ControllerRefusal.NOTHING_TO_DO), cluster.at(1).happen(late));
+    assertFalse(cluster.at(1).state().nodes().tracker().isFenced(node(2)));
     assertEquals("member", state(cluster.cib.root(), 2, "expected"));
   }
 
@@ -212,7 +213,7 @@ class ControllerFencingTest {
     TestCluster cluster = running();
     NodeName spare = new NodeName("spare");
     cluster.happen(1, new ControllerEvent.FencingHeard(spare, "off", true, Optional.empty()));
-    assertTrue(cluster.at(1).state().nodes().isFenced(spare));
+    assertTrue(cluster.at(1).state().nodes().tracker().isFenced(spare));
     cluster.formView();
     cluster.run();
     assertEquals(Optional.empty(), cluster.cib.nodeState(spare));
@@ -233,7 +234,7 @@ class ControllerFencingTest {
     return cluster
         .at(1)
         .state()
-        .daemons()
+        .status()
         .attributes()
         .orElseThrow()
         .getOrDefault(node(node), ImmutableSortedMap.of());

@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
@@ -16,6 +17,8 @@ import io.systole.protocol.election.Round;
 import io.systole.protocol.election.Vote;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinMessage;
+import io.systole.protocol.leadership.VoteReport;
+import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -52,7 +55,9 @@ class ControllerMessageCodecTest {
             new JoinMessage.JoinRequest(EPOCH, held, 1),
             Optional.of(new VoteReport(Votes.NONE, true, false)),
             Optional.empty()),
-        new ControllerMessage.VotesMoved(new VoteReport(Votes.NONE.moved(A, A), false, true)),
+        new ControllerMessage.VotesMoved(
+            new VoteReport(
+                new Votes(ImmutableSortedMap.of(A, new Votes.Entry(1, A))), false, true)),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinNack(EPOCH, A, "why \"not\"")),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinConfirm(EPOCH)),
         new ControllerMessage.OperationOrdered(

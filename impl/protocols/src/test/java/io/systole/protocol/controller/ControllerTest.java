@@ -24,11 +24,14 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.protocol.join.HeldCib;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.OrdersRefusal;
+import io.systole.protocol.planning.PlanStage;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ControllerTest {
+public class ControllerTest {
 
   @Test
   void aClusterStartsAndRunsWhatItShould() {
@@ -67,7 +70,7 @@ class ControllerTest {
             .orElseThrow()
             .id());
     assertEquals("member", state(cluster.cib.root(), 3, "join"));
-    assertEquals(DcState.Stage.IDLE, cluster.dc().state().dc().orElseThrow().stage());
+    assertEquals(PlanStage.IDLE, cluster.dc().state().planner().stage());
     assertTrue(cluster.at(1).timers.containsKey(Timer.of(Timer.Kind.RECHECK)));
   }
 
@@ -166,7 +169,7 @@ class ControllerTest {
     cluster.crash(1);
     Optional<Refusal> refusal =
         cluster.at(3).happen(new ControllerEvent.MessageDelivered(node(1), order));
-    assertEquals(Optional.of(ControllerRefusal.OLD_EPOCH), refusal);
+    assertEquals(Optional.of(OrdersRefusal.OLD_EPOCH), refusal);
   }
 
   @Test
@@ -192,7 +195,7 @@ class ControllerTest {
   }
 
   /** An administrator merges a fragment into a section. */
-  static void change(TestCluster cluster, String section, Element fragment) {
+  public static void change(TestCluster cluster, String section, Element fragment) {
     EditResult result =
         CibEdits.apply(
             cluster.cib,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +58,14 @@ class DeviceRetriesTest {
     endStart(0);
     assertFalse(cluster.at(1).timers.containsKey(RETRY));
     assertFalse(
-        cluster.at(1).state().daemons().attributesOf(node(1)).containsKey("#start-retries-power"));
+        cluster
+            .at(1)
+            .state()
+            .status()
+            .attributes()
+            .orElseThrow()
+            .getOrDefault(node(1), ImmutableSortedMap.of())
+            .containsKey("#start-retries-power"));
   }
 
   @Test

@@ -117,7 +117,7 @@ class LeadershipRulesTest {
       cluster.cib = two().start(1, 2).cib;
       cluster.start(1).fire(1, Timer.of(Timer.Kind.DEADTIME));
     }
-    assertTrue(cluster.at(1).state().nodes().isFenced(node(2)));
+    assertTrue(cluster.at(1).state().nodes().tracker().isFenced(node(2)));
     cluster.reachable.add(node(2));
     cluster.formView();
     assertEquals(inStep, cluster.mandate.leads(), cluster.mandate::toString);
@@ -130,7 +130,7 @@ class LeadershipRulesTest {
     loser.cib = two().start(1, 2).cib;
     loser.start(2);
     loser.fire(2, Timer.of(Timer.Kind.DEADTIME));
-    assertTrue(loser.at(2).state().nodes().isFenced(node(1)));
+    assertTrue(loser.at(2).state().nodes().tracker().isFenced(node(1)));
     assertEquals(0, led(loser), () -> String.join("\n", loser.story));
   }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.leadership.LeadershipRefusal;
+import io.systole.protocol.leadership.NodeList;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -43,8 +45,7 @@ class NodeListTest {
     Epoch before = cluster.at(1).state().seen();
     cluster.happen(3, FIRST_AND_FOURTH);
     assertTrue(cluster.at(1).state().seen().compareTo(before) > 0);
-    assertEquals(
-        Optional.of(ControllerRefusal.NOTHING_TO_DO), cluster.at(3).happen(FIRST_AND_FOURTH));
+    assertEquals(Optional.of(LeadershipRefusal.SAME_NODES), cluster.at(3).happen(FIRST_AND_FOURTH));
   }
 
   @Test
@@ -63,9 +64,9 @@ class NodeListTest {
             .effects()
             .contains(
                 new ControllerEffect.UpdateAttribute(
-                    node(1), WatchdogFencing.RESET_TIME, Optional.of("50s"))));
+                    node(1), "watchdog-reset-time", Optional.of("50s"))));
     assertEquals(
-        Optional.of(ControllerRefusal.NOTHING_TO_DO),
+        Optional.of(LeadershipRefusal.SAME_NODES),
         watched.step(longer.state(), listed.apply(40)).refusal());
   }
 }

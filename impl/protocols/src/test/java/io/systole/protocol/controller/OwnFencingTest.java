@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Refusal;
+import io.systole.protocol.nodes.ParticipationRefusal;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,8 @@ class OwnFencingTest {
     cluster.crash(2);
     cluster.restartController(2, 2);
     assertEquals(
-        Optional.of(ControllerRefusal.STALE_FENCING), refusal(cluster, heard("reboot", true, 1)));
+        Optional.of(ParticipationRefusal.STALE_FENCING),
+        refusal(cluster, heard("reboot", true, 1)));
   }
 
   @ParameterizedTest

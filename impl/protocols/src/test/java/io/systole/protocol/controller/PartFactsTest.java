@@ -76,7 +76,7 @@ class PartFactsTest {
     cluster.fire(1, Timer.of(Timer.Kind.DEADTIME));
 
     assertEquals("TAKEOVER", mandate());
-    assertTrue(NodeStates.isExpectedDown(cluster.cib, node(2)));
+    assertTrue(new NodeState(cluster.cib.nodeState(node(2)).orElseThrow()).isExpectedDown());
   }
 
   @ParameterizedTest

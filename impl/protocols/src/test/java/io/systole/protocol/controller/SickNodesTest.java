@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.NodeState;
 import io.systole.kernel.Epoch;
+import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;

@@ -14,6 +14,8 @@ import io.systole.cib.EditResult;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
+import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.SeenResult;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Iterator;
@@ -311,7 +313,7 @@ class SlowOperationsTest {
   private void finish(int node, int rc) {
     cluster.finish(cluster.at(node), held(node), rc);
     cluster.run();
-    Timer gathering = ResultGathering.Kind.OPERATION.timer();
+    Timer gathering = new Timer(Timer.Kind.GATHERING, "OPERATION");
     if (cluster.at(node).timers.containsKey(gathering)) {
       cluster.fire(node, gathering);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.TransitionKey;
+import io.systole.protocol.nodes.NodeTracker;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class StaleResultsTest {
         new ControllerEvent.Executed(
             old, 0, TestResults.result(TestCluster.node(2), operation, old, 0)));
 
-    assertTrue(cluster.at(1).state().dc().orElseThrow().ledger().underWay(key).isPresent());
+    assertTrue(cluster.at(1).state().ledger().underWay(key).isPresent());
     assertEquals(key.transition() + 1, cluster.at(1).state().transition().number());
   }
 

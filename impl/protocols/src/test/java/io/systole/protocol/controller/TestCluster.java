@@ -21,7 +21,11 @@ import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.join.HeldCib;
+import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.status.NodePlaces;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,15 +43,15 @@ import java.util.function.Function;
  * attributes. Executors obey every order, and the fencer succeeds unless the test makes it fail.
  * All events are recorded for comparison with the expected ones.
  */
-final class TestCluster {
+public final class TestCluster {
 
   /** The time that schedulers receive, in seconds since 1970. */
   static final long NOW = 1_700_000_000;
 
-  final TreeMap<NodeName, Node> nodes = new TreeMap<>();
-  final List<String> story = new ArrayList<>();
-  final TreeSet<NodeName> reachable = new TreeSet<>();
-  final TreeSet<NodeName> members = new TreeSet<>();
+  public final TreeMap<NodeName, Node> nodes = new TreeMap<>();
+  public final List<String> story = new ArrayList<>();
+  public final TreeSet<NodeName> reachable = new TreeSet<>();
+  public final TreeSet<NodeName> members = new TreeSet<>();
   final TreeMap<NodeName, Map<String, String>> attributes = new TreeMap<>();
   boolean attributesAreKnown; // so their managers report no change
   private final TreeMap<NodeName, Element> histories = new TreeMap<>();
@@ -80,28 +84,28 @@ final class TestCluster {
   /** Of the last round. */
   Mandate mandate = Mandate.OF_QUORUM;
 
-  Cib cib;
-  boolean executorsAnswer = true;
+  public Cib cib;
+  public boolean executorsAnswer = true;
   boolean replicasAnswer = true;
-  boolean fencingSucceeds = true;
+  public boolean fencingSucceeds = true;
   boolean fencerDeclines;
   boolean fencerAnswers = true;
   ActionLimits.Places places = NodePlaces.UNREPORTED;
-  Function<Element, Element> scheduler = cib -> TestGraphs.graph();
+  public Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
   /** One node's controller and its environment. */
-  final class Node {
+  public final class Node {
     final NodeName name;
     final Runner<ControllerState, ControllerEvent, ControllerEffect> runner;
 
     /** The running timers, with their durations. */
     final TreeMap<Timer, Duration> timers = new TreeMap<>();
 
-    final List<ControllerEffect> heldBack = new ArrayList<>();
+    public final List<ControllerEffect> heldBack = new ArrayList<>();
     Optional<String> left = Optional.empty();
 
     /** The devices last sent to its fencer. */
-    Element devices = Element.of("devices");
+    public Element devices = Element.of("devices");
 
     Node(NodeName name, long incarnation) {
       this.name = name;
@@ -130,11 +134,11 @@ final class TestCluster {
               Trace.NONE);
     }
 
-    ControllerState state() {
+    public ControllerState state() {
       return runner.state();
     }
 
-    Optional<Refusal> happen(ControllerEvent event) {
+    public Optional<Refusal> happen(ControllerEvent event) {
       var result = runner.step(event, new Cause.Local(event.getClass().getSimpleName()));
       for (ControllerEffect effect : result.step().effects()) {
         carryOut(this, effect);
@@ -143,21 +147,21 @@ final class TestCluster {
     }
   }
 
-  TestCluster(int expected) {
+  public TestCluster(int expected) {
     this.expected = expected;
     this.cib = Cib.empty();
   }
 
-  static NodeName node(int number) {
+  public static NodeName node(int number) {
     return new NodeName("n" + number);
   }
 
-  Node at(int number) {
+  public Node at(int number) {
     return requireNonNull(nodes.get(node(number)), "no node " + number);
   }
 
   /** Starts the controllers of these nodes, which then see each other in one view. */
-  TestCluster start(int... numbers) {
+  public TestCluster start(int... numbers) {
     for (int number : numbers) {
       boot(number, 1);
     }
@@ -179,21 +183,21 @@ final class TestCluster {
   }
 
   /** The process of the controller is gone; the machine is still there. */
-  void killController(int number) {
+  public void killController(int number) {
     nodes.remove(node(number));
     members.remove(node(number));
     note("n" + number + "'s controller is killed");
     formView();
   }
 
-  void restartController(int number, long incarnation) {
+  public void restartController(int number, long incarnation) {
     note("n" + number + "'s controller is back");
     boot(number, incarnation);
     formView();
   }
 
   /** The whole machine is gone. */
-  void crash(int number) {
+  public void crash(int number) {
     nodes.remove(node(number));
     members.remove(node(number));
     reachable.remove(node(number));
@@ -254,7 +258,7 @@ final class TestCluster {
   }
 
   /** Lets happen what is under way, until nothing is. */
-  void run() {
+  public void run() {
     int steps = 0;
     while (!queue.isEmpty()) {
       queue.remove().run();
@@ -264,12 +268,12 @@ final class TestCluster {
     }
   }
 
-  List<String> lastLines(int count) {
+  public List<String> lastLines(int count) {
     return story.subList(Math.max(0, story.size() - count), story.size());
   }
 
   /** Fires a timer that runs on a node. */
-  Optional<Refusal> fire(int number, Timer timer) {
+  public Optional<Refusal> fire(int number, Timer timer) {
     if (at(number).timers.remove(timer) == null) {
       throw new IllegalArgumentException(timer + " does not run: " + at(number).timers);
     }
@@ -279,7 +283,7 @@ final class TestCluster {
     return refusal;
   }
 
-  void happen(int number, ControllerEvent event) {
+  public void happen(int number, ControllerEvent event) {
     at(number).happen(event);
     run();
   }
@@ -288,7 +292,7 @@ final class TestCluster {
     story.add(line);
   }
 
-  Node dc() {
+  public Node dc() {
     return nodes.values().stream()
         .filter(node -> node.state().dc().isPresent())
         .reduce((one, other) -> {
@@ -434,7 +438,7 @@ final class TestCluster {
   }
 
   /** Somebody changes the CIB. */
-  void changeCib(Cib changed) {
+  public void changeCib(Cib changed) {
     cib = changed;
     ImmutableList.copyOf(nodes.values())
         .forEach(each -> each.happen(new ControllerEvent.CibChanged(cib, NOW)));
@@ -450,7 +454,7 @@ final class TestCluster {
   }
 
   /** An operation ends on a node's executor. */
-  void finish(Node node, ControllerEffect.Execute execute, int rc) {
+  public void finish(Node node, ControllerEffect.Execute execute, int rc) {
     Element result = TestResults.result(node.name, execute.operation(), execute.key(), rc);
     histories.put(
         node.name,

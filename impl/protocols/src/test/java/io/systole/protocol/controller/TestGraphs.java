@@ -4,12 +4,12 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /** Transition graphs in a few words. */
-final class TestGraphs {
+public final class TestGraphs {
 
   private TestGraphs() {}
 
   /** A graph whose actions run one after another. */
-  static Element graph(Element... actions) {
+  public static Element graph(Element... actions) {
     Element.Builder graph =
         Element.builder("transition_graph")
             .attribute("cluster-delay", "60s")
@@ -38,7 +38,8 @@ final class TestGraphs {
             .toList());
   }
 
-  static Element operation(int id, String resource, String operation, int node, String... meta) {
+  public static Element operation(
+      int id, String resource, String operation, int node, String... meta) {
     return Element.of(
             "rsc_op",
             "id",
@@ -53,7 +54,7 @@ final class TestGraphs {
         .plus(Element.of("attributes", meta));
   }
 
-  static Element event(int id, String operation, int node, String... meta) {
+  public static Element event(int id, String operation, int node, String... meta) {
     return Element.of(
             "crm_event",
             "id",

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
 import java.util.Arrays;
 import java.util.Optional;
@@ -87,7 +90,8 @@ class VoteHandoverTest {
   private void assertKeepers(int needed, int... numbers) {
     ImmutableSortedSet<NodeName> nodes =
         ImmutableSortedSet.copyOf(Arrays.stream(numbers).mapToObj(TestCluster::node).toList());
-    assertEquals(Mandate.of(new Keepers(nodes, needed)), cluster.mandate);
+    assertEquals(
+        new Mandate(Optional.of(new Keepers(nodes, needed)), Optional.empty()), cluster.mandate);
   }
 
   private Obstacle obstacle() {
@@ -209,7 +213,9 @@ class VoteHandoverTest {
 
   @Test
   void aVoteReturnsWhenItsHolderIsRemovedFromTheCluster() {
-    cluster.votes.put(node(1), Optional.of(Votes.NONE.moved(node(1), node(3))));
+    cluster.votes.put(
+        node(1),
+        Optional.of(new Votes(ImmutableSortedMap.of(node(1), new Votes.Entry(1, node(3))))));
     start(1, 2);
     assertEquals(
         new Votes.Entry(2, node(1)),

@@ -7,7 +7,7 @@ import static io.systole.protocol.controller.TestGraphs.operation;
 import io.systole.xml.Element;
 
 /** A cluster of three nodes with one service, web, and the scheduler's answers for it. */
-final class WebService {
+public final class WebService {
 
   private WebService() {}
 
@@ -43,7 +43,7 @@ final class WebService {
         .orElse("");
   }
 
-  static TestCluster running() {
+  public static TestCluster running() {
     TestCluster cluster = new TestCluster(3);
     cluster.scheduler = WebService::webOnTwo;
     return cluster.start(1, 2, 3);

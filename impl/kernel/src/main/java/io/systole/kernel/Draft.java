@@ -1,0 +1,50 @@
+package io.systole.kernel;
+
+import com.google.common.collect.ImmutableList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One step of one machine while it is being taken. It does not leave that machine. */
+public final class Draft<S, F> {
+
+  private final S before;
+  private final List<F> effects = new ArrayList<>();
+  private S state;
+  private Optional<Refusal> refusal = Optional.empty();
+
+  public Draft(S before) {
+    this.before = before;
+    this.state = before;
+  }
+
+  /** The state so far. */
+  public S state() {
+    return state;
+  }
+
+  public void set(S next) {
+    state = next;
+  }
+
+  public void emit(F effect) {
+    effects.add(effect);
+  }
+
+  /** Refuses the event. A guard calls this before anything has changed. */
+  public void refuse(Refusal reason) {
+    refusal = Optional.of(reason);
+  }
+
+  /**
+   * The finished step.
+   *
+   * @throws IllegalStateException if a refused event has changed the state
+   */
+  public Step<S, F> step() {
+    if (refusal.isPresent() && !before.equals(state)) {
+      throw new IllegalStateException(refusal.get().name() + " came after a change of the state");
+    }
+    return new Step<>(state, ImmutableList.copyOf(effects), refusal);
+  }
+}

@@ -1,0 +1,149 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import io.systole.protocol.election.ElectionEvent;
+import io.systole.protocol.join.JoinEvent;
+import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.ParticipationEffect;
+import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.planning.PlanDemand;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.status.StatusEvent;
+import io.systole.protocol.transition.TransitionEvent;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** Routes the effects of the machines of this node and of its peers. */
+final class NodeRoutes {
+
+  private NodeRoutes() {}
+
+  static void ofSelf(Router to, ParticipationEffect effect) {
+    Facts facts = to.facts();
+    switch (effect) {
+      case ParticipationEffect.StartLimit(Service daemon) ->
+          to.start(
+              Timer.of(daemon),
+              TimerDurations.forDaemon(facts.machines().constants().startTimeout()));
+      case ParticipationEffect.CancelLimit(Service daemon) -> to.cancel(Timer.of(daemon));
+      case ParticipationEffect.ReportFaults _ -> to.status.send(new StatusEvent.FaultsChanged());
+      case ParticipationEffect.AskHistory _ ->
+          to.emit(new ControllerEffect.AskHistory(facts.seen()));
+      case ParticipationEffect.TakeHistory(Element history) ->
+          to.orders.send(
+              facts.orders().history(history, facts.state().orders().outstanding().values()));
+      case ParticipationEffect.EnterGroups(boolean again) -> {
+        if (again) {
+          to.nodes.send(new NodesEvent.GroupsReentered());
+        }
+        to.emit(new ControllerEffect.EnterGroups());
+      }
+      case ParticipationEffect.StandAside(String reason) -> {
+        to.emit(new ControllerEffect.LeaveGroups(reason));
+        to.nodes.send(new NodesEvent.OfficeLeft());
+        RoundRoutes.enterView(to, alone(facts));
+      }
+      case ParticipationEffect.AnnounceShutdown(Optional<Long> since) ->
+          to.status.send(new StatusEvent.ShutdownAnnounced(since));
+      case ParticipationEffect.StartEscalation _ -> to.start(Timer.Kind.SHUTDOWN_ESCALATION);
+      case ParticipationEffect.CompleteLeave(String reason) ->
+          to.emit(new ControllerEffect.LeaveCompleted(reason));
+      case ParticipationEffect.EndMisconfigured(String reason) ->
+          to.emit(new ControllerEffect.EndMisconfigured(reason));
+      case ParticipationEffect.StopAtOnce(String reason) -> {
+        boolean panic = facts.options().choice(ClusterOption.FENCING_REACTION).equals("panic");
+        to.nodes.send(new NodesEvent.OfficeLeft());
+        to.emit(new ControllerEffect.StopAtOnce(panic, reason));
+      }
+    }
+  }
+
+  /** The view of a controller that is in no group. */
+  private static View alone(Facts facts) {
+    return new View(
+        new ViewId(0, facts.self()),
+        ImmutableSortedSet.of(facts.self()),
+        ImmutableSortedSet.of(),
+        facts.view().map(View::quorum).orElse(1),
+        false);
+  }
+
+  static void ofPeers(Router to, NodesEffect effect) {
+    switch (effect) {
+      case NodesEffect.Fence fence -> to.emit(request(fence));
+      case NodesEffect.FenceEarly early ->
+          to.emit(new ControllerEffect.FenceEarly(request(early.fence())));
+      case NodesEffect.Warn(NodeName silent, String reason) ->
+          to.emit(
+              new ControllerEffect.Warn(
+                  "no DC can be elected, because "
+                      + silent
+                      + " does not vote. It is not fenced: "
+                      + reason
+                      + ". Switch it off, or stop its engine"));
+      case NodesEffect.StopSelf _ ->
+          to.participation.send(new ParticipationEvent.SelfFencingFailed());
+      case NodesEffect.Resign _ -> {
+        to.ledger.send(new LedgerEvent.LedgerClosed());
+        to.planner.send(new PlannerEvent.OfficeLeft());
+        to.transition.send(new TransitionEvent.TransitionDropped());
+        to.proposals.send(new ProposalsEvent.OfficeLeft());
+      }
+      case NodesEffect.CallElection _ -> to.election.send(new ElectionEvent.ElectionCalled());
+      case NodesEffect.RepeatRound(Epoch round) -> to.join.send(new JoinEvent.RoundWanted(round));
+      case NodesEffect.ReviewMandate _ -> Observations.reviewMandate(to);
+      case NodesEffect.WantPlan(String reason) ->
+          to.planner.send(new PlannerEvent.PlanWanted(PlanDemand.Level.REFUTED, reason));
+      case NodesEffect.RetryPlan(String reason) ->
+          to.planner.send(new PlannerEvent.RetryDue(reason));
+      case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) ->
+          to.planner.sendWith(facts ->
+              new PlannerEvent.FencingEnded(
+                  facts.plan().actionOf(task),
+                  succeeded,
+                  target + (task.fences() ? " was fenced" : " was unfenced")));
+      case NodesEffect.SkipFencing(int action) -> PlanRoutes.confirm(to, action);
+      case NodesEffect.Recording change -> to.status.send(new StatusEvent.PeerChanged(change));
+      case NodesEffect.Timing timing -> time(to, timing);
+    }
+  }
+
+  private static ControllerEffect.Fence request(NodesEffect.Fence fence) {
+    return new ControllerEffect.Fence(
+        fence.epoch(), fence.target(), fence.action(), fence.timeout(), fence.delay());
+  }
+
+  private static void time(Router to, NodesEffect.Timing timing) {
+    switch (timing) {
+      case NodesEffect.StartHold _ -> to.start(Timer.Kind.RETURN_HOLD);
+      case NodesEffect.CancelHold _ -> to.cancel(Timer.Kind.RETURN_HOLD);
+      case NodesEffect.StartReturnLimit(NodeName node) ->
+          to.start(Timer.of(Timer.Kind.RETURN_LIMIT, node));
+      case NodesEffect.CancelReturnLimit(NodeName node) ->
+          to.cancel(Timer.of(Timer.Kind.RETURN_LIMIT, node));
+      case NodesEffect.StartDeadline(NodeName node) -> to.start(Timer.of(Timer.Kind.FENCING, node));
+      case NodesEffect.CancelDeadline(NodeName node) ->
+          to.cancel(Timer.of(Timer.Kind.FENCING, node));
+      case NodesEffect.StartRetry(int failures) ->
+          to.start(
+              Timer.of(Timer.Kind.FENCING_RETRY),
+              TimerDurations.afterFencing(failures, to.facts().options()));
+      case NodesEffect.StartSilence _ -> to.start(Timer.Kind.SILENCE);
+      case NodesEffect.StartLastCall _ -> to.start(Timer.Kind.LAST_CALL);
+      case NodesEffect.CancelSilence _ -> {
+        to.cancel(Timer.Kind.SILENCE);
+        to.cancel(Timer.Kind.LAST_CALL);
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.TransitionGraph;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.protocol.leadership.LeadershipEvent;
+import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.Office;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OrderRequest;
+import io.systole.protocol.operations.OrdersEvent;
+import io.systole.protocol.planning.PlannerEffect;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.planning.PlannerState;
+import io.systole.protocol.status.LedgerTakeover;
+import io.systole.protocol.status.PlanTask;
+import io.systole.protocol.status.StatusEvent;
+import io.systole.protocol.transition.TransitionEffect;
+import io.systole.protocol.transition.TransitionEvent;
+import io.systole.protocol.transition.TransitionOutcome;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Routes the effects of the planner and of the running transition. */
+final class PlanRoutes {
+
+  private PlanRoutes() {}
+
+  static void ofPlanner(Router to, PlannerEffect effect) {
+    switch (effect) {
+      case PlannerEffect.CountFailures _ -> to.status.send(new StatusEvent.StatesWritten());
+      case PlannerEffect.OpenLedger _ -> {
+        to.status.send(new StatusEvent.LedgerWanted());
+        to.then(facts -> facts.state().ledger().underWay().forEach(one -> inherit(to, facts, one)));
+      }
+      case PlannerEffect.SetAttribute(PlannerState.Attribute attribute, String value) ->
+          to.emit(
+              new ControllerEffect.UpdateAttribute(
+                  attribute.node(), attribute.name(), Optional.of(value)));
+      case PlannerEffect.AskScheduler(long number) -> ask(to, number);
+      case PlannerEffect.ReadPlan plan -> to.planner.sendWith(facts -> facts.plan().read(plan));
+      case PlannerEffect.StartPlan(TransitionGraph graph, long nowSeconds) -> {
+        to.status.send(new StatusEvent.PlanStarted(graph, nowSeconds));
+        // The ledger keeps the limits, since it also counts the operations of earlier plans.
+        to.transition.send(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
+        to.nodes.send(new NodesEvent.PlanStarted());
+      }
+      case PlannerEffect.DropPlan _ -> {
+        to.transition.send(new TransitionEvent.TransitionDropped());
+        to.ledger.send(new LedgerEvent.PlanDropped());
+      }
+      case PlannerEffect.Dispatch _ -> Observations.dispatch(to);
+      case PlannerEffect.RequestOrder(OrderRequest request) ->
+          to.ledger.send(new LedgerEvent.OrderRequested(request));
+      case PlannerEffect.EndOperation(TransitionKey key, Ending ending) ->
+          to.ledger.send(new LedgerEvent.OperationEnded(key, ending));
+      case PlannerEffect.ConfirmAction(int action) -> confirm(to, action);
+      case PlannerEffect.StartTimer start -> to.start(kind(start.timer()));
+      case PlannerEffect.StartRecheck(Duration after) ->
+          to.start(Timer.of(Timer.Kind.RECHECK), after);
+      case PlannerEffect.CancelTimer cancel -> to.cancel(kind(cancel.timer()));
+    }
+  }
+
+  private static void inherit(Router to, Facts facts, Intent intent) {
+    to.orders.send(
+        new OrdersEvent.EntryInherited(intent.key(), LedgerTakeover.evidence(facts.cib(), intent)));
+  }
+
+  private static void ask(Router to, long number) {
+    Office office = to.state().dc().orElseThrow();
+    LedgerTakeover.absentPerformers(to.facts().cib(), office)
+        .forEach(node -> to.ledger.send(new LedgerEvent.NodeFenced(node)));
+    to.then(
+        facts -> to.emit(new ControllerEffect.AskScheduler(number, facts.cib().question(office))));
+  }
+
+  static void confirm(Router to, int action) {
+    to.transition.sendWith(facts ->
+        new TransitionEvent.ActionEnded(facts.state().transition().number(), action, true));
+  }
+
+  private static Timer.Kind kind(PlannerEffect.Wait timer) {
+    return switch (timer) {
+      case FENCING_RETRY -> Timer.Kind.FENCING_RETRY;
+      case SCHEDULE_RETRY -> Timer.Kind.SCHEDULE_RETRY;
+      case RECHECK -> Timer.Kind.RECHECK;
+      case TRANSITION_DELAY -> Timer.Kind.TRANSITION_DELAY;
+    };
+  }
+
+  static void ofTransition(Router to, TransitionEffect effect) {
+    switch (effect) {
+      case TransitionEffect.PerformAction perform -> {
+        Facts facts = to.facts();
+        // An earlier effect of the same step may have dropped the plan.
+        if (facts.state().planner().isRunning()) {
+          perform(to, facts, perform.action());
+        }
+      }
+      case TransitionEffect.StartActionTimer _, TransitionEffect.CancelActionTimer _ -> {
+        // Operations and fencings outlast their plan, so they have deadlines of their own.
+      }
+      case TransitionEffect.EndTransition end ->
+          to.planner.send(new PlannerEvent.RunEnded(end.outcome() == TransitionOutcome.COMPLETE));
+    }
+  }
+
+  private static void perform(Router to, Facts facts, GraphAction action) {
+    switch (facts.plan().task(action)) {
+      case PlanTask.ForPlanner(PlannerEvent event) -> to.planner.send(event);
+      case PlanTask.Fence(NodeName target, FencingTask task, boolean empty) ->
+          to.nodes.send(new NodesEvent.FencingPlanned(target, task, empty, facts.situation()));
+      case PlanTask.Shutdown(NodeName node) -> {
+        ImmutableSortedSet<NodeName> members = facts.state().dc().orElseThrow().members();
+        to.leadership.send(
+            new LeadershipEvent.ShutdownPlanned(
+                node,
+                SortedCollections.only(members, member -> !facts.cib().isLeaving(member)),
+                SortedCollections.only(members, facts.cib()::isLetGo)));
+      }
+      case PlanTask.Release release ->
+          release.keys().forEach(key -> to.ledger.send(new LedgerEvent.EntryReleased(key)));
+      case PlanTask.ForgetResource edit -> {
+        to.status.send(new StatusEvent.EditPlanned(edit));
+        confirm(to, action.id());
+      }
+      case PlanTask.Edit edit -> to.status.send(new StatusEvent.EditPlanned(edit));
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.systole.protocol.controller;
+
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.join.JoinEvent;
+import io.systole.protocol.leadership.LeadershipEvent;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.Order;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.status.ProposalsEffect;
+import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.status.SeenResult;
+import io.systole.protocol.status.StatusEffect;
+import io.systole.protocol.status.StatusEvent;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Routes the effects of the status and of the queue of proposals. */
+final class StatusRoutes {
+
+  private StatusRoutes() {}
+
+  static void ofStatus(Router to, StatusEffect effect) {
+    switch (effect) {
+      case StatusEffect.Queue(ProposalsEvent event) -> to.proposals.send(event);
+      case StatusEffect.Configure wanted ->
+          to.leadership.sendIfAny(facts ->
+              facts
+                  .round()
+                  .map(_ ->
+                      new LeadershipEvent.ConfigurationWanted(wanted.edits(), facts.census())));
+      case StatusEffect.UpdateAttribute(NodeName node, String name, Optional<String> value) ->
+          to.emit(new ControllerEffect.UpdateAttribute(node, name, value));
+      case StatusEffect.PurgeAttributes(NodeName node) ->
+          to.emit(new ControllerEffect.PurgeAttributes(node));
+      case StatusEffect.Plan(PlannerEvent event) -> to.planner.send(event);
+      case StatusEffect.UpdateLedger(LedgerEvent event) -> to.ledger.send(event);
+      case StatusEffect.PassResult(SeenResult result) -> {
+        to.status.send(new StatusEvent.ResultSeen(result));
+        to.planner.sendWith(facts ->
+            facts.result(
+                result.resource() + " on " + result.node(),
+                result.key(),
+                result.isAsExpected() ? Ending.SUCCEEDED : Ending.FAILED));
+      }
+      case StatusEffect.EndNotification(TransitionKey key, Ending ending) ->
+          to.planner.sendIfAny(
+              facts -> facts.state().ledger().underWay(key).map(_ -> facts.result(key, ending)));
+      case StatusEffect.AskHistory _ ->
+          to.participation.send(new ParticipationEvent.HistoryNeeded());
+      case StatusEffect.ForgetFailure(NodeName node, String resource, Element failure) ->
+          to.emit(new ControllerEffect.ForgetFailure(node, resource, failure));
+      case StatusEffect.PushDevices(Epoch epoch, Element devices) ->
+          to.emit(new ControllerEffect.PushDevices(epoch, devices));
+      case StatusEffect.FenceAgain again ->
+          to.nodes.sendWith(facts ->
+              new NodesEvent.DevicesCorrected(
+                  again.absent(), again.plannable(), facts.situation()));
+      case StatusEffect.StartDeviceRetry(String device, int failures) ->
+          to.start(
+              new Timer(Timer.Kind.DEVICE_RETRY, device),
+              TimerDurations.afterDeviceStart(failures, to.facts().options()));
+      case StatusEffect.StartDiskGrace _ -> to.start(Timer.Kind.DISK_GRACE);
+    }
+  }
+
+  static void ofProposals(Router to, ProposalsEffect effect) {
+    switch (effect) {
+      case ProposalsEffect.Propose proposal ->
+          to.emit(
+              new ControllerEffect.ProposeEdits(
+                  proposal.number(), proposal.epoch(), proposal.edits()));
+      case ProposalsEffect.ReportWritten written -> written(to, written);
+      case ProposalsEffect.AskHistory _ ->
+          to.participation.send(new ParticipationEvent.HistoryNeeded());
+      case ProposalsEffect.StartRetry _ -> to.start(Timer.Kind.PROPOSAL_RETRY);
+      case ProposalsEffect.StartGathering(Order.Kind kind, Duration after) ->
+          to.start(gathering(kind), after);
+      case ProposalsEffect.CancelGathering _ ->
+          Stream.of(Order.Kind.values()).forEach(kind -> to.cancel(gathering(kind)));
+    }
+  }
+
+  private static void written(Router to, ProposalsEffect.ReportWritten written) {
+    switch (written.purpose()) {
+      case HISTORY -> to.join.send(new JoinEvent.HistoryWritten(written.round()));
+      case LEDGER -> to.ledger.send(new LedgerEvent.LedgerWritten());
+      case STATES -> to.planner.send(new PlannerEvent.StatesWritten());
+      case SHUTDOWN ->
+          to.multicast(
+              new ControllerMessage.ShutdownOrdered(
+                  written.round(), new NodeName(written.subject())));
+      case RESULTS, GATHERED, CONFIGURATION, UPKEEP -> {}
+    }
+  }
+
+  private static Timer gathering(Order.Kind kind) {
+    return new Timer(Timer.Kind.GATHERING, kind.name());
+  }
+}

@@ -1,0 +1,56 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.OptionValues;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import java.util.Optional;
+
+/**
+ * The facts of other machines on which the mandate of a round depends.
+ *
+ * @param present the members that have requested to join
+ * @param synchronised whether this node's replica takes changes
+ * @param replicas the view of the replicas, if this node's replica has reported it
+ */
+public record Census(
+    View view,
+    ImmutableSortedSet<NodeName> present,
+    Peers peers,
+    Choices choices,
+    boolean synchronised,
+    Optional<ViewId> replicas) {
+
+  /**
+   * The states of the nodes.
+   *
+   * @param givenUp those whose controller did not come back in time
+   * @param withoutDisk those of the view whose replica can't store the CIB
+   */
+  public record Peers(
+      ImmutableSortedSet<NodeName> expectedUp,
+      ImmutableSortedSet<NodeName> expectedDown,
+      ImmutableSortedSet<NodeName> fenced,
+      ImmutableSortedSet<NodeName> givenUp,
+      ImmutableSortedSet<NodeName> withoutDisk) {}
+
+  /**
+   * The administrator's choices.
+   *
+   * @param freezes whether resources go on without quorum, and no other starts
+   * @param needsNoFencing whether fencing is disabled, or changes do not wait for it
+   */
+  public record Choices(boolean ignoresQuorum, boolean freezes, boolean needsNoFencing) {
+
+    public static Choices of(OptionValues options) {
+      String policy = options.choice(ClusterOption.NO_QUORUM_POLICY);
+      return new Choices(
+          policy.equals("ignore"),
+          policy.equals("freeze"),
+          !options.flag(ClusterOption.FENCING_ENABLED)
+              || options.flag(ClusterOption.CHANGES_BEFORE_FENCING));
+    }
+  }
+}

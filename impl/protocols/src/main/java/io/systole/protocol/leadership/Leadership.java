@@ -1,0 +1,200 @@
+package io.systole.protocol.leadership;
+
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import java.util.Optional;
+
+/**
+ * Decides whether this DC's rounds begin a term of the CIB, and when a round has to be repeated for
+ * that.
+ *
+ * <p>Spec: {@code TermsNode}.
+ */
+public final class Leadership
+    implements Machine<LeadershipState, LeadershipEvent, LeadershipEffect> {
+
+  private final NodeName self;
+  private final NodeList initial;
+
+  /** The machine of a node that was started with this list. */
+  public Leadership(NodeName self, NodeList initial) {
+    this.self = self;
+    this.initial = initial;
+  }
+
+  /** The nodes that count now. */
+  public NodeList nodes(LeadershipState state) {
+    return state.listed().orElse(initial);
+  }
+
+  /** The votes that go with this node's request to join. Older versions ignore them. */
+  public Optional<VoteReport> report(LeadershipState state) {
+    return Optional.of(state.ledger()).filter(votes(state)::takesPart).map(VoteLedger::report);
+  }
+
+  @Override
+  public Step<LeadershipState, LeadershipEffect> step(
+      LeadershipState state, LeadershipEvent event) {
+    Draft<LeadershipState, LeadershipEffect> draft = new Draft<>(state);
+    VoteHandover votes = votes(state);
+    switch (event) {
+      case LeadershipEvent.ViewChanged changed -> viewChanged(draft, changed);
+      case LeadershipEvent.NodesListed listed -> listed(draft, listed);
+      case LeadershipEvent.ConfirmedOff off -> confirmedOff(draft, off);
+      case LeadershipEvent.ReplicaChanged changed ->
+          draft.set(state.with(state.part().holding(changed.survivors())));
+      case LeadershipEvent.SourceChosen chosen -> synchronise(draft, chosen);
+      case LeadershipEvent.SynchroniseFailed failed ->
+          draft.set(state.failingIn(failed.replicas()));
+      case LeadershipEvent.SynchronisationOverdue(boolean synchronising) -> {
+        if (synchronising) {
+          draft.emit(new LeadershipEffect.CallElection());
+        } else {
+          draft.refuse(LeadershipRefusal.TIMER_OVER);
+        }
+      }
+      // A disk may fail after its promise. The round would then wait for its copy for ever.
+      case LeadershipEvent.SynchronisationObserved(Epoch round, Census census) -> {
+        if (lacksDisks(state, census)) {
+          draft.emit(new LeadershipEffect.FailRound(round));
+        }
+      }
+      case LeadershipEvent.RoundObserved round -> review(draft, round);
+      // A new round answers the clients whose changes wait for a disk, and refuses further ones.
+      case LeadershipEvent.DiskGracePassed(Epoch round, Census census) -> {
+        if (lacksDisks(state, census)) {
+          draft.emit(new LeadershipEffect.RepeatRound(round));
+        }
+      }
+      case LeadershipEvent.ConfigurationWanted wanted -> configure(draft, wanted);
+      case LeadershipEvent.ShutdownPlanned planned -> letGo(draft, planned);
+      case LeadershipEvent.ReportReceived received -> votes.received(draft, received);
+      case LeadershipEvent.Acknowledged round -> votes.acknowledged(draft, round);
+      case LeadershipEvent.OfferObserved observed -> votes.settle(draft, observed.offer());
+      case LeadershipEvent.LeaveOrdered ordered -> votes.leave(draft, ordered);
+      case LeadershipEvent.VotesStored(Votes stored) -> VoteHandover.stored(draft, stored);
+      case LeadershipEvent.VotesNotStored _ -> VoteHandover.notStored(draft);
+      case LeadershipEvent.HandoverOverdue _ -> VoteHandover.overdue(draft);
+    }
+    return draft.step();
+  }
+
+  private void viewChanged(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ViewChanged changed) {
+    LeadershipState state = draft.state();
+    View view = changed.view();
+    boolean arrival =
+        changed
+            .before()
+            .filter(old ->
+                !old.nodes().containsAll(view.nodes())
+                    || !old.members().containsAll(view.members()))
+            .isPresent();
+    draft.set(state.seeing(view.quorate()).with(state.part().seeing(view.nodes(), arrival)));
+    votes(state).enter(draft);
+  }
+
+  private void listed(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.NodesListed listed) {
+    NodeList old = nodes(draft.state());
+    NodeList next = old.updated(listed.list(), SortedCollections.with(listed.present(), self));
+    if (next.equals(old)) {
+      draft.refuse(LeadershipRefusal.SAME_NODES);
+      return;
+    }
+    draft.set(draft.state().listing(next));
+    draft.emit(new LeadershipEffect.AnnounceWatchdog());
+    if (!next.nodes().equals(old.nodes()) || next.minorityQuorum() != old.minorityQuorum()) {
+      votes(draft.state()).enter(draft);
+      draft.emit(new LeadershipEffect.RefuseRound());
+    }
+  }
+
+  private void confirmedOff(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ConfirmedOff off) {
+    LeadershipState state = draft.state();
+    if (nodes(state).nodes().containsKey(off.node())
+        && off.view().filter(view -> !view.members().contains(off.node())).isPresent()) {
+      draft.set(state.with(state.part().confirming(off.node())));
+    } else {
+      draft.refuse(LeadershipRefusal.NOT_ABSENT);
+    }
+  }
+
+  private void synchronise(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.SourceChosen chosen) {
+    if (!chosen.connected()) {
+      draft.emit(new LeadershipEffect.FailRound(chosen.round()));
+      return;
+    }
+    Mandate mandate = mandate(draft.state(), chosen.census());
+    draft.set(draft.state().ordering(chosen.round(), mandate));
+    draft.emit(
+        new LeadershipEffect.Synchronise(
+            chosen.round(), chosen.source(), chosen.replicas(), mandate));
+  }
+
+  /** Repeats a round that has no term, or one before a fencing, when that has changed. */
+  private void review(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.RoundObserved round) {
+    LeadershipState state = draft.state();
+    if (!state.isProvisional(round.round())) {
+      return;
+    }
+    Mandate ordered = state.ordered().orElseThrow().mandate();
+    Mandate now = mandate(state, round.census());
+    // A member that drops out of each round would cause rounds without end.
+    boolean outdated =
+        now.leads()
+            ? !ordered.leads() || !now.basis().equals(ordered.basis())
+            : now.holdsOtherChangesThan(ordered)
+                && round.members().equals(round.census().view().members());
+    if (outdated) {
+      draft.emit(new LeadershipEffect.RepeatRound(round.round()));
+    }
+  }
+
+  /** Whether the round was ordered with a term that too few disks can store by now. */
+  private boolean lacksDisks(LeadershipState state, Census census) {
+    return state.obstacle().isEmpty()
+        && !census.peers().withoutDisk().isEmpty()
+        && !mandate(state, census).leads();
+  }
+
+  private void configure(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ConfigurationWanted wanted) {
+    if (mandate(draft.state(), wanted.census()).leads()) {
+      draft.emit(new LeadershipEffect.ProposeConfiguration(wanted.edits()));
+    } else {
+      draft.refuse(LeadershipRefusal.NO_TERM);
+    }
+  }
+
+  /**
+   * Votes move only in a round of a bare majority, so nodes go one per round while others stay. The
+   * departure of the first node ends this transition, and the next one lets the next node go.
+   */
+  private void letGo(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {
+    if (nodes(draft.state()).handsOver()
+        && !planned.staying().isEmpty()
+        && !SortedCollections.without(planned.letGo(), planned.node()).isEmpty()) {
+      draft.refuse(LeadershipRefusal.NOT_ITS_TURN);
+    } else {
+      draft.emit(new LeadershipEffect.LetGo(planned.node()));
+    }
+  }
+
+  private Mandate mandate(LeadershipState state, Census census) {
+    return new LeadershipRules(self, nodes(state), state, census).mandate();
+  }
+
+  private VoteHandover votes(LeadershipState state) {
+    return new VoteHandover(self, nodes(state));
+  }
+}

@@ -1,0 +1,108 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.CibEdit;
+import io.systole.cib.lineage.Survivors;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import io.systole.protocol.cib.Keepers;
+import java.util.Optional;
+
+/** The inputs of {@link Leadership}. */
+public sealed interface LeadershipEvent {
+
+  record ViewChanged(Optional<View> before, View view) implements LeadershipEvent {}
+
+  /**
+   * The engine's list of nodes was read anew.
+   *
+   * @param present the nodes of the view
+   */
+  record NodesListed(NodeList list, ImmutableSortedSet<NodeName> present)
+      implements LeadershipEvent {}
+
+  /** An administrator has confirmed that a node is off. */
+  record ConfirmedOff(NodeName node, Optional<View> view) implements LeadershipEvent {}
+
+  /** This node's replica has stored another term. */
+  record ReplicaChanged(Optional<Survivors> survivors) implements LeadershipEvent {}
+
+  // On the DC.
+
+  /**
+   * The join has chosen the CIB of a round.
+   *
+   * @param connected whether this node's replica answers
+   */
+  record SourceChosen(
+      Epoch round, NodeName source, ViewId replicas, boolean connected, Census census)
+      implements LeadershipEvent {}
+
+  /** The replicas of this view have not stored the CIB of a round. */
+  record SynchroniseFailed(Optional<ViewId> replicas) implements LeadershipEvent {}
+
+  /**
+   * The replicas have had their time.
+   *
+   * @param synchronising whether the round still waits for them
+   */
+  record SynchronisationOverdue(boolean synchronising) implements LeadershipEvent {}
+
+  /** The round still waits for the replicas after an event. */
+  record SynchronisationObserved(Epoch round, Census census) implements LeadershipEvent {}
+
+  /**
+   * The state of a complete round after an event.
+   *
+   * @param members the nodes that take orders
+   */
+  record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, Census census)
+      implements LeadershipEvent {}
+
+  /** The changes of a complete round have waited long enough for a disk. */
+  record DiskGracePassed(Epoch round, Census census) implements LeadershipEvent {}
+
+  /** The DC has edits of the configuration. */
+  record ConfigurationWanted(ImmutableList<CibEdit> edits, Census census)
+      implements LeadershipEvent {}
+
+  /**
+   * A plan lets a node leave.
+   *
+   * @param staying the members that have not announced their shutdown
+   * @param letGo the members that may go already
+   */
+  record ShutdownPlanned(
+      NodeName node, ImmutableSortedSet<NodeName> staying, ImmutableSortedSet<NodeName> letGo)
+      implements LeadershipEvent {}
+
+  // Votes.
+
+  /** A member has requested to join, or has moved votes. An older version reports none. */
+  record ReportReceived(NodeName sender, Optional<VoteReport> report) implements LeadershipEvent {}
+
+  /** In a quorate view, this node and the other members have the CIB of a round. */
+  record Acknowledged(Epoch round, ImmutableSortedSet<NodeName> members, Optional<Keepers> keepers)
+      implements LeadershipEvent {}
+
+  /** The round in which this node takes part after an event. */
+  record OfferObserved(Optional<Epoch> offer) implements LeadershipEvent {}
+
+  /**
+   * The DC lets this node go.
+   *
+   * @param leaving the nodes that have announced their shutdown
+   */
+  record LeaveOrdered(Optional<Epoch> offer, ImmutableSortedSet<NodeName> leaving)
+      implements LeadershipEvent {}
+
+  record VotesStored(Votes votes) implements LeadershipEvent {}
+
+  /** The write may have reached the disk or not. */
+  record VotesNotStored() implements LeadershipEvent {}
+
+  record HandoverOverdue() implements LeadershipEvent {}
+}

@@ -1,0 +1,17 @@
+package io.systole.protocol.leadership;
+
+import io.systole.kernel.Refusal;
+
+/** Why {@link Leadership} did not act on an event. */
+public enum LeadershipRefusal implements Refusal {
+  /** The list has the nodes that count already. */
+  SAME_NODES,
+  /** The node is a member, or no node of the cluster. */
+  NOT_ABSENT,
+  /** The replicas have answered meanwhile. */
+  TIMER_OVER,
+  /** The round has begun no term, so the configuration can't be changed. */
+  NO_TERM,
+  /** Another node leaves first. */
+  NOT_ITS_TURN
+}

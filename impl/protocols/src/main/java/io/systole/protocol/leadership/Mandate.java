@@ -1,0 +1,49 @@
+package io.systole.protocol.leadership;
+
+import io.systole.cib.lineage.Basis;
+import io.systole.protocol.cib.Keepers;
+import io.systole.protocol.cib.Obstacle;
+import java.util.Optional;
+
+/**
+ * Whether a round is for the whole cluster, so that it begins a term of the CIB.
+ *
+ * @param keepers the replicas that count in the term; if empty, any quorum of the view does
+ * @param obstacle present if the round begins no term
+ */
+public record Mandate(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
+
+  /** A term of any quorum of the view. */
+  public static final Mandate OF_QUORUM = new Mandate(Optional.empty(), Optional.empty());
+
+  static Mandate of(Keepers keepers) {
+    return new Mandate(Optional.of(keepers), Optional.empty());
+  }
+
+  /** No term. */
+  public static Mandate none(Obstacle obstacle) {
+    return new Mandate(Optional.empty(), Optional.of(obstacle));
+  }
+
+  public boolean leads() {
+    return obstacle.isEmpty();
+  }
+
+  /** Present for a term without a majority. */
+  public Optional<Basis> basis() {
+    return keepers.flatMap(Keepers::basis);
+  }
+
+  /** Whether neither mandate has a term, and other changes wait under each. */
+  boolean holdsOtherChangesThan(Mandate other) {
+    return obstacle.isPresent()
+        && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();
+  }
+
+  /**
+   * Whether a fencing, a confirmation or an option can lead to another mandate in the same view.
+   */
+  boolean isProvisional() {
+    return !leads() || basis().equals(Optional.of(Basis.UNFENCED));
+  }
+}

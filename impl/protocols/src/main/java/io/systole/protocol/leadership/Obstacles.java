@@ -1,0 +1,101 @@
+package io.systole.protocol.leadership;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Joiner;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.cib.CibRefusal;
+import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.Obstacle.Awaits;
+import java.util.Set;
+
+/**
+ * Explains why a DC may begin no term, and what an administrator can do.
+ *
+ * @param holder of this node's vote
+ * @param all the nodes of the cluster
+ */
+record Obstacles(NodeName self, NodeName holder, Census census, Set<NodeName> all) {
+
+  private static final String REFUSED = "the configuration can't be changed ";
+
+  /** The obstacle of a part that has no basis for a term. */
+  Obstacle of(PartFacts facts) {
+    Part part = facts.part();
+    if (part.awaitsFencing()) {
+      return untilFenced(facts.unfenced());
+    }
+    boolean running = part.has(Part.Fact.RUNS_RESOURCES) || census.choices().freezes();
+    Set<NodeName> absent = facts.absent();
+    return new Obstacle(
+        REFUSED + cause(part, absent),
+        absent.isEmpty()
+            ? CibRefusal.NO_QUORUM.remedy()
+            : "start Systole on " + names(absent) + "; or, " + unblock(absent),
+        running ? Awaits.CONSENT : Awaits.NOTHING);
+  }
+
+  /** The obstacle of a round whose term would need a disk of {@code nodes}. */
+  static Obstacle ofDisks(Set<NodeName> nodes) {
+    return new Obstacle(
+        REFUSED
+            + "while the disk of "
+            + names(nodes)
+            + " does not store the CIB: too few nodes could keep a change",
+        "repair that disk or free space on it, or start more nodes",
+        Awaits.NOTHING);
+  }
+
+  private static Obstacle untilFenced(Set<NodeName> nodes) {
+    return new Obstacle(
+        REFUSED
+            + "until "
+            + names(nodes)
+            + (nodes.size() == 1
+                ? " is fenced, because it may still run on its own"
+                : " are fenced, because they may still run on their own"),
+        "correct a wrong fence device in one command, which is tried at once. In maintenance"
+            + " mode, run 'stonith_admin --reboot "
+            + nodes.iterator().next()
+            + "'. Or, "
+            + unblock(nodes),
+        Awaits.FENCING);
+  }
+
+  private String cause(Part part, Set<NodeName> absent) {
+    View view = census.view();
+    if (absent.contains(holder)) {
+      return (view.quorate() ? "yet: " : "without a quorum: ")
+          + self
+          + " has left the cluster before "
+          + holder
+          + ", which may have a newer configuration";
+    }
+    if (!part.has(Part.Fact.RUNS_RESOURCES)) {
+      return "without a quorum";
+    }
+    if (!view.nodes().containsAll(absent) && !part.has(Part.Fact.IN_STEP)) {
+      return lenientFormat(
+          "yet: %s has not met %s since its own start, and %s may have a newer configuration",
+          part.nodes().size() == 1 ? self : "a running node", names(absent), names(absent));
+    }
+    if (!view.nodes().containsAll(absent) && all.size() == 2) {
+      return "now: " + names(absent) + " has left without handing its vote over";
+    }
+    return "while Systole does not run on "
+        + names(absent)
+        + ": the running nodes are too few to be sure that they have the newest configuration and"
+        + " can keep it";
+  }
+
+  private static String unblock(Set<NodeName> nodes) {
+    return lenientFormat(
+        "if %s %s certainly off, run 'systole cluster unblock'",
+        names(nodes), nodes.size() == 1 ? "is" : "are");
+  }
+
+  private static String names(Set<NodeName> nodes) {
+    return Joiner.on(", ").join(nodes);
+  }
+}

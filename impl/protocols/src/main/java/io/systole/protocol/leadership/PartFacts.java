@@ -1,0 +1,73 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.Sets;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.leadership.Part.Fact;
+import java.util.Set;
+
+/** Reads the facts of a {@link Part}. Spec: {@code Survivors!Facts}. */
+final class PartFacts {
+
+  private final NodeList nodes;
+  private final VoteRules rules;
+  private final Votes votes;
+  private final PartMemory memory;
+  private final Census census;
+
+  PartFacts(NodeList nodes, LeadershipState state, Census census) {
+    this.nodes = nodes;
+    this.rules = nodes.rules();
+    this.votes = state.ledger().intended();
+    this.memory = state.part();
+    this.census = census;
+  }
+
+  Part part() {
+    // Until a round has ended in this view, another member may have stored a newer term.
+    boolean newest = census.present().size() == 1 || census.synchronised();
+    return Part.of(census.present(), memory.last().filter(_ -> newest), this::holds);
+  }
+
+  Set<NodeName> absent() {
+    return Sets.difference(rules.all(), census.present());
+  }
+
+  /** The absent nodes that may still run. */
+  Set<NodeName> unfenced() {
+    return Sets.filter(absent(), node -> !isDown(node));
+  }
+
+  private boolean holds(Fact fact) {
+    View view = census.view();
+    return switch (fact) {
+      case RUNS_RESOURCES -> view.quorate() || census.choices().ignoresQuorum();
+      case HALF_OF_THE_VOTES -> rules.isHalf(votes, census.present());
+      case MINORITY -> isMinority();
+      case LOWERED_QUORUM ->
+          view.quorate() && !nodes.handsOver() && !rules.isMajority(view.nodes());
+      case IN_STEP -> memory.companions().containsAll(census.present());
+      case ALL_DOWN -> unfenced().isEmpty();
+      case FENCED -> absent().stream().anyMatch(census.peers().fenced()::contains);
+      case CONFIRMED -> absent().stream().anyMatch(memory.confirmedOff()::contains);
+      case NEEDS_NO_FENCING -> census.choices().needsNoFencing();
+    };
+  }
+
+  /**
+   * In a plain cluster, the engines of stopped nodes can keep a minority quorate. Nobody has chosen
+   * that, and those nodes may start again without it.
+   */
+  private boolean isMinority() {
+    return rules.holdTheirOwn(votes, census.present())
+        && (!census.view().quorate()
+            || (nodes.handsOver() && !rules.isHalf(votes, census.present())));
+  }
+
+  private boolean isDown(NodeName node) {
+    return census.peers().fenced().contains(node)
+        || memory.confirmedOff().contains(node)
+        || (!census.view().members().contains(node)
+            && census.peers().expectedDown().contains(node));
+  }
+}

@@ -1,0 +1,197 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.protocol.cib.Keepers;
+import java.util.Optional;
+
+/**
+ * Moves votes: a node that leaves in order hands its votes to one that stays, and receives its own
+ * back when it has the newest CIB again. A move is stored before it is reported.
+ *
+ * <p>Spec: {@code Handover}. See docs/adr/0039.
+ */
+final class VoteHandover {
+
+  private static final String STOPPED = "all its resources have stopped";
+
+  private final NodeName self;
+  private final NodeList nodes;
+  private final VoteRules rules;
+
+  VoteHandover(NodeName self, NodeList nodes) {
+    this.self = self;
+    this.nodes = nodes;
+    this.rules = nodes.rules();
+  }
+
+  boolean takesPart(VoteLedger ledger) {
+    return nodes.handsOver() || ledger.known().anyAway(rules.all());
+  }
+
+  /** Gives this node's own vote an entry, which shows the others that it counts votes. */
+  void enter(Draft<LeadershipState, LeadershipEffect> draft) {
+    VoteLedger ledger = draft.state().ledger();
+    if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
+      put(draft, ledger.knowing(ledger.known().including(self, rules.all())));
+    }
+  }
+
+  /** Spec: {@code Handover!Received}. */
+  void received(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ReportReceived received) {
+    VoteLedger ledger = draft.state().ledger();
+    NodeName sender = received.sender();
+    if (received.report().isEmpty()) {
+      put(draft, ledger.withReports(SortedCollections.without(ledger.reports(), sender)));
+      return;
+    }
+    VoteReport report = received.report().get();
+    put(
+        draft,
+        ledger
+            .knowing(report.votes())
+            .withReports(SortedCollections.with(ledger.reports(), sender, report)));
+    if (sender.equals(self) && report.leaving() && !report.withheld()) {
+      draft.emit(new LeadershipEffect.Leave(STOPPED + ", and it has handed its vote over"));
+    }
+  }
+
+  void acknowledged(
+      Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
+    LeadershipState state = draft.state();
+    Optional<Keepers> keepers = round.keepers();
+    // A DC that has the votes of all members names keepers for each term that it begins.
+    boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
+    if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
+      draft.set(state.with(state.part().inStepWith(round.members())));
+    }
+    boolean allTookPart = term && round.members().containsAll(rules.all());
+    // Both of two nodes store each change, also under a DC that counts no votes.
+    Optional<ImmutableSortedSet<NodeName>> unanimous =
+        keepers
+            .filter(Keepers::isUnanimous)
+            .map(Keepers::nodes)
+            .or(() -> Optional.of(rules.all()).filter(all -> allTookPart && all.size() == 2));
+    VoteLedger ledger =
+        state
+            .ledger()
+            .withTerm(
+                unanimous.map(all -> new VoteLedger.Term(round.round(), all, keepers.isPresent())));
+    put(
+        draft,
+        allTookPart && ledger.storage().kept().isEmpty()
+            ? ledger
+                .withStorage(Optional.of(Votes.NONE), false)
+                .withMoves(Optional.of(ledger.known()))
+            : ledger);
+  }
+
+  /** Hands this node's votes over first, if the rest needs them. Spec: {@code Handover!Leaves}. */
+  void leave(Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.LeaveOrdered ordered) {
+    VoteLedger ledger = draft.state().ledger();
+    if (ledger.leaving()) {
+      return;
+    }
+    // A node of an older version would count the votes of all others where they no longer are.
+    boolean allCount = ledger.known().entries().keySet().containsAll(rules.all());
+    Optional<Votes> after =
+        term(ledger, ordered.offer())
+            .filter(term -> allCount && term.counted())
+            .map(term -> rules.handedOver(ledger.intended(), self, rest(ledger, term, ordered)))
+            .filter(votes -> !votes.equals(ledger.known()));
+    if (after.isPresent()) {
+      put(draft, ledger.asLeaving().withMoves(after));
+      draft.emit(new LeadershipEffect.StartHandoverTimer());
+    } else {
+      draft.emit(new LeadershipEffect.Leave(STOPPED));
+    }
+  }
+
+  /**
+   * When more than two nodes all stop, each keeps its vote, so that any majority of them can start
+   * again. One of two nodes gains nothing by that.
+   */
+  private ImmutableSortedSet<NodeName> rest(
+      VoteLedger ledger, VoteLedger.Term term, LeadershipEvent.LeaveOrdered ordered) {
+    return SortedCollections.only(
+        others(ledger, term), node -> rules.all().size() == 2 || !ordered.leaving().contains(node));
+  }
+
+  private ImmutableSortedSet<NodeName> others(VoteLedger ledger, VoteLedger.Term term) {
+    ImmutableSortedSet<NodeName> gone = ledger.reporting(VoteReport::leaving);
+    return SortedCollections.only(
+        term.keepers(), node -> !node.equals(self) && !gone.contains(node));
+  }
+
+  /** The term in which votes may move, while this node has taken part in no later round. */
+  private static Optional<VoteLedger.Term> term(VoteLedger ledger, Optional<Epoch> offer) {
+    return ledger
+        .term()
+        .filter(term -> offer.equals(Optional.of(term.epoch())))
+        .filter(_ -> ledger.storage().kept().isPresent());
+  }
+
+  /** Returns votes to their owners, and stores news. Spec: {@code Handover!Returns}. */
+  void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
+    VoteLedger before = draft.state().ledger();
+    VoteLedger ledger =
+        term(before, offer)
+            .filter(_ -> !before.leaving())
+            .map(term -> rules.returned(before.intended(), self, others(before, term)))
+            .filter(after -> !after.equals(before.intended()))
+            .map(after -> before.withMoves(Optional.of(after)))
+            .orElse(before);
+    Optional<Votes> kept = ledger.storage().kept();
+    boolean due =
+        kept.isPresent() && (ledger.moves().isPresent() || !kept.get().equals(ledger.known()));
+    if (due && !ledger.storage().busy()) {
+      put(draft, ledger.withStorage(kept, true));
+      draft.emit(new LeadershipEffect.StoreVotes(ledger.intended()));
+    } else {
+      put(draft, ledger);
+    }
+  }
+
+  /** Spec: {@code Handover!Stored}. */
+  static void stored(Draft<LeadershipState, LeadershipEffect> draft, Votes stored) {
+    VoteLedger ledger =
+        draft.state().ledger().knowing(stored).withStorage(Optional.of(stored), false);
+    boolean done = ledger.moves().filter(moves -> stored.merged(moves).equals(stored)).isPresent();
+    put(draft, done ? ledger.withMoves(Optional.empty()) : ledger);
+    if (done) {
+      draft.emit(new LeadershipEffect.ReportVotes(draft.state().ledger().report()));
+    }
+  }
+
+  /** The votes that were to move stay withheld. */
+  static void notStored(Draft<LeadershipState, LeadershipEffect> draft) {
+    draft.emit(
+        draft.state().ledger().leaving()
+            ? leaveWithout()
+            : new LeadershipEffect.StartHandoverTimer());
+  }
+
+  static void overdue(Draft<LeadershipState, LeadershipEffect> draft) {
+    VoteLedger ledger = draft.state().ledger();
+    if (ledger.leaving()) {
+      draft.emit(leaveWithout());
+    } else {
+      put(draft, ledger.withStorage(ledger.storage().kept(), false));
+    }
+  }
+
+  private static LeadershipEffect leaveWithout() {
+    return new LeadershipEffect.Leave(
+        STOPPED
+            + "; it could not hand its vote over, so the others may refuse changes of the"
+            + " configuration until it is back");
+  }
+
+  private static void put(Draft<LeadershipState, LeadershipEffect> draft, VoteLedger ledger) {
+    draft.set(draft.state().with(ledger));
+  }
+}

@@ -1,0 +1,98 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A controller's state of the votes ({@link VoteHandover}).
+ *
+ * @param known the votes that may be reported
+ * @param moves this node's own moves, until they are stored
+ * @param storage the state of the stored votes
+ * @param reports the last report of each member whose version counts votes
+ * @param term the last round in which votes may move
+ * @param leaving whether this node goes as soon as its moves are stored and delivered
+ */
+public record VoteLedger(
+    Votes known,
+    Optional<Votes> moves,
+    Storage storage,
+    ImmutableSortedMap<NodeName, VoteReport> reports,
+    Optional<Term> term,
+    boolean leaving) {
+
+  /**
+   * Stable storage.
+   *
+   * @param kept empty if the stored votes could not be read. This node may then have given away any
+   *     vote, so it counts none until it has met all nodes.
+   * @param busy whether a write is under way, or one has failed a moment ago
+   */
+  public record Storage(Optional<Votes> kept, boolean busy) {}
+
+  /**
+   * A term in which each of {@code keepers} has every acknowledged change.
+   *
+   * @param counted whether the DC has counted votes; an older version does not
+   */
+  public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
+
+  /** The ledger of a controller that has just started. */
+  static VoteLedger of(Optional<Votes> stored) {
+    return new VoteLedger(
+        stored.orElse(Votes.NONE),
+        Optional.empty(),
+        new Storage(stored, false),
+        ImmutableSortedMap.of(),
+        Optional.empty(),
+        false);
+  }
+
+  /** The votes as they are once this node's moves are stored. */
+  Votes intended() {
+    return moves.map(known::merged).orElse(known);
+  }
+
+  /** Whether the versions of all these nodes count votes. */
+  boolean hasReportsOf(Set<NodeName> nodes) {
+    return reports.keySet().containsAll(nodes);
+  }
+
+  VoteReport report() {
+    return new VoteReport(known, moves.isPresent() || storage.kept().isEmpty(), leaving);
+  }
+
+  ImmutableSortedSet<NodeName> reporting(Predicate<VoteReport> condition) {
+    return ImmutableSortedSet.copyOf(Maps.filterValues(reports, condition::test).keySet());
+  }
+
+  VoteLedger knowing(Votes votes) {
+    return new VoteLedger(known.merged(votes), moves, storage, reports, term, leaving);
+  }
+
+  VoteLedger withMoves(Optional<Votes> next) {
+    return new VoteLedger(known, next, storage, reports, term, leaving);
+  }
+
+  VoteLedger withStorage(Optional<Votes> kept, boolean busy) {
+    return new VoteLedger(known, moves, new Storage(kept, busy), reports, term, leaving);
+  }
+
+  VoteLedger withReports(ImmutableSortedMap<NodeName, VoteReport> next) {
+    return new VoteLedger(known, moves, storage, next, term, leaving);
+  }
+
+  VoteLedger withTerm(Optional<Term> next) {
+    return new VoteLedger(known, moves, storage, reports, next, leaving);
+  }
+
+  VoteLedger asLeaving() {
+    return new VoteLedger(known, moves, storage, reports, term, true);
+  }
+}

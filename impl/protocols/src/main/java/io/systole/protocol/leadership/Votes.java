@@ -1,0 +1,74 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.systole.kernel.NodeName;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Which node holds the vote of each node, as far as one node knows. These votes decide on terms of
+ * the CIB, not on the engine's quorum. Only its holder moves a vote, and the holder stores the move
+ * before it reports it. So the entry with the most moves is the true one.
+ *
+ * @param entries by owner. A node without an entry holds its own vote, and has not shown yet that
+ *     its version counts votes.
+ */
+public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
+
+  /** Every node holds its own vote. */
+  public static final Votes NONE = new Votes(ImmutableSortedMap.of());
+
+  private static final Comparator<Entry> BY_AGE =
+      Comparator.comparingLong(Entry::moves).thenComparing(Entry::holder);
+
+  /**
+   * One vote.
+   *
+   * @param moves how often it has changed its holder
+   */
+  public record Entry(long moves, NodeName holder) {}
+
+  public Entry of(NodeName owner) {
+    return entries.getOrDefault(owner, new Entry(0, owner));
+  }
+
+  /** The holder of a vote. It is the owner again if the holder was removed from the cluster. */
+  public NodeName holder(NodeName owner, Set<NodeName> all) {
+    NodeName holder = of(owner).holder();
+    return all.contains(holder) ? holder : owner;
+  }
+
+  /** The owners of the votes that {@code holders} have. Spec: {@code HandoverNode!HeldBy}. */
+  public ImmutableSortedSet<NodeName> heldBy(Set<NodeName> holders, Set<NodeName> all) {
+    return ImmutableSortedSet.copyOf(
+        Sets.filter(all, owner -> holders.contains(holder(owner, all))));
+  }
+
+  /** Whether any vote is not with its owner. */
+  boolean anyAway(Set<NodeName> all) {
+    return all.stream().anyMatch(owner -> !holder(owner, all).equals(owner));
+  }
+
+  /** The newer entry of each vote. Spec: {@code HandoverNode!Merged}. */
+  public Votes merged(Votes other) {
+    TreeMap<NodeName, Entry> merged = new TreeMap<>(entries);
+    other.entries.forEach(
+        (owner, entry) -> merged.merge(owner, entry, (a, b) -> BY_AGE.compare(a, b) >= 0 ? a : b));
+    return new Votes(ImmutableSortedMap.copyOfSorted(merged));
+  }
+
+  /** These votes after one of them has moved. */
+  Votes moved(NodeName owner, NodeName to) {
+    return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
+  }
+
+  /** These votes with an entry for {@code self}, whose holder is a node of the cluster. */
+  Votes including(NodeName self, Set<NodeName> all) {
+    return of(self).holder().equals(holder(self, all))
+        ? merged(new Votes(ImmutableSortedMap.of(self, of(self))))
+        : moved(self, self);
+  }
+}

@@ -1,0 +1,82 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Set;
+
+/**
+ * Decides which nodes the DC leaves out of a round. A join makes a running fencing worthless, but
+ * the device still resets the node, which then needs another fencing. After one such fencing, the
+ * node waits for the end of each later one. Any other node joins at once, since that is the
+ * quickest recovery beside a broken device.
+ *
+ * <p>Spec: {@code Admission}.
+ *
+ * @param awaited by target, the numbers of the epochs of this controller's unanswered requests
+ *     since the target was last a member
+ * @param overtaken the nodes that have joined during a fencing that then succeeded
+ * @param barred the nodes that are left out of this DC's round
+ */
+public record Admission(
+    ImmutableSortedMap<NodeName, ImmutableSortedSet<Long>> awaited,
+    ImmutableSortedSet<NodeName> overtaken,
+    ImmutableSortedSet<NodeName> barred) {
+
+  static final Admission OPEN =
+      new Admission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
+
+  /** Why a barred node takes no orders. */
+  public static final String REASON = "it joins when its fencing has ended";
+
+  /** Spec: {@code Admission!Requested}. */
+  Admission requested(NodeName target, long epoch) {
+    return awaiting(target, SortedCollections.with(requests(target), epoch));
+  }
+
+  Admission answered(NodeName target, long epoch) {
+    return awaiting(target, SortedCollections.without(requests(target), epoch));
+  }
+
+  /** The answers about these nodes will not come, or will not count. */
+  Admission abandoned(Iterable<NodeName> targets) {
+    Admission rest = this;
+    for (NodeName target : targets) {
+      rest = rest.awaiting(target, ImmutableSortedSet.of());
+    }
+    return rest;
+  }
+
+  /** Spec: {@code Admission!Succeeded}, for a success that does not count. */
+  Admission overtakenBy(NodeName target) {
+    return new Admission(awaited, SortedCollections.with(overtaken, target), barred);
+  }
+
+  /** Spec: {@code Admission!Opened}. The peers are the other members of the view. */
+  Admission opened(Set<NodeName> peers) {
+    return new Admission(
+        awaited,
+        overtaken,
+        SortedCollections.only(
+            overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
+  }
+
+  /** Spec: {@code Admission!Released}. */
+  boolean anyReleased() {
+    return !awaited.keySet().containsAll(barred);
+  }
+
+  private ImmutableSortedSet<Long> requests(NodeName target) {
+    return awaited.getOrDefault(target, ImmutableSortedSet.of());
+  }
+
+  private Admission awaiting(NodeName target, ImmutableSortedSet<Long> epochs) {
+    return new Admission(
+        epochs.isEmpty()
+            ? SortedCollections.without(awaited, target)
+            : SortedCollections.with(awaited, target, epochs),
+        overtaken,
+        barred);
+  }
+}

@@ -1,0 +1,34 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * The fencing of a lost node, requested when the DC opens the epoch. The device then works while
+ * the members join and the scheduler plans. Its result is kept until the plan is there, so the plan
+ * is the one that would have requested the fencing, with the same order and notifications.
+ *
+ * @param epoch the number of the last epoch for which an early fencing was considered
+ * @param target until the plan is there
+ * @param result if it has come before the plan
+ */
+public record EarlyFencing(
+    long epoch, Optional<NodeName> target, Optional<NodesEvent.FenceEnded> result) {
+
+  static final EarlyFencing NONE = none(0);
+
+  static EarlyFencing none(long epoch) {
+    return new EarlyFencing(epoch, Optional.empty(), Optional.empty());
+  }
+
+  /** Whether an early fencing was considered for this round. */
+  public boolean isOf(Epoch round) {
+    return round.number() == epoch;
+  }
+
+  /** Whether the node's fencing was requested and waits for the plan. */
+  boolean isAgainst(NodeName node) {
+    return target.equals(Optional.of(node));
+  }
+}

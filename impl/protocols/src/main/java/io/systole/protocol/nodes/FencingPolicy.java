@@ -1,0 +1,37 @@
+package io.systole.protocol.nodes;
+
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.OptionValues;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+
+/**
+ * The cluster options about fencing.
+ *
+ * @param action of a fencing that no plan contains: {@code reboot} or {@code off}
+ * @param holdLimit {@code fencing-hold-limit}; 0 for none
+ */
+public record FencingPolicy(
+    boolean enabled,
+    boolean maintenance,
+    boolean ignoresQuorum,
+    String action,
+    Duration timeout,
+    long holdLimit) {
+
+  public static FencingPolicy of(OptionValues options) {
+    return new FencingPolicy(
+        options.flag(ClusterOption.FENCING_ENABLED),
+        options.flag(ClusterOption.MAINTENANCE_MODE),
+        options.choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore"),
+        options.choice(ClusterOption.FENCING_ACTION).equals("reboot") ? "reboot" : "off",
+        options.duration(ClusterOption.FENCING_TIMEOUT),
+        options.number(ClusterOption.FENCING_HOLD_LIMIT));
+  }
+
+  /** The request for a fencing that no plan contains. */
+  NodesEffect.Fence unplanned(Epoch epoch, NodeName target) {
+    return new NodesEffect.Fence(epoch, target, action, timeout, Duration.ZERO);
+  }
+}

@@ -1,0 +1,149 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.Maps;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Requests the fencings of a DC: those of plans, early ones, and those with corrected devices. */
+final class FencingRequests {
+
+  private final FencingResults results;
+
+  FencingRequests(FencingResults results) {
+    this.results = results;
+  }
+
+  static void planned(Draft<NodesState, NodesEffect> draft, NodesEvent.FencingPlanned planned) {
+    if (draft.state().office().isEmpty()) {
+      draft.refuse(NodesRefusal.NOT_DC);
+      return;
+    }
+    Office office = draft.state().office().orElseThrow();
+    NodeName target = planned.target();
+    FencingTask task = planned.task();
+    boolean underWay = office.task(target, task.fences()).isPresent();
+    if (task.fences() && !underWay && planned.empty()) {
+      FencingResults.remoteFenced(draft, target, office.epoch().number());
+      draft.emit(new NodesEffect.SkipFencing(task.id()));
+      return;
+    }
+    draft.set(
+        draft
+            .state()
+            .withOffice(dc -> dc.with(SortedCollections.with(dc.fencing(), target, task))));
+    if (underWay) {
+      return;
+    }
+    draft.emit(new NodesEffect.StartDeadline(target));
+    if (task.fences()) {
+      draft.emit(new NodesEffect.ForgetUnfencing(target));
+    }
+    if (!draft.state().early().isAgainst(target)) {
+      ask(draft, target, task, planned.situation());
+    }
+  }
+
+  /** Repeats requests that the fencer has lost or declined. */
+  static void repeat(
+      Draft<NodesState, NodesEffect> draft, Situation situation, Predicate<NodeName> targets) {
+    draft
+        .state()
+        .office()
+        .ifPresent(office ->
+            Maps.filterKeys(office.fencing(), targets::test)
+                .forEach((target, task) -> ask(draft, target, task, situation)));
+  }
+
+  private static void ask(
+      Draft<NodesState, NodesEffect> draft,
+      NodeName target,
+      FencingTask task,
+      Situation situation) {
+    NodesState state = draft.state();
+    // A barred node has a request that counts.
+    if (!situation.fencer() || state.bars(target)) {
+      return;
+    }
+    if (task.fences()) {
+      draft.set(state.withAdmission(old -> old.requested(target, situation.seen().number())));
+    }
+    boolean staysOff =
+        task.action().equals("reboot")
+            && RestlessNodes.mustStayOff(state.tracker(), target, situation);
+    draft.emit(
+        new NodesEffect.Fence(
+            situation.seen(),
+            target,
+            staysOff ? "off" : task.action(),
+            task.timeout(),
+            task.delay()));
+  }
+
+  /** Considers a new round once. The replica may report the end of its term after the election. */
+  void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
+    Epoch round = ended.round();
+    if (draft.state().early().isOf(round)) {
+      draft.refuse(NodesRefusal.ALREADY_CONSIDERED);
+      return;
+    }
+    results.releaseEarly(draft);
+    NodeTracker tracker = draft.state().tracker();
+    Optional<NodeName> target = ended.lost().filter(node -> isCertain(tracker, ended, node));
+    draft.set(draft.state().with(new EarlyFencing(round.number(), target, Optional.empty())));
+    target.ifPresent(node -> {
+      draft.set(draft.state().withAdmission(old -> old.requested(node, round.number())));
+      draft.emit(new NodesEffect.FenceEarly(ended.situation().policy().unplanned(round, node)));
+    });
+  }
+
+  /** The replica was in the last round's term, and nobody has come since: its CIB is the newest. */
+  private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
+    long last = ended.round().number() - 1;
+    Predicate<NodeName> wasMember = node -> tracker.lastMember().getOrDefault(node, -1L) == last;
+    return ended.situation().fencer()
+        && ended.term() == last
+        && wasMember.test(lost)
+        && !tracker.isFenced(lost)
+        && ended
+            .situation()
+            .view()
+            .filter(view -> view.quorate() && view.nodes().equals(view.members()))
+            .filter(view -> view.nodes().stream().allMatch(wasMember))
+            .isPresent();
+  }
+
+  /** The fencer knows of another fencing of the node, so the plan decides. */
+  void declined(Draft<NodesState, NodesEffect> draft, NodesEvent.EarlyFencingDeclined declined) {
+    NodeName target = declined.target();
+    draft.set(draft.state().withAdmission(old -> old.answered(target, declined.epoch().number())));
+    if (draft.state().early().isOf(declined.epoch())) {
+      results.releaseEarly(draft);
+      repeat(draft, declined.situation(), target::equals);
+    }
+  }
+
+  /** The scheduler plans no fencing without any device, so then the DC requests it. */
+  static void corrected(
+      Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {
+    Situation situation = corrected.situation();
+    if (draft.state().office().isEmpty()) {
+      draft.refuse(NodesRefusal.NOT_DC);
+      return;
+    }
+    for (NodeName node : corrected.absent()) {
+      NodeTracker tracker = draft.state().tracker();
+      if (situation.mayFence() && !tracker.isFenced(node)) {
+        draft.set(draft.state().with(tracker.withoutFailures(node)));
+        draft.emit(
+            corrected.plannable() || !situation.fencer()
+                ? new NodesEffect.WantPlan(
+                    "a change of the fence devices waits for the fencing of " + node)
+                : situation.policy().unplanned(situation.seen(), node));
+      }
+    }
+  }
+}

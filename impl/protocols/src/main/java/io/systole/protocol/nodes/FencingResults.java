@@ -1,0 +1,185 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Optional;
+
+/** Takes the result of a fencing, unless its target may have been a member since the request. */
+final class FencingResults {
+
+  private final NodeName self;
+
+  FencingResults(NodeName self) {
+    this.self = self;
+  }
+
+  /** Keeps the result of an early fencing until the plan is there, and handles any other. */
+  void ended(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
+    EarlyFencing early = draft.state().early();
+    if (early.isAgainst(ended.target()) && early.isOf(ended.epoch())) {
+      draft.set(
+          draft.state().with(new EarlyFencing(early.epoch(), early.target(), Optional.of(ended))));
+    } else {
+      take(draft, ended);
+    }
+  }
+
+  /** From now on the early fencing is an ordinary one. */
+  void releaseEarly(Draft<NodesState, NodesEffect> draft) {
+    EarlyFencing early = draft.state().early();
+    if (early.target().isPresent()) {
+      draft.set(draft.state().with(EarlyFencing.none(early.epoch())));
+      early.result().ifPresent(ended -> take(draft, ended));
+    }
+  }
+
+  private void take(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
+    NodeName target = ended.target();
+    long asOf = ended.epoch().number();
+    boolean fences = FencingTask.fences(ended.action());
+    if (fences) {
+      draft.set(draft.state().withAdmission(old -> old.answered(target, asOf)));
+    }
+    if (!ended.succeeded()) {
+      failed(draft, ended);
+    } else if (!fences) {
+      ownTask(draft.state(), ended)
+          .ifPresent(task -> {
+            draft.emit(new NodesEffect.RecordUnfenced(target, task.digests(), ended.nowSeconds()));
+            conclude(draft, target, task, /* succeeded= */ true);
+          });
+    } else if (draft.state().tracker().counts(target, asOf)) {
+      record(draft, target, asOf, ended.remote());
+      admitReleased(draft);
+      draft.emit(new NodesEffect.ReviewMandate());
+      // An earlier DC's fencing of a cluster node is as good as this DC's own.
+      NodesState state = draft.state();
+      succeed(
+          draft, target, state.isDown(target) ? fencingOf(state, target) : ownTask(state, ended));
+    } else {
+      draft.set(draft.state().withAdmission(old -> old.overtakenBy(target)));
+    }
+  }
+
+  private void failed(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
+    NodeName target = ended.target();
+    NodesState state = draft.state();
+    if (!state.isDown(target)) {
+      draft.set(state.with(state.tracker().fencingFailed(target)));
+      if (target.equals(self) && state.office().filter(dc -> !dc.quorate()).isPresent()) {
+        draft.emit(new NodesEffect.StopSelf());
+        return;
+      }
+    }
+    ownTask(state, ended).ifPresent(task -> conclude(draft, target, task, /* succeeded= */ false));
+  }
+
+  static void peerFenced(Draft<NodesState, NodesEffect> draft, NodesEvent.PeerFenced fenced) {
+    NodesState state = draft.state();
+    NodeName target = fenced.target();
+    Optional<FencingTask> task = fencingOf(state, target);
+    // A late second report must not mark a remote node that is connected again.
+    boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
+    if ((fenced.own() && requested) || state.isDown(target)) {
+      draft.refuse(NodesRefusal.ALREADY_AWAITED);
+      return;
+    }
+    // A result without an epoch is of the current one, unless the target takes part in that.
+    Optional<Long> asOf =
+        fenced
+            .asOf()
+            .or(() -> state.office().filter(_ -> !fenced.reachable()).map(Office::epoch))
+            .map(Epoch::number)
+            .filter(epoch -> state.tracker().counts(target, epoch));
+    if (asOf.isEmpty()) {
+      draft.refuse(NodesRefusal.STALE_FENCING);
+      return;
+    }
+    record(draft, target, asOf.get(), fenced.remote());
+    // The DC's own request may take much longer, and is no longer needed.
+    succeed(draft, target, task);
+  }
+
+  /** The fencer has not answered. The next plan asks it again. */
+  static void overdue(Draft<NodesState, NodesEffect> draft, NodeName target) {
+    forget(draft, target);
+    draft.set(draft.state().withAdmission(old -> old.abandoned(ImmutableList.of(target))));
+    draft.emit(new NodesEffect.RetryPlan("the fencing of " + target + " did not end in time"));
+  }
+
+  /**
+   * Lets a barred node in. The fencing may just have reset it, and a round must not count it as a
+   * member then. An election needs its vote, or a view without it.
+   */
+  static void admitReleased(Draft<NodesState, NodesEffect> draft) {
+    NodesState state = draft.state();
+    if (state.office().isPresent() && state.tracker().admission().anyReleased()) {
+      Rounds.left(draft);
+      draft.emit(new NodesEffect.CallElection());
+    }
+  }
+
+  /** The next round needs the fencing too: it often begins before the CIB has this one's edits. */
+  private static void record(
+      Draft<NodesState, NodesEffect> draft, NodeName node, long asOf, boolean remote) {
+    if (remote) {
+      remoteFenced(draft, node, asOf);
+      return;
+    }
+    draft.set(draft.state().with(draft.state().tracker().fenced(node, asOf)));
+    MissingControllers.fenced(draft, node);
+    if (draft.state().office().isPresent()) {
+      draft.set(draft.state().withOffice(office -> office.down(node)));
+      draft.emit(new NodesEffect.RecordFenced(node));
+    }
+  }
+
+  /** A remote node returns without a new epoch, so only the DC of the request may record this. */
+  static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
+    NodesState state = draft.state();
+    if (state.office().filter(office -> office.epoch().number() == asOf).isPresent()) {
+      draft.set(state.with(state.tracker().withoutFailures(node)));
+      draft.emit(new NodesEffect.RecordRemoteFenced(node));
+    }
+  }
+
+  private static void succeed(
+      Draft<NodesState, NodesEffect> draft, NodeName target, Optional<FencingTask> task) {
+    task.ifPresentOrElse(
+        planned -> conclude(draft, target, planned, /* succeeded= */ true),
+        () -> draft.emit(new NodesEffect.WantPlan(target + " was fenced")));
+  }
+
+  /** After a failure the pauses grow, but the attempts never end. */
+  private static void conclude(
+      Draft<NodesState, NodesEffect> draft, NodeName target, FencingTask task, boolean succeeded) {
+    forget(draft, target);
+    draft.emit(new NodesEffect.EndFencing(target, task, succeeded));
+    if (!succeeded) {
+      int failures =
+          draft.state().tracker().fencingFailures().values().stream().reduce(1, Math::max);
+      draft.emit(new NodesEffect.StartRetry(failures));
+    }
+  }
+
+  private static void forget(Draft<NodesState, NodesEffect> draft, NodeName target) {
+    draft.set(
+        draft.state().withOffice(dc -> dc.with(SortedCollections.without(dc.fencing(), target))));
+    draft.emit(new NodesEffect.CancelDeadline(target));
+  }
+
+  private static Optional<FencingTask> fencingOf(NodesState state, NodeName target) {
+    return state.office().flatMap(office -> office.task(target, /* fences= */ true));
+  }
+
+  /** The task that this DC has requested in its present round. */
+  private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
+    return state
+        .office()
+        .filter(office -> office.epoch().equals(ended.epoch()))
+        .flatMap(office -> office.task(ended.target(), FencingTask.fences(ended.action())));
+  }
+}

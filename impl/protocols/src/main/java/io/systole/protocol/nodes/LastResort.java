@@ -1,0 +1,47 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether the voters of an election that does not end fence its silent members. No
+ * scheduler follows, so only settings that forbid every fencing count.
+ *
+ * <p>Spec: {@code LastResort}.
+ *
+ * @param mayFence whether the view has quorum, or the cluster ignores its loss
+ */
+public record LastResort(
+    ImmutableSortedSet<NodeName> members,
+    ImmutableSortedSet<NodeName> voters,
+    boolean mayFence,
+    FencingPolicy policy) {
+
+  /** The one voter that acts: the last DC, or else the first. There must be a voter. */
+  public NodeName requester(NodeName lastDc) {
+    return voters.contains(lastDc) ? lastDc : voters.first();
+  }
+
+  public Set<NodeName> silent() {
+    return Sets.difference(members, voters);
+  }
+
+  /** Why nobody is fenced; empty if the silent members are. */
+  public Optional<String> objection() {
+    if (!policy.enabled()) {
+      return Optional.of("fencing is disabled");
+    }
+    if (policy.maintenance()) {
+      return Optional.of("the cluster is in maintenance mode");
+    }
+    if (!mayFence) {
+      return Optional.of("this part of the cluster has no quorum");
+    }
+    return 2 * voters.size() < members.size()
+        ? Optional.of("most members are silent, so this node may be at fault")
+        : Optional.empty();
+  }
+}

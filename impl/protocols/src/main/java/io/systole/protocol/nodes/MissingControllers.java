@@ -1,0 +1,107 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.Sets;
+import io.systole.kernel.Draft;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Gives a node whose controller is missing its time to come back. Only a confirmed join ends that
+ * time, so a controller that comes and goes can't put its fencing off. Every controller counts the
+ * time, because any of them may be the DC when it is over.
+ */
+final class MissingControllers {
+
+  private final NodeName self;
+
+  MissingControllers(NodeName self) {
+    this.self = self;
+  }
+
+  /** A round may not complete without a known member, so its time begins with the view. */
+  void viewChanged(Draft<NodesState, NodesEffect> draft, NodesEvent.ViewChanged changed) {
+    update(draft, changed.view(), changed.expected(), changed.expected().up());
+  }
+
+  /** A member that was left behind has had its time. */
+  void roundCompleted(Draft<NodesState, NodesEffect> draft, View view, Expectations expected) {
+    update(draft, view, expected, view.nodes());
+    for (NodeName node : Sets.intersection(draft.state().tracker().awaited(), view.members())) {
+      draft.emit(new NodesEffect.CancelReturnLimit(node));
+      draft.set(draft.state().with(draft.state().tracker().givingUp(node)));
+    }
+  }
+
+  /** A node that was fenced runs nothing, though it may have booted before anybody missed it. */
+  private void update(
+      Draft<NodesState, NodesEffect> draft,
+      View view,
+      Expectations expected,
+      Set<NodeName> awaitable) {
+    NodeTracker before = draft.state().tracker();
+    Predicate<NodeName> mayReturn =
+        node ->
+            view.nodes().contains(node)
+                && !node.equals(self)
+                && !expected.down().contains(node)
+                && !before.isFenced(node);
+    keepOnly(draft, mayReturn);
+    for (NodeName node : Sets.difference(view.nodes(), view.members())) {
+      if (mayReturn.test(node) && awaitable.contains(node) && !before.isMissing(node)) {
+        draft.emit(new NodesEffect.StartReturnLimit(node));
+        draft.set(draft.state().with(draft.state().tracker().awaiting(node)));
+      }
+    }
+  }
+
+  /** The node has confirmed a join, or was fenced. */
+  static void forget(Draft<NodesState, NodesEffect> draft, NodeName node) {
+    keepOnly(draft, other -> !other.equals(node));
+  }
+
+  static void fenced(Draft<NodesState, NodesEffect> draft, NodeName node) {
+    forget(draft, node);
+    if (isHeld(draft.state()) && draft.state().tracker().awaited().isEmpty()) {
+      draft.emit(new NodesEffect.CancelHold());
+      draft.set(draft.state().withOffice(Office::released));
+    }
+  }
+
+  static void holdPassed(Draft<NodesState, NodesEffect> draft) {
+    if (isHeld(draft.state())) {
+      draft.set(draft.state().withOffice(Office::released));
+    } else {
+      draft.refuse(NodesRefusal.TIMER_OVER);
+    }
+  }
+
+  /** A node's controller did not come back in time, so the node has to be fenced. */
+  static void giveUp(Draft<NodesState, NodesEffect> draft, NodeName node) {
+    NodesState state = draft.state();
+    if (!state.tracker().awaited().contains(node)) {
+      draft.refuse(NodesRefusal.TIMER_OVER);
+      return;
+    }
+    draft.set(state.with(state.tracker().givingUp(node)));
+    if (state.office().isPresent()) {
+      draft.emit(new NodesEffect.RecordWithoutController(node));
+      draft.emit(new NodesEffect.WantPlan("the controller of " + node + " did not come back"));
+    }
+  }
+
+  private static boolean isHeld(NodesState state) {
+    return state.office().filter(Office::held).isPresent();
+  }
+
+  private static void keepOnly(Draft<NodesState, NodesEffect> draft, Predicate<NodeName> missing) {
+    NodeTracker tracker = draft.state().tracker();
+    for (NodeName node : tracker.awaited()) {
+      if (!missing.test(node)) {
+        draft.emit(new NodesEffect.CancelReturnLimit(node));
+      }
+    }
+    draft.set(draft.state().with(tracker.missingOnly(missing)));
+  }
+}

@@ -1,0 +1,66 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Draft;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+
+/**
+ * The life of each peer as a controller sees it. Only this machine requests a fencing, and only it
+ * decides whether one counts.
+ *
+ * <p>Spec: {@code NodesNode}.
+ */
+public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect> {
+
+  private final Rounds rounds;
+  private final MissingControllers missing;
+  private final FencingResults results;
+  private final FencingRequests requests;
+  private final SilentMembers silent;
+
+  public Nodes(NodeName self) {
+    missing = new MissingControllers(self);
+    results = new FencingResults(self);
+    rounds = new Rounds(self, missing, results);
+    requests = new FencingRequests(results);
+    silent = new SilentMembers(self);
+  }
+
+  @Override
+  public Step<NodesState, NodesEffect> step(NodesState state, NodesEvent event) {
+    Draft<NodesState, NodesEffect> draft = new Draft<>(state);
+    switch (event) {
+      case NodesEvent.ViewChanged changed -> missing.viewChanged(draft, changed);
+      // A node that was fenced may have returned in a round that this controller has missed.
+      case NodesEvent.GroupsReentered _ -> draft.set(state.with(NodeTracker.NONE));
+      case NodesEvent.EpochOpened opened ->
+          draft.set(state.withAdmission(old -> old.opened(opened.peers())));
+      case NodesEvent.JoinObserved join -> rounds.observed(draft, join);
+      case NodesEvent.JoinConfirmed(NodeName node) -> MissingControllers.forget(draft, node);
+      case NodesEvent.RoundCompleted completed -> rounds.completed(draft, completed);
+      case NodesEvent.OfficeLeft _ -> Rounds.left(draft);
+      case NodesEvent.HoldPassed _ -> MissingControllers.holdPassed(draft);
+      case NodesEvent.ReturnLimitPassed(NodeName node) -> MissingControllers.giveUp(draft, node);
+      case NodesEvent.ExecutorDoubted(NodeName node) -> Rounds.doubted(draft, node);
+      case NodesEvent.FencingPlanned planned -> FencingRequests.planned(draft, planned);
+      case NodesEvent.TermEnded ended -> requests.termEnded(draft, ended);
+      case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);
+      case NodesEvent.DevicesCorrected corrected -> FencingRequests.corrected(draft, corrected);
+      case NodesEvent.VotingChanged changed -> SilentMembers.votingChanged(draft, changed);
+      // This process may have been the one that was paused, with the votes waiting in its queue.
+      case NodesEvent.SilencePassed _ -> draft.emit(new NodesEffect.StartLastCall());
+      case NodesEvent.PlanStarted _ -> results.releaseEarly(draft);
+      case NodesEvent.FencerConnected(Situation situation) ->
+          FencingRequests.repeat(draft, situation, _ -> true);
+      case NodesEvent.FencerLost _ ->
+          draft.set(state.withAdmission(old -> old.abandoned(old.awaited().keySet())));
+      case NodesEvent.FencingOverdue(NodeName target) -> FencingResults.overdue(draft, target);
+      case NodesEvent.EarlyFencingDeclined declined -> requests.declined(draft, declined);
+      case NodesEvent.FenceEnded ended -> results.ended(draft, ended);
+      case NodesEvent.PeerFenced fenced -> FencingResults.peerFenced(draft, fenced);
+      case NodesEvent.FencingsCounted counted -> RestlessNodes.counted(draft, counted);
+    }
+    return draft.step();
+  }
+}

@@ -1,0 +1,153 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The inputs of {@link Nodes}. */
+public sealed interface NodesEvent {
+
+  // Rounds.
+
+  record ViewChanged(View view, Expectations expected) implements NodesEvent {}
+
+  /** This controller is back in its groups, and may have missed rounds. */
+  record GroupsReentered() implements NodesEvent {}
+
+  /** This node leads a new round. The peers are the other members of the view. */
+  record EpochOpened(ImmutableSortedSet<NodeName> peers) implements NodesEvent {}
+
+  /**
+   * The state of the join after an event.
+   *
+   * @param round that this node leads
+   * @param offer the round in which this node takes part
+   * @param members of the view
+   */
+  record JoinObserved(
+      Optional<Epoch> round,
+      Optional<Epoch> offer,
+      ImmutableSortedSet<NodeName> members,
+      boolean fencer)
+      implements NodesEvent {}
+
+  record JoinConfirmed(NodeName node) implements NodesEvent {}
+
+  /**
+   * This node has become the DC of a complete round.
+   *
+   * @param confirmedOff the nodes that an administrator has confirmed off
+   * @param recorded the cluster nodes that have a state in the CIB
+   */
+  record RoundCompleted(
+      Epoch epoch,
+      View view,
+      ImmutableSortedSet<NodeName> confirmed,
+      ImmutableSortedSet<NodeName> confirmedOff,
+      ImmutableSortedSet<NodeName> recorded,
+      Expectations expected,
+      long holdLimit)
+      implements NodesEvent {}
+
+  /** This node decides nothing any more. */
+  record OfficeLeft() implements NodesEvent {}
+
+  record HoldPassed() implements NodesEvent {}
+
+  record ReturnLimitPassed(NodeName node) implements NodesEvent {}
+
+  /** An operation of the node is overdue. */
+  record ExecutorDoubted(NodeName node) implements NodesEvent {}
+
+  // The four reasons to fence.
+
+  /**
+   * A plan has reached a fencing or an unfencing.
+   *
+   * @param empty whether the target is a remote node that is certain to hold nothing
+   */
+  record FencingPlanned(NodeName target, FencingTask task, boolean empty, Situation situation)
+      implements NodesEvent {}
+
+  /**
+   * This node leads a round, and its replica has seen the end of its term.
+   *
+   * @param term the number of that term
+   * @param lost the node with whose fencing a plan for that replica's CIB is certain to begin
+   */
+  record TermEnded(Epoch round, long term, Optional<NodeName> lost, Situation situation)
+      implements NodesEvent {}
+
+  /** The last votes of an election have had their time. */
+  record LastCallPassed(
+      ImmutableSortedSet<NodeName> members,
+      ImmutableSortedSet<NodeName> voters,
+      Situation situation)
+      implements NodesEvent {}
+
+  /**
+   * A change that waits for a fencing has other fence devices.
+   *
+   * @param absent the nodes that can't be reached and have not left in order
+   * @param plannable whether the acknowledged configuration has a device, so that a plan can fence
+   */
+  record DevicesCorrected(
+      ImmutableSortedSet<NodeName> absent, boolean plannable, Situation situation)
+      implements NodesEvent {}
+
+  // Elections.
+
+  /** A round of the election has ended, has begun, or both. */
+  record VotingChanged(boolean ended, boolean begun) implements NodesEvent {}
+
+  record SilencePassed() implements NodesEvent {}
+
+  // Fencings under way.
+
+  record PlanStarted() implements NodesEvent {}
+
+  record FencerConnected(Situation situation) implements NodesEvent {}
+
+  record FencerLost() implements NodesEvent {}
+
+  record FencingOverdue(NodeName target) implements NodesEvent {}
+
+  /** The fencer has not begun a {@link NodesEffect.FenceEarly}. */
+  record EarlyFencingDeclined(Epoch epoch, NodeName target, Situation situation)
+      implements NodesEvent {}
+
+  /** The answer to a request of this controller. It may have been replaced as the DC since. */
+  record FenceEnded(
+      Epoch epoch,
+      NodeName target,
+      String action,
+      boolean succeeded,
+      boolean remote,
+      long nowSeconds)
+      implements NodesEvent {}
+
+  /**
+   * Somebody has had a peer fenced, with success.
+   *
+   * @param asOf the epoch of the request, if it is known
+   * @param own whether this controller may have requested it, so that {@link FenceEnded} follows
+   * @param reachable whether the target is in the view
+   */
+  record PeerFenced(
+      NodeName target, Optional<Epoch> asOf, boolean own, boolean remote, boolean reachable)
+      implements NodesEvent {}
+
+  /** The cluster has fenced the node so often within {@code fencing-hold-period}. */
+  record FencingsCounted(NodeName target, int lately) implements NodesEvent {
+
+    /** Requests that one reset has answered end at the same time, and count once. */
+    public static FencingsCounted within(NodeName target, List<Duration> ago, Duration period) {
+      return new FencingsCounted(
+          target, (int) ago.stream().distinct().filter(one -> one.compareTo(period) <= 0).count());
+    }
+  }
+}

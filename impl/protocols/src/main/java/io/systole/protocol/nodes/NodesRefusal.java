@@ -1,0 +1,19 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Refusal;
+
+/** Why {@link Nodes} did not act on an event. */
+public enum NodesRefusal implements Refusal {
+  /** This is for the DC of a complete round. */
+  NOT_DC,
+  /** The node takes no orders. */
+  NOT_A_MEMBER,
+  /** The timer is about something that is over. */
+  TIMER_OVER,
+  /** An early fencing was considered for this round before. */
+  ALREADY_CONSIDERED,
+  /** The result is known, or follows as the answer to a request. */
+  ALREADY_AWAITED,
+  /** The fencing is too old to prove anything about the node's current state. */
+  STALE_FENCING
+}

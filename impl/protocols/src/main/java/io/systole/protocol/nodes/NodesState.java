@@ -1,0 +1,54 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A controller's knowledge of its peers.
+ *
+ * @param tracker is kept from round to round
+ * @param office if this node is the DC of a complete round
+ * @param early the fencing that this node has requested before its round was complete
+ */
+public record NodesState(NodeTracker tracker, Optional<Office> office, EarlyFencing early) {
+
+  public static final NodesState INITIAL =
+      new NodesState(NodeTracker.NONE, Optional.empty(), EarlyFencing.NONE);
+
+  /** Whether a round that this node leads has to leave the peer out. */
+  public boolean bars(NodeName node) {
+    return tracker.admission().barred().contains(node);
+  }
+
+  /** Whether this DC has seen the node fenced in its round. */
+  public boolean isDown(NodeName node) {
+    return office.filter(dc -> dc.fenced().contains(node)).isPresent();
+  }
+
+  /** Whether an order for the node may wait in the ledger: it is a member, or may return. */
+  public boolean mayTakeOrders(NodeName node) {
+    return office.filter(dc -> dc.members().contains(node)).isPresent()
+        || tracker.awaited().contains(node);
+  }
+
+  NodesState with(NodeTracker next) {
+    return new NodesState(next, office, early);
+  }
+
+  NodesState with(EarlyFencing next) {
+    return new NodesState(tracker, office, next);
+  }
+
+  NodesState with(Optional<Office> next) {
+    return new NodesState(tracker, next, early);
+  }
+
+  NodesState withOffice(UnaryOperator<Office> change) {
+    return with(office.map(change));
+  }
+
+  NodesState withAdmission(UnaryOperator<Admission> change) {
+    return with(tracker.with(change.apply(tracker.admission())));
+  }
+}

@@ -1,0 +1,58 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Optional;
+
+/**
+ * The peers as the DC of a complete round sees them.
+ *
+ * @param quorate whether the DC acts for the whole cluster
+ * @param members the nodes that take orders
+ * @param fenced the nodes that were fenced in this round, so that their history is gone on purpose
+ * @param fencing the fencings of plans that have not ended, by target
+ * @param held whether planning waits for controllers that are being restarted
+ */
+public record Office(
+    Epoch epoch,
+    boolean quorate,
+    ImmutableSortedSet<NodeName> members,
+    ImmutableSortedSet<NodeName> fenced,
+    ImmutableSortedMap<NodeName, FencingTask> fencing,
+    boolean held) {
+
+  public boolean isFencing(NodeName node) {
+    return task(node, /* fences= */ true).isPresent();
+  }
+
+  /** The members that may receive a new order. */
+  public ImmutableSortedSet<NodeName> working() {
+    return SortedCollections.only(members, node -> !isFencing(node));
+  }
+
+  /** The fencing or the unfencing of a node that is under way. */
+  Optional<FencingTask> task(NodeName node, boolean fences) {
+    return Optional.ofNullable(fencing.get(node)).filter(task -> task.fences() == fences);
+  }
+
+  Office with(ImmutableSortedMap<NodeName, FencingTask> tasks) {
+    return new Office(epoch, quorate, members, fenced, tasks, held);
+  }
+
+  Office down(NodeName node) {
+    return new Office(
+        epoch,
+        quorate,
+        SortedCollections.without(members, node),
+        SortedCollections.with(fenced, node),
+        fencing,
+        held);
+  }
+
+  Office released() {
+    return new Office(epoch, quorate, members, fenced, fencing, false);
+  }
+}

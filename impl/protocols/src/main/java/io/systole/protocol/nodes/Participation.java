@@ -1,0 +1,209 @@
+package io.systole.protocol.nodes;
+
+import static io.systole.kernel.SortedCollections.with;
+import static io.systole.kernel.SortedCollections.without;
+
+import io.systole.kernel.Draft;
+import io.systole.kernel.Machine;
+import io.systole.kernel.Step;
+import java.util.Optional;
+
+/**
+ * Decides when this node takes part in the cluster, and when it ends.
+ *
+ * <p>A controller is in its groups only while the daemons of its node answer. Without them it could
+ * neither confirm a join nor act as the DC, and all rounds would wait for it. While it stands
+ * aside, the others treat it as a missing controller, also those of an older version.
+ *
+ * <p>To leave in order, a node sets the attribute {@code shutdown}. The scheduler stops its
+ * resources, and the DC orders it to leave.
+ *
+ * <p>Spec: {@code ParticipationNode}. See docs/adr/0043.
+ */
+public final class Participation
+    implements Machine<ParticipationState, ParticipationEvent, ParticipationEffect> {
+
+  @Override
+  public Step<ParticipationState, ParticipationEffect> step(
+      ParticipationState state, ParticipationEvent event) {
+    Draft<ParticipationState, ParticipationEffect> draft = new Draft<>(state);
+    switch (event) {
+      case ParticipationEvent.Connected(Service daemon) -> connected(draft, daemon);
+      case ParticipationEvent.Disconnected(Service daemon) -> {
+        draft.set(state.withConnected(without(state.daemons().connected(), daemon)));
+        await(draft, daemon);
+      }
+      case ParticipationEvent.LimitPassed(Service daemon) -> overdue(draft, daemon);
+      case ParticipationEvent.ViewChanged _ -> draft.set(state.withGroups(true));
+      case ParticipationEvent.HistoryNeeded _ -> historyNeeded(draft);
+      case ParticipationEvent.HistoryArrived arrived -> historyArrived(draft, arrived);
+      case ParticipationEvent.LeaveRequested requested -> leaveRequested(draft, requested);
+      case ParticipationEvent.ShutdownFound _ -> shutdownFound(draft);
+      case ParticipationEvent.LeaveAllowed(String reason) ->
+          end(draft, new ParticipationEffect.CompleteLeave(reason));
+      case ParticipationEvent.SelfFenced fenced -> selfFenced(draft, fenced);
+      case ParticipationEvent.SelfFencingFailed _ ->
+          end(
+              draft,
+              new ParticipationEffect.StopAtOnce(
+                  "quorum is lost, and no fence device could fence this node"));
+    }
+    return draft.step();
+  }
+
+  /** The executor counts as back only when it has sent its history. */
+  private static void connected(
+      Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+    ParticipationState before = draft.state();
+    draft.set(before.withConnected(with(before.daemons().connected(), daemon)));
+    for (Service other : Service.values()) {
+      if (!draft.state().has(other)) {
+        await(draft, other);
+      }
+    }
+    if (daemon == Service.EXECUTOR) {
+      askHistory(draft);
+      return;
+    }
+    answered(draft, daemon);
+    boolean wasNeeded = daemon == Service.CIB || before.daemons().overdue().contains(daemon);
+    if (wasNeeded && mayEnter(draft.state()) && before.has(Service.EXECUTOR)) {
+      askHistory(draft);
+    }
+    // The attribute manager may have forgotten the shutdown.
+    if (daemon == Service.ATTRIBUTES && before.leavingSince().isPresent()) {
+      draft.emit(new ParticipationEffect.AnnounceShutdown(before.leavingSince()));
+    }
+  }
+
+  private static void overdue(
+      Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+    ParticipationState.Daemons daemons = draft.state().daemons();
+    if (!daemons.awaited().contains(daemon)) {
+      draft.refuse(ParticipationRefusal.TIMER_OVER);
+      return;
+    }
+    draft.set(
+        draft
+            .state()
+            .withLate(without(daemons.awaited(), daemon), with(daemons.overdue(), daemon)));
+    draft.emit(new ParticipationEffect.ReportFaults());
+    if (draft.state().inGroups()) {
+      draft.set(draft.state().withGroups(false));
+      draft.emit(new ParticipationEffect.StandAside(draft.state().daemonFault().orElseThrow()));
+    }
+  }
+
+  private static void historyNeeded(Draft<ParticipationState, ParticipationEffect> draft) {
+    if (draft.state().has(Service.EXECUTOR)) {
+      askHistory(draft);
+    } else {
+      draft.refuse(ParticipationRefusal.NO_EXECUTOR);
+    }
+  }
+
+  /** This node knows what it runs, so it can take part. One that runs something must not end. */
+  private static void historyArrived(
+      Draft<ParticipationState, ParticipationEffect> draft,
+      ParticipationEvent.HistoryArrived arrived) {
+    draft.set(draft.state().withHolding(arrived.holding()));
+    if (arrived.conflict().isPresent() && !arrived.holding()) {
+      end(draft, new ParticipationEffect.EndMisconfigured(arrived.conflict().get()));
+      return;
+    }
+    answered(draft, Service.EXECUTOR);
+    if (mayEnter(draft.state())) {
+      draft.set(draft.state().withGroups(true));
+      draft.emit(new ParticipationEffect.EnterGroups(arrived.hadView()));
+    }
+    draft.emit(new ParticipationEffect.TakeHistory(arrived.history()));
+  }
+
+  private static void leaveRequested(
+      Draft<ParticipationState, ParticipationEffect> draft,
+      ParticipationEvent.LeaveRequested requested) {
+    ParticipationState state = draft.state();
+    boolean aside = !state.inGroups() && (state.has(Service.CIB) || requested.hadView());
+    if (requested.early() && !aside) {
+      end(
+          draft,
+          new ParticipationEffect.CompleteLeave(
+              "there is no cluster yet that could run anything here"));
+    } else if (state.leavingSince().isPresent()) {
+      draft.refuse(ParticipationRefusal.LEAVING);
+    } else {
+      draft.set(state.leaving(requested.nowSeconds()));
+      draft.emit(new ParticipationEffect.StartEscalation());
+      if (state.has(Service.ATTRIBUTES)) {
+        draft.emit(new ParticipationEffect.AnnounceShutdown(draft.state().leavingSince()));
+      }
+    }
+  }
+
+  /** A node that returns before a DC has noticed its absence must not be ordered to leave again. */
+  private static void shutdownFound(Draft<ParticipationState, ParticipationEffect> draft) {
+    if (draft.state().leavingSince().isPresent()) {
+      draft.refuse(ParticipationRefusal.LEAVING);
+    } else {
+      draft.emit(new ParticipationEffect.AnnounceShutdown(Optional.empty()));
+    }
+  }
+
+  /**
+   * A device may report a success that was none, or cut only the storage off, and an administrator
+   * may confirm by mistake. A node that was reset may learn of that only when it is back.
+   *
+   * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-reaction}.
+   */
+  private static void selfFenced(
+      Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.SelfFenced fenced) {
+    // Before this controller's first epoch, only an earlier one can have started anything.
+    boolean ofThisRun =
+        fenced.since() == 0
+            ? draft.state().holding()
+            : fenced.asOf().map(epoch -> epoch.number() >= fenced.since()).orElse(true);
+    if (ofThisRun) {
+      end(draft, new ParticipationEffect.StopAtOnce(fenced.reason()));
+    } else {
+      draft.refuse(ParticipationRefusal.STALE_FENCING);
+    }
+  }
+
+  private static void end(
+      Draft<ParticipationState, ParticipationEffect> draft, ParticipationEffect how) {
+    draft.set(draft.state().gone());
+    draft.emit(how);
+  }
+
+  private static boolean mayEnter(ParticipationState state) {
+    return !state.inGroups() && state.daemons().overdue().isEmpty() && state.has(Service.CIB);
+  }
+
+  private static void askHistory(Draft<ParticipationState, ParticipationEffect> draft) {
+    await(draft, Service.EXECUTOR);
+    draft.emit(new ParticipationEffect.AskHistory());
+  }
+
+  /** Starts the time of a daemon, unless it runs already or is over. */
+  private static void await(Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+    ParticipationState.Daemons daemons = draft.state().daemons();
+    if (!daemons.awaited().contains(daemon) && !daemons.overdue().contains(daemon)) {
+      draft.set(draft.state().withLate(with(daemons.awaited(), daemon), daemons.overdue()));
+      draft.emit(new ParticipationEffect.StartLimit(daemon));
+    }
+  }
+
+  private static void answered(
+      Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+    ParticipationState.Daemons before = draft.state().daemons();
+    draft.set(
+        draft
+            .state()
+            .withLate(without(before.awaited(), daemon), without(before.overdue(), daemon)));
+    if (before.awaited().contains(daemon)) {
+      draft.emit(new ParticipationEffect.CancelLimit(daemon));
+    } else if (before.overdue().contains(daemon)) {
+      draft.emit(new ParticipationEffect.ReportFaults());
+    }
+  }
+}

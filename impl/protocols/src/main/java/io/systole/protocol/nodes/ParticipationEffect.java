@@ -1,0 +1,41 @@
+package io.systole.protocol.nodes;
+
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The outputs of {@link Participation}. */
+public sealed interface ParticipationEffect {
+
+  record StartLimit(Service daemon) implements ParticipationEffect {}
+
+  record CancelLimit(Service daemon) implements ParticipationEffect {}
+
+  /** Make this node's attributes agree with its faults. */
+  record ReportFaults() implements ParticipationEffect {}
+
+  record AskHistory() implements ParticipationEffect {}
+
+  record TakeHistory(Element history) implements ParticipationEffect {}
+
+  /**
+   * Join the groups of the controllers.
+   *
+   * @param again whether this controller has been in them before
+   */
+  record EnterGroups(boolean again) implements ParticipationEffect {}
+
+  /** Leave them. No view arrives any more, so the last one must not be trusted for its quorum. */
+  record StandAside(String reason) implements ParticipationEffect {}
+
+  /** Set the shutdown attribute to a time, or remove it. */
+  record AnnounceShutdown(Optional<Long> since) implements ParticipationEffect {}
+
+  record StartEscalation() implements ParticipationEffect {}
+
+  record CompleteLeave(String reason) implements ParticipationEffect {}
+
+  record EndMisconfigured(String reason) implements ParticipationEffect {}
+
+  /** End all that this node runs: the others may already have started its resources. */
+  record StopAtOnce(String reason) implements ParticipationEffect {}
+}

@@ -1,0 +1,56 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Epoch;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The inputs of {@link Participation}. */
+public sealed interface ParticipationEvent {
+
+  record Connected(Service daemon) implements ParticipationEvent {}
+
+  record Disconnected(Service daemon) implements ParticipationEvent {}
+
+  record LimitPassed(Service daemon) implements ParticipationEvent {}
+
+  record ViewChanged() implements ParticipationEvent {}
+
+  /** The CIB needs the executor's whole history. */
+  record HistoryNeeded() implements ParticipationEvent {}
+
+  /**
+   * The executor has sent its whole history.
+   *
+   * @param holding whether it has a resource that may be active
+   * @param conflict why this node may not join as it is configured
+   * @param hadView whether this controller has been in its groups before
+   */
+  record HistoryArrived(
+      Element history, boolean holding, Optional<String> conflict, boolean hadView)
+      implements ParticipationEvent {}
+
+  /**
+   * An administrator stops this node.
+   *
+   * @param early whether this controller has never voted
+   */
+  record LeaveRequested(long nowSeconds, boolean early, boolean hadView)
+      implements ParticipationEvent {}
+
+  /** The attribute manager has a shutdown attribute of this node. */
+  record ShutdownFound() implements ParticipationEvent {}
+
+  record LeaveAllowed(String reason) implements ParticipationEvent {}
+
+  /**
+   * The cluster has fenced this node.
+   *
+   * @param asOf the epoch of the request, if it is known
+   * @param since the number of the first epoch that this controller was a member of; 0 before
+   */
+  record SelfFenced(Optional<Epoch> asOf, long since, String reason)
+      implements ParticipationEvent {}
+
+  /** The other nodes count on the end of this one, and no device has brought it about. */
+  record SelfFencingFailed() implements ParticipationEvent {}
+}

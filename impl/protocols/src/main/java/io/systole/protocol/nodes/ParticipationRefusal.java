@@ -1,0 +1,15 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Refusal;
+
+/** Why {@link Participation} did not act on an event. */
+public enum ParticipationRefusal implements Refusal {
+  /** The daemon has answered meanwhile. */
+  TIMER_OVER,
+  /** The executor sends its history when it connects. */
+  NO_EXECUTOR,
+  /** This node is leaving already. */
+  LEAVING,
+  /** The fencing was requested before this node's present run began. */
+  STALE_FENCING
+}

@@ -1,0 +1,86 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedSet;
+import java.util.Optional;
+
+/**
+ * Whether this node can take part in the cluster.
+ *
+ * @param inGroups whether this controller is in its groups, or is joining them
+ * @param daemons of this node
+ * @param holding whether the executor had a resource that is not stopped when it last reported its
+ *     history
+ * @param leavingSince when this node was asked to leave, in seconds since 1970
+ * @param left whether it may leave, or has left: it takes part in nothing any more
+ */
+public record ParticipationState(
+    boolean inGroups, Daemons daemons, boolean holding, Optional<Long> leavingSince, boolean left) {
+
+  public static final ParticipationState INITIAL =
+      new ParticipationState(
+          false,
+          new Daemons(ImmutableSortedSet.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of()),
+          false,
+          Optional.empty(),
+          false);
+
+  /**
+   * The daemons of this node.
+   *
+   * @param connected those that answer
+   * @param awaited those that are away or owe an answer, while their time runs
+   * @param overdue those whose time is over
+   */
+  public record Daemons(
+      ImmutableSortedSet<Service> connected,
+      ImmutableSortedSet<Service> awaited,
+      ImmutableSortedSet<Service> overdue) {}
+
+  public boolean has(Service daemon) {
+    return daemons.connected.contains(daemon);
+  }
+
+  /** Why this controller stands aside. */
+  public Optional<String> daemonFault() {
+    return daemons.overdue.stream()
+        .findFirst()
+        .map(daemon -> "its " + name(daemon) + " does not answer");
+  }
+
+  private static String name(Service daemon) {
+    return switch (daemon) {
+      case CIB -> "CIB manager";
+      case SCHEDULER -> "scheduler";
+      case EXECUTOR -> "executor";
+      case FENCER -> "fencer";
+      case ATTRIBUTES -> "attribute manager";
+    };
+  }
+
+  ParticipationState withGroups(boolean member) {
+    return new ParticipationState(member, daemons, holding, leavingSince, left);
+  }
+
+  ParticipationState withConnected(ImmutableSortedSet<Service> connected) {
+    Daemons next = new Daemons(connected, daemons.awaited, daemons.overdue);
+    return new ParticipationState(inGroups, next, holding, leavingSince, left);
+  }
+
+  ParticipationState withLate(
+      ImmutableSortedSet<Service> awaited, ImmutableSortedSet<Service> overdue) {
+    Daemons next = new Daemons(daemons.connected, awaited, overdue);
+    return new ParticipationState(inGroups, next, holding, leavingSince, left);
+  }
+
+  ParticipationState withHolding(boolean any) {
+    return new ParticipationState(inGroups, daemons, any, leavingSince, left);
+  }
+
+  ParticipationState leaving(long nowSeconds) {
+    return new ParticipationState(inGroups, daemons, holding, Optional.of(nowSeconds), left);
+  }
+
+  ParticipationState gone() {
+    return new ParticipationState(inGroups, daemons, holding, leavingSince, true);
+  }
+}

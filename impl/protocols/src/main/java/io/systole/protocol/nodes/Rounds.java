@@ -1,0 +1,130 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.View;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows the join rounds: which peers took part, and when this node is their DC. */
+final class Rounds {
+
+  private final NodeName self;
+  private final MissingControllers missing;
+  private final FencingResults results;
+
+  Rounds(NodeName self, MissingControllers missing, FencingResults results) {
+    this.self = self;
+    this.missing = missing;
+    this.results = results;
+  }
+
+  void observed(Draft<NodesState, NodesEffect> draft, NodesEvent.JoinObserved join) {
+    if (join.round().filter(draft.state().early()::isOf).isEmpty() || !join.fencer()) {
+      results.releaseEarly(draft);
+    }
+    join.offer()
+        .map(Epoch::number)
+        .filter(epoch -> draft.state().tracker().lastMember().getOrDefault(self, 0L) < epoch)
+        .ifPresent(epoch -> remember(draft, epoch, join));
+    FencingResults.admitReleased(draft);
+  }
+
+  /** Notes the members of an epoch, once this node takes part in it. */
+  private static void remember(
+      Draft<NodesState, NodesEffect> draft, long epoch, NodesEvent.JoinObserved join) {
+    NodesState state = draft.state();
+    ImmutableSortedSet<NodeName> admitted =
+        SortedCollections.only(join.members(), node -> join.round().isEmpty() || !state.bars(node));
+    draft.set(
+        state.with(RestlessNodes.present(state.tracker(), admitted).members(epoch, admitted)));
+  }
+
+  void completed(Draft<NodesState, NodesEffect> draft, NodesEvent.RoundCompleted round) {
+    View view = round.view();
+    // A confirmation may have come while there was no DC.
+    for (NodeName off : Sets.difference(round.confirmedOff(), view.nodes())) {
+      draft.set(draft.state().with(draft.state().tracker().fenced(off, round.epoch().number())));
+    }
+    missing.roundCompleted(draft, view, round.expected());
+    NodeTracker tracker = draft.state().tracker();
+    boolean anyToFence =
+        round.expected().up().stream()
+            .anyMatch(node -> !view.nodes().contains(node) && !tracker.isFenced(node));
+    boolean held = !tracker.awaited().isEmpty() && !anyToFence;
+    if (held) {
+      draft.emit(new NodesEffect.StartHold());
+    }
+    Office office =
+        new Office(
+            round.epoch(),
+            view.quorate(),
+            round.confirmed(),
+            ImmutableSortedSet.of(),
+            ImmutableSortedMap.of(),
+            held);
+    draft.set(draft.state().with(Optional.of(office)));
+    RestlessNodes.holdBack(draft, round.confirmed(), round.holdLimit());
+    Set<NodeName> known =
+        Sets.union(
+            Sets.union(view.members(), round.recorded()),
+            Sets.filter(tracker.fencings().keySet(), tracker::isFenced));
+    draft.emit(
+        new NodesEffect.RecordStandings(
+            ImmutableSortedMap.copyOf(
+                Maps.toMap(known, node -> standing(draft.state(), round, node)))));
+  }
+
+  private static Standing standing(
+      NodesState state, NodesEvent.RoundCompleted round, NodeName node) {
+    boolean fenced = state.tracker().isFenced(node);
+    if (round.confirmed().contains(node)) {
+      return Standing.MEMBER;
+    }
+    if (round.view().members().contains(node)) {
+      return fenced && state.bars(node) ? Standing.FENCED : Standing.LEFT_BEHIND;
+    }
+    if (fenced) {
+      return Standing.FENCED;
+    }
+    if (!round.view().nodes().contains(node) || round.expected().down().contains(node)) {
+      return Standing.LOST;
+    }
+    return state.tracker().givenUp().contains(node)
+        ? Standing.WITHOUT_CONTROLLER
+        : Standing.AWAITED;
+  }
+
+  static void left(Draft<NodesState, NodesEffect> draft) {
+    Optional<Office> office = draft.state().office();
+    if (office.isEmpty()) {
+      draft.refuse(NodesRefusal.NOT_DC);
+      return;
+    }
+    draft.set(draft.state().with(Optional.empty()));
+    office
+        .get()
+        .fencing()
+        .keySet()
+        .forEach(node -> draft.emit(new NodesEffect.CancelDeadline(node)));
+    draft.emit(new NodesEffect.CancelHold());
+    draft.emit(new NodesEffect.Resign());
+  }
+
+  /** Only a round makes a member's executor report all its operations. */
+  static void doubted(Draft<NodesState, NodesEffect> draft, NodeName node) {
+    draft
+        .state()
+        .office()
+        .filter(office -> office.members().contains(node))
+        .ifPresentOrElse(
+            office -> draft.emit(new NodesEffect.RepeatRound(office.epoch())),
+            () -> draft.refuse(NodesRefusal.NOT_A_MEMBER));
+  }
+}

@@ -1,0 +1,56 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Draft;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * Fences a member that does not vote. Corosync keeps a process in its groups for as long as it
+ * exists, and one that hangs in the kernel can't be killed. No election and no round ends beside
+ * it, so no scheduler can order this fencing.
+ */
+final class SilentMembers {
+
+  private final NodeName self;
+
+  SilentMembers(NodeName self) {
+    this.self = self;
+  }
+
+  static void votingChanged(Draft<NodesState, NodesEffect> draft, NodesEvent.VotingChanged voting) {
+    if (voting.ended()) {
+      draft.emit(new NodesEffect.CancelSilence());
+    }
+    if (voting.begun()) {
+      draft.emit(new NodesEffect.StartSilence());
+    }
+  }
+
+  /** One voter requests the fencing, and repeats it for as long as the election waits. */
+  void lastCall(Draft<NodesState, NodesEffect> draft, NodesEvent.LastCallPassed call) {
+    draft.emit(new NodesEffect.StartSilence());
+    Situation situation = call.situation();
+    LastResort rule =
+        new LastResort(call.members(), call.voters(), situation.mayFence(), situation.policy());
+    if (!call.voters().contains(self)
+        || !self.equals(rule.requester(situation.seen().coordinator()))) {
+      return;
+    }
+    Optional<String> objection = rule.objection().or(() -> inability(situation));
+    for (NodeName silent : rule.silent()) {
+      draft.emit(
+          objection.isPresent()
+              ? new NodesEffect.Warn(silent, objection.get())
+              : situation.policy().unplanned(situation.seen(), silent));
+    }
+  }
+
+  private static Optional<String> inability(Situation situation) {
+    if (!situation.fencer()) {
+      return Optional.of("this node's fencer does not answer");
+    }
+    return situation.seen().number() == 0
+        ? Optional.of("the cluster has never had a DC")
+        : Optional.empty();
+  }
+}

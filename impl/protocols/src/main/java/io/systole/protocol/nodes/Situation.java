@@ -1,0 +1,19 @@
+package io.systole.protocol.nodes;
+
+import io.systole.kernel.Epoch;
+import io.systole.kernel.View;
+import java.util.Optional;
+
+/**
+ * The facts of other machines on which a request for a fencing depends.
+ *
+ * @param seen the greatest epoch that this controller knows
+ * @param fencer whether this node's fencer answers
+ */
+public record Situation(Optional<View> view, Epoch seen, boolean fencer, FencingPolicy policy) {
+
+  /** Whether this part of the cluster may fence at all. */
+  boolean mayFence() {
+    return view.filter(View::quorate).isPresent() || policy.ignoresQuorum();
+  }
+}

@@ -1,0 +1,36 @@
+package io.systole.protocol.operations;
+
+import java.util.Optional;
+
+/**
+ * The histories' evidence about an operation that an earlier round has begun. Each member has
+ * written its executor's history under the new epoch, so an order that is not there never begins.
+ *
+ * @param succeeded the result, if the CIB has one
+ * @param reported whether its performer is a member of the new round
+ * @param connected whether that member is its node, or still holds the connection to it
+ * @param running whether the history has it as pending
+ * @param migration whether it is a {@code migrate_to}
+ * @param active whether the history shows the resource as active on the node
+ */
+public record Evidence(
+    Optional<Boolean> succeeded,
+    boolean reported,
+    boolean connected,
+    boolean running,
+    boolean migration,
+    boolean active) {
+
+  /** Empty if the operation may still run. An executor that has lost its memory proves nothing. */
+  Optional<Ending> ending() {
+    if (succeeded.isPresent() || !reported) {
+      return succeeded.map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);
+    }
+    if (!connected) {
+      return Optional.of(Ending.UNKNOWN);
+    }
+    return running
+        ? Optional.empty()
+        : Optional.of(migration && !active ? Ending.UNKNOWN : Ending.NEVER_BEGUN);
+  }
+}

@@ -1,0 +1,80 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The outputs of {@link Orders}. */
+public sealed interface OrdersEffect {
+
+  record SendOrder(Order order) implements OrdersEffect {}
+
+  /** Send an order to its witness, or back from there. */
+  record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
+
+  /** An operation of this DC's ledger has ended. */
+  record EndOperation(TransitionKey key, Ending ending) implements OrdersEffect {}
+
+  /** An operation of an earlier round has ended. No plan waits for it yet. */
+  record EndInherited(TransitionKey key, Ending ending) implements OrdersEffect {}
+
+  /** Hand an order to this node's executor. */
+  record Pass(Order order) implements OrdersEffect {}
+
+  /** Report to the DC the end of an order that leaves no entry in the history. */
+  record ReportEnd(TransitionKey key, int rc) implements OrdersEffect {}
+
+  record AskHistory() implements OrdersEffect {}
+
+  /** Only a new round proves to the DC that an order will never end. */
+  record RefuseRound() implements OrdersEffect {}
+
+  /** Nothing runs on this node any more, and the DC expects it to go. */
+  record Leave() implements OrdersEffect {}
+
+  record StartPendingTimer(TransitionKey key) implements OrdersEffect {}
+
+  record CancelPendingTimer(TransitionKey key) implements OrdersEffect {}
+
+  /** A change of a history in the CIB. */
+  sealed interface Write extends OrdersEffect {}
+
+  record WritePending(Order order) implements Write {}
+
+  record RemovePending(TransitionKey key) implements Write {}
+
+  /**
+   * Write the entries of a result.
+   *
+   * @param shown whether a pending entry goes with it
+   * @param company present if the result may wait for further ones
+   */
+  record WriteResult(
+      TransitionKey key,
+      Optional<Order> order,
+      boolean shown,
+      Optional<Company> company,
+      Element result)
+      implements Write {}
+
+  /** In the CIB, the end of a notification also reaches a later DC. */
+  record WriteNotification(TransitionKey key, Element result) implements Write {}
+
+  /** Write a failure, so that the scheduler knows that the operation can't run there. */
+  record WriteRefusal(Order order, String reason) implements Write {}
+
+  record RemoveMonitor(Order order) implements Write {}
+
+  record RemoveResource(Optional<Order> order, String resource) implements Write {}
+
+  /**
+   * Replace this node's history.
+   *
+   * @param forRound whether the confirmation of a round waits for it
+   * @param shown the pending entries that it replaces
+   */
+  record WriteHistory(Element history, boolean forRound, ImmutableSortedSet<TransitionKey> shown)
+      implements Write {}
+}

@@ -1,0 +1,105 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The inputs of {@link Orders}. */
+public sealed interface OrdersEvent {
+
+  // On the DC.
+
+  /**
+   * The ledger has recorded an order.
+   *
+   * @param target the member to which it migrates a resource
+   * @param witnessing whether all members are of a release that confirms such an order
+   */
+  record OrderRecorded(Order order, Optional<NodeName> target, boolean witnessing)
+      implements OrdersEvent {}
+
+  /**
+   * The witness has sent an order back.
+   *
+   * @param underWay whether the ledger still has it
+   */
+  record WitnessAnswered(Order order, Epoch seen, boolean underWay) implements OrdersEvent {}
+
+  /**
+   * A member reports the end of an order that leaves no entry in the CIB.
+   *
+   * @param notification whether it is one. Its failure changes nothing
+   */
+  record EndReported(TransitionKey key, boolean underWay, boolean expected, boolean notification)
+      implements OrdersEvent {}
+
+  /** A new round has the entry of an earlier one. */
+  record EntryInherited(TransitionKey key, Evidence evidence) implements OrdersEvent {}
+
+  // On a member.
+
+  record Ordered(NodeName sender, Order order, Authority authority, boolean executor)
+      implements OrdersEvent {}
+
+  record WitnessAsked(NodeName sender, NodeName witness, Order order, Authority authority)
+      implements OrdersEvent {}
+
+  record ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, Authority authority)
+      implements OrdersEvent {}
+
+  /** An order has run long enough to be shown. */
+  record PendingDue(TransitionKey key) implements OrdersEvent {}
+
+  /**
+   * An operation has ended, or a recurring one has a new result.
+   *
+   * @param result an {@code <lrm_resource>}
+   */
+  record Executed(TransitionKey key, int rc, Form form, Element result) implements OrdersEvent {
+
+    /** The content of a result. */
+    public enum Form {
+      ENTRIES,
+      /** Entries of a remote node that counts as fenced. */
+      ENTRIES_OF_FENCED_NODE,
+      /** The end of a notification that the ledger in the CIB has. */
+      NOTIFICATION,
+      NOTHING
+    }
+  }
+
+  record ExecuteRefused(TransitionKey key, Epoch seen, String reason) implements OrdersEvent {}
+
+  /** An order of a later plan has reached a new executor first. */
+  record OrderOutdated(TransitionKey key) implements OrdersEvent {}
+
+  record OperationCancelled(TransitionKey key) implements OrdersEvent {}
+
+  record ResourceForgotten(TransitionKey key, String resource) implements OrdersEvent {}
+
+  /** The join wants the whole history in the CIB. */
+  record HistoryWanted(Epoch round) implements OrdersEvent {}
+
+  /**
+   * The executor has sent its whole history.
+   *
+   * @param queued whether a history for the round {@code seen} waits to be proposed
+   */
+  record HistoryArrived(Element history, Keys keys, Epoch seen, boolean executor, boolean queued)
+      implements OrdersEvent {
+
+    /**
+     * The orders in a history.
+     *
+     * @param ended outstanding orders that have a result
+     * @param missing orders that the CIB shows as pending, and the executor does not know
+     */
+    public record Keys(
+        ImmutableSortedSet<TransitionKey> pending,
+        ImmutableSortedSet<TransitionKey> ended,
+        ImmutableSortedSet<TransitionKey> missing) {}
+  }
+}

@@ -1,0 +1,180 @@
+package io.systole.protocol.planning;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Step;
+import io.systole.protocol.planning.PlannerEffect.Wait;
+import java.util.stream.Stream;
+
+/**
+ * Decides when the DC asks the scheduler, and how far a plan runs. Each event that a plan has not
+ * foreseen ends it at once. The operations that have begun are in the ledger, and the next plan
+ * takes them over.
+ *
+ * <p>Spec: {@code PlanningNode}.
+ */
+public final class Planner implements Machine<PlannerState, PlannerEvent, PlannerEffect> {
+
+  @Override
+  public Step<PlannerState, PlannerEffect> step(PlannerState state, PlannerEvent event) {
+    if (state.stage() == PlanStage.OFF && !(event instanceof PlannerEvent.OfficeTaken)) {
+      return Step.refuse(state, PlannerRefusal.NOT_DC);
+    }
+    Draft<PlannerState, PlannerEffect> draft = new Draft<>(state);
+    switch (event) {
+      case PlannerEvent.OfficeTaken _ -> {
+        draft.set(PlannerState.off(state.questions()).at(PlanStage.SETTLING));
+        RunningPlan.want(draft, "a round is complete");
+      }
+      case PlannerEvent.OfficeLeft _ -> {
+        draft.set(PlannerState.off(state.questions()));
+        Stream.of(Wait.values()).forEach(timer -> draft.emit(new PlannerEffect.CancelTimer(timer)));
+      }
+      case PlannerEvent.StatesWritten _ -> statesWritten(draft);
+      case PlannerEvent.CibCaughtUp _ -> caughtUp(draft);
+      case PlannerEvent.PlanWanted wanted -> wanted(draft, wanted);
+      case PlannerEvent.RetryDue(String reason) -> {
+        draft.set(state.owing(ImmutableSortedSet.of()));
+        RunningPlan.want(draft, reason);
+      }
+      case PlannerEvent.AttributeWanted wanted -> attributeWanted(draft, wanted);
+      case PlannerEvent.AttributeSeen seen ->
+          draft.set(state.owing(SortedCollections.without(state.owed(), seen.attribute())));
+      case PlannerEvent.RemoteFenced(NodeName node) -> RunningPlan.remoteFenced(draft, node);
+      case PlannerEvent.AskDue due -> ask(draft, due);
+      case PlannerEvent.DelayPassed _ -> delayPassed(draft);
+      case PlannerEvent.PlanArrived arrived -> arrived(draft, arrived);
+      case PlannerEvent.PlanRead read -> start(draft, read);
+      case PlannerEvent.PlanFailed(long number) -> failed(draft, number);
+      case PlannerEvent.SchedulerLost _ -> schedulerLost(draft);
+      case PlannerEvent.OperationDue due -> RunningPlan.operationDue(draft, due);
+      case PlannerEvent.AwaitDue due -> RunningPlan.awaitDue(draft, due);
+      case PlannerEvent.ActionUnrunnable(int action) -> RunningPlan.unrunnable(draft, action);
+      case PlannerEvent.OrderSent _ -> RunningPlan.progressed(draft);
+      case PlannerEvent.ResultSeen seen -> RunningPlan.resultSeen(draft, seen);
+      case PlannerEvent.ActionEnded(PlannedAction action, boolean succeeded) ->
+          RunningPlan.actionEnded(draft, action, succeeded);
+      case PlannerEvent.FencingEnded ended -> RunningPlan.fencingEnded(draft, ended);
+      case PlannerEvent.RunObserved run -> RunningPlan.observed(draft, run);
+      case PlannerEvent.RunEnded(boolean complete) -> RunningPlan.ended(draft, complete);
+    }
+    return draft.step();
+  }
+
+  private static void statesWritten(Draft<PlannerState, PlannerEffect> draft) {
+    if (draft.state().isSettled()) {
+      draft.refuse(PlannerRefusal.OTHER_STAGE);
+      return;
+    }
+    draft.set(draft.state().at(PlanStage.IDLE));
+    draft.emit(new PlannerEffect.CountFailures());
+  }
+
+  /** The CIB now has all histories of the round. */
+  private static void caughtUp(Draft<PlannerState, PlannerEffect> draft) {
+    if (draft.state().isSettled()) {
+      draft.emit(new PlannerEffect.OpenLedger());
+    } else {
+      draft.refuse(PlannerRefusal.OTHER_STAGE);
+    }
+  }
+
+  private static void wanted(
+      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.PlanWanted wanted) {
+    PlannerState state = draft.state();
+    if (wanted.level() == PlanDemand.Level.OUTDATED) {
+      // A plan must not overtake an attribute that it has to see.
+      int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
+      draft.set(state.with(state.demand().withChanges(changes)));
+    }
+    RunningPlan.raise(draft, wanted.level(), wanted.reason());
+  }
+
+  /** The scheduler is asked once it can see the value, or after a pause if that never comes. */
+  private static void attributeWanted(
+      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AttributeWanted wanted) {
+    PlannerState state = draft.state();
+    draft.set(state.owing(SortedCollections.with(state.owed(), wanted.attribute())));
+    draft.emit(new PlannerEffect.SetAttribute(wanted.attribute(), wanted.value()));
+    draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
+  }
+
+  /** Only a starved DC asks before it writes further attributes. */
+  private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
+    PlannerState state = draft.state();
+    PlanDemand demand = state.demand();
+    if (!state.wantsToAsk() || (due.early() && !demand.isStarved())) {
+      draft.refuse(PlannerRefusal.NOT_WANTED);
+    } else if (!due.readiness().isComplete()) {
+      draft.refuse(PlannerRefusal.NOT_READY);
+    } else if (!due.delayed() || demand.delay() == PlanDemand.Delay.OVER) {
+      draft.set(state.asking());
+      draft.emit(new PlannerEffect.CancelTimer(Wait.FENCING_RETRY));
+      draft.emit(new PlannerEffect.CancelTimer(Wait.SCHEDULE_RETRY));
+      draft.emit(new PlannerEffect.AskScheduler(draft.state().questions()));
+    } else if (demand.delay() == PlanDemand.Delay.NOT_BEGUN) {
+      draft.set(state.with(demand.with(PlanDemand.Delay.RUNNING)));
+      draft.emit(new PlannerEffect.StartTimer(Wait.TRANSITION_DELAY));
+    }
+  }
+
+  private static void delayPassed(Draft<PlannerState, PlannerEffect> draft) {
+    PlanDemand demand = draft.state().demand();
+    if (demand.delay() == PlanDemand.Delay.RUNNING) {
+      draft.set(draft.state().with(demand.with(PlanDemand.Delay.OVER)));
+    }
+  }
+
+  private static void arrived(
+      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.PlanArrived plan) {
+    PlannerState state = draft.state();
+    if (!awaits(state, plan.number())) {
+      draft.refuse(PlannerRefusal.NOT_ASKED);
+    } else if (state.demand().endsPlan()) {
+      draft.set(state.at(PlanStage.IDLE));
+    } else {
+      draft.emit(new PlannerEffect.ReadPlan(plan.number(), plan.graph(), plan.nowSeconds()));
+    }
+  }
+
+  private static void start(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.PlanRead plan) {
+    PlannerState state = draft.state();
+    if (state.stage() != PlanStage.ASKED || state.demand().endsPlan()) {
+      draft.refuse(PlannerRefusal.NOT_ASKED);
+      return;
+    }
+    draft.set(
+        state
+            .at(PlanStage.RUNNING)
+            .with(state.demand().with(PlanDemand.Delay.NOT_BEGUN))
+            .with(PlanLinks.NONE));
+    draft.emit(
+        plan.recheck()
+            .<PlannerEffect>map(PlannerEffect.StartRecheck::new)
+            .orElse(new PlannerEffect.CancelTimer(Wait.RECHECK)));
+    draft.emit(new PlannerEffect.StartPlan(plan.graph(), plan.nowSeconds()));
+  }
+
+  private static void failed(Draft<PlannerState, PlannerEffect> draft, long number) {
+    if (awaits(draft.state(), number)) {
+      draft.set(draft.state().at(PlanStage.IDLE));
+      draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
+    } else {
+      draft.refuse(PlannerRefusal.NOT_ASKED);
+    }
+  }
+
+  private static void schedulerLost(Draft<PlannerState, PlannerEffect> draft) {
+    if (draft.state().stage() == PlanStage.ASKED) {
+      draft.set(draft.state().at(PlanStage.IDLE));
+      RunningPlan.want(draft, "the scheduler was restarted");
+    }
+  }
+
+  private static boolean awaits(PlannerState state, long number) {
+    return state.stage() == PlanStage.ASKED && state.questions() == number;
+  }
+}

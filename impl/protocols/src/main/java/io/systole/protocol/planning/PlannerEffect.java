@@ -1,0 +1,52 @@
+package io.systole.protocol.planning;
+
+import io.systole.cib.graph.TransitionGraph;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.OrderRequest;
+import io.systole.xml.Element;
+import java.time.Duration;
+
+/** The outputs of {@link Planner}. */
+public sealed interface PlannerEffect {
+
+  /** Count the failures of the time without a DC. */
+  record CountFailures() implements PlannerEffect {}
+
+  record OpenLedger() implements PlannerEffect {}
+
+  record SetAttribute(PlannerState.Attribute attribute, String value) implements PlannerEffect {}
+
+  record AskScheduler(long number) implements PlannerEffect {}
+
+  /** The answer is {@link PlannerEvent.PlanRead} or {@link PlannerEvent.PlanFailed}. */
+  record ReadPlan(long number, Element graph, long nowSeconds) implements PlannerEffect {}
+
+  record StartPlan(TransitionGraph graph, long nowSeconds) implements PlannerEffect {}
+
+  /** End the transition, and withdraw its orders that are not sent. */
+  record DropPlan() implements PlannerEffect {}
+
+  /** Let the ledger record a drop at once. */
+  record Dispatch() implements PlannerEffect {}
+
+  record RequestOrder(OrderRequest request) implements PlannerEffect {}
+
+  record EndOperation(TransitionKey key, Ending ending) implements PlannerEffect {}
+
+  record ConfirmAction(int action) implements PlannerEffect {}
+
+  record StartTimer(Wait timer) implements PlannerEffect {}
+
+  record StartRecheck(Duration after) implements PlannerEffect {}
+
+  record CancelTimer(Wait timer) implements PlannerEffect {}
+
+  /** The timers that lead to a new plan. */
+  enum Wait {
+    FENCING_RETRY,
+    SCHEDULE_RETRY,
+    RECHECK,
+    TRANSITION_DELAY
+  }
+}

@@ -1,0 +1,133 @@
+package io.systole.protocol.planning;
+
+import io.systole.cib.graph.TransitionGraph;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.OrderRequest;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** The inputs of {@link Planner}. */
+public sealed interface PlannerEvent {
+
+  // The DC's round.
+
+  record OfficeTaken() implements PlannerEvent {}
+
+  record OfficeLeft() implements PlannerEvent {}
+
+  /** The CIB has the members' states. */
+  record StatesWritten() implements PlannerEvent {}
+
+  /** This node's CIB has all edits of its DC, and the ledger is closed. */
+  record CibCaughtUp() implements PlannerEvent {}
+
+  // Reasons to plan.
+
+  record PlanWanted(PlanDemand.Level level, String reason) implements PlannerEvent {}
+
+  /** A timer requests a new plan, whichever attributes are missing. */
+  record RetryDue(String reason) implements PlannerEvent {}
+
+  /** The DC sets an attribute that the next plan has to see. */
+  record AttributeWanted(PlannerState.Attribute attribute, String value) implements PlannerEvent {}
+
+  record AttributeSeen(PlannerState.Attribute attribute) implements PlannerEvent {}
+
+  record RemoteFenced(NodeName node) implements PlannerEvent {}
+
+  // The scheduler.
+
+  /**
+   * The DC could ask now.
+   *
+   * @param delayed whether the cluster has a {@code transition-delay}
+   * @param early whether the DC has yet to write the attributes that have changed
+   */
+  record AskDue(Readiness readiness, boolean delayed, boolean early) implements PlannerEvent {}
+
+  record DelayPassed() implements PlannerEvent {}
+
+  record PlanArrived(long number, Element graph, long nowSeconds) implements PlannerEvent {}
+
+  /**
+   * The graph of {@link PlannerEffect.ReadPlan} is valid.
+   *
+   * @param recheck when to plan again if nothing happens
+   */
+  record PlanRead(TransitionGraph graph, Optional<Duration> recheck, long nowSeconds)
+      implements PlannerEvent {}
+
+  /** The scheduler has failed, or its graph is not valid. */
+  record PlanFailed(long number) implements PlannerEvent {}
+
+  record SchedulerLost() implements PlannerEvent {}
+
+  // The running plan.
+
+  /**
+   * An operation has all its inputs.
+   *
+   * @param reachable whether its performer is a member, or may return
+   */
+  record OperationDue(int action, OrderRequest request, boolean reachable, Fencing fencing)
+      implements PlannerEvent {
+
+    /** The fencing of the remote node to which the operation would connect. */
+    public enum Fencing {
+      /** There is none, or the CIB has it. */
+      NONE,
+      UNDER_WAY,
+      /** It has succeeded, and is not in the CIB yet. */
+      UNRECORDED
+    }
+  }
+
+  /**
+   * An action waits for an operation of an earlier plan.
+   *
+   * @param key of that operation, unless it has succeeded while the scheduler planned
+   */
+  record AwaitDue(PlannedAction action, Optional<TransitionKey> key) implements PlannerEvent {}
+
+  /** No node can run the action. */
+  record ActionUnrunnable(int action) implements PlannerEvent {}
+
+  /** An order that changes something is on its way. */
+  record OrderSent() implements PlannerEvent {}
+
+  /**
+   * An operation has ended.
+   *
+   * @param label names its resource and node
+   * @param key if the ledger has it under way
+   * @param awaited whether an action of the running plan waits for it
+   */
+  record ResultSeen(String label, Optional<TransitionKey> key, Ending ending, boolean awaited)
+      implements PlannerEvent {}
+
+  record ActionEnded(PlannedAction action, boolean succeeded) implements PlannerEvent {}
+
+  /**
+   * A fencing or an unfencing has ended.
+   *
+   * @param action if the running plan has it
+   * @param reason for a new plan, if none waits for it
+   */
+  record FencingEnded(Optional<PlannedAction> action, boolean succeeded, String reason)
+      implements PlannerEvent {}
+
+  /**
+   * The state of the running plan after an event.
+   *
+   * @param started its actions that have begun and not ended
+   * @param writing whether a write of the ledger is under way
+   */
+  record RunObserved(SortedSet<Integer> started, boolean writing) implements PlannerEvent {}
+
+  /** The transition has nothing more to do. */
+  record RunEnded(boolean complete) implements PlannerEvent {}
+}

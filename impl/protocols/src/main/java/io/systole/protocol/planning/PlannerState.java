@@ -1,0 +1,75 @@
+package io.systole.protocol.planning;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+
+/**
+ * The DC's planning.
+ *
+ * @param demand for a new plan
+ * @param questions how often the scheduler was asked. It is the number of the last question
+ * @param owed the attributes that the scheduler should see before it plans
+ */
+public record PlannerState(
+    PlanStage stage,
+    PlanDemand demand,
+    long questions,
+    ImmutableSortedSet<Attribute> owed,
+    PlanLinks links) {
+
+  public static final PlannerState INITIAL = off(0);
+
+  /** A transient attribute of a node. */
+  public record Attribute(NodeName node, String name) implements Comparable<Attribute> {
+
+    @Override
+    public int compareTo(Attribute other) {
+      int byNode = node.compareTo(other.node);
+      return byNode != 0 ? byNode : name.compareTo(other.name);
+    }
+  }
+
+  static PlannerState off(long questions) {
+    return new PlannerState(
+        PlanStage.OFF, PlanDemand.NONE, questions, ImmutableSortedSet.of(), PlanLinks.NONE);
+  }
+
+  /** Whether this node is the DC, and the CIB has the states of its members. */
+  public boolean isSettled() {
+    return stage != PlanStage.OFF && stage != PlanStage.SETTLING;
+  }
+
+  public boolean isRunning() {
+    return stage == PlanStage.RUNNING;
+  }
+
+  /** Whether only other machines can keep the DC from asking the scheduler. */
+  public boolean wantsToAsk() {
+    return stage == PlanStage.IDLE && owed.isEmpty() && demand.exists();
+  }
+
+  /** Whether the DC runs no plan, could ask for one, and has no reason to. */
+  public boolean rests(Readiness readiness) {
+    return stage == PlanStage.IDLE && owed.isEmpty() && !demand.exists() && readiness.isComplete();
+  }
+
+  PlannerState at(PlanStage next) {
+    return new PlannerState(next, demand, questions, owed, links);
+  }
+
+  PlannerState with(PlanDemand next) {
+    return new PlannerState(stage, next, questions, owed, links);
+  }
+
+  PlannerState with(PlanLinks next) {
+    return new PlannerState(stage, demand, questions, owed, next);
+  }
+
+  PlannerState owing(ImmutableSortedSet<Attribute> next) {
+    return new PlannerState(stage, demand, questions, next, links);
+  }
+
+  PlannerState asking() {
+    return new PlannerState(PlanStage.ASKED, demand.met(), questions + 1, owed, links);
+  }
+}

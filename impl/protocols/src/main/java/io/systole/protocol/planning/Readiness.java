@@ -1,0 +1,16 @@
+package io.systole.protocol.planning;
+
+/**
+ * The facts of other machines on which a question to the scheduler depends.
+ *
+ * @param ledger whether the ledger is open
+ * @param held whether planning waits for controllers that are being restarted
+ * @param scheduler whether the scheduler answers
+ * @param current whether this node's CIB has all edits of its DC
+ */
+public record Readiness(boolean ledger, boolean held, boolean scheduler, boolean current) {
+
+  boolean isComplete() {
+    return ledger && !held && scheduler && current;
+  }
+}

@@ -1,0 +1,161 @@
+package io.systole.protocol.planning;
+
+import com.google.common.collect.Iterables;
+import io.systole.kernel.Draft;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.planning.PlannerEffect.Wait;
+import java.util.Optional;
+
+/** Lets a plan go on for as long as its actions end as it has foreseen. */
+final class RunningPlan {
+
+  private RunningPlan() {}
+
+  /** The cluster is not as the last plan assumes. */
+  static void want(Draft<PlannerState, PlannerEffect> draft, String reason) {
+    raise(draft, PlanDemand.Level.REFUTED, reason);
+  }
+
+  static void raise(
+      Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
+    draft.set(draft.state().with(draft.state().demand().raised(level, reason)));
+    if (draft.state().isRunning() && draft.state().demand().endsPlan()) {
+      drop(draft);
+    }
+  }
+
+  /** A connection before the CIB has the fencing would let that fencing mark a working node. */
+  static void operationDue(
+      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.OperationDue due) {
+    if (!runs(draft)) {
+      return;
+    }
+    if (!due.reachable()) {
+      unrunnable(draft, due.action());
+      return;
+    }
+    switch (due.fencing()) {
+      case NONE -> draft.emit(new PlannerEffect.RequestOrder(due.request()));
+      case UNDER_WAY -> stall(draft, due.action());
+      case UNRECORDED -> want(draft, due.request().intent().call().resource() + " was fenced");
+    }
+  }
+
+  /** The plan after the fencing has the stalled connection again. */
+  static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
+    if (!draft.state().links().stalled().isEmpty()) {
+      want(draft, node + " was fenced");
+    }
+  }
+
+  /** Any other end than a success would have voided the plan. */
+  static void awaitDue(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AwaitDue due) {
+    if (runs(draft)) {
+      PlannerState state = draft.state();
+      due.key()
+          .ifPresentOrElse(
+              key -> draft.set(state.with(state.links().awaiting(key, due.action().id()))),
+              () -> actionEnded(draft, due.action(), /* succeeded= */ true));
+    }
+  }
+
+  /** The same plan would follow at once, so the next one waits. */
+  static void unrunnable(Draft<PlannerState, PlannerEffect> draft, int action) {
+    if (runs(draft)) {
+      stall(draft, action);
+      draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
+    }
+  }
+
+  /** A plan that the scheduler is still making assumes a success, so it stays right. */
+  static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
+    PlannerState state = draft.state();
+    boolean assumed =
+        seen.ending() == Ending.SUCCEEDED
+            && (state.stage() == PlanStage.ASKED || state.demand().endsPlan());
+    if (seen.key().isEmpty() || !(assumed || seen.awaited())) {
+      want(draft, "a result of " + seen.label() + " was not awaited");
+    }
+    seen.key().ifPresent(key -> draft.emit(new PlannerEffect.EndOperation(key, seen.ending())));
+  }
+
+  static void actionEnded(
+      Draft<PlannerState, PlannerEffect> draft, PlannedAction action, boolean succeeded) {
+    if (!runs(draft)) {
+      return;
+    }
+    if (!succeeded) {
+      want(draft, action.label() + " failed");
+    } else if (action.replans()) {
+      want(draft, action.label() + " has ended");
+    } else {
+      draft.emit(new PlannerEffect.ConfirmAction(action.id()));
+    }
+  }
+
+  /** After a failed fencing, the actions that do not depend on it go on. */
+  static void fencingEnded(
+      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.FencingEnded ended) {
+    Optional<PlannedAction> action = ended.action().filter(_ -> draft.state().isRunning());
+    if (!ended.succeeded()) {
+      action.ifPresent(failed -> stall(draft, failed.id()));
+    } else if (action.isPresent()) {
+      actionEnded(draft, action.get(), /* succeeded= */ true);
+    } else {
+      want(draft, ended.reason());
+    }
+  }
+
+  /** Ends a plan that has had its turn. */
+  static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
+    if (!runs(draft)) {
+      return;
+    }
+    if (!run.writing()) {
+      progressed(draft);
+    }
+    PlanDemand demand = draft.state().demand();
+    PlanLinks links = draft.state().links();
+    if (demand.endsPlan()
+        || Iterables.all(
+            run.started(),
+            id ->
+                links.stalled().contains(id)
+                    || (demand.exists() && links.waiting().contains(id)))) {
+      drop(draft);
+      draft.emit(new PlannerEffect.Dispatch());
+    }
+  }
+
+  /** A plan that waits for itself is made anew after a pause. */
+  static void ended(Draft<PlannerState, PlannerEffect> draft, boolean complete) {
+    draft.set(draft.state().at(PlanStage.IDLE));
+    progressed(draft);
+    if (!complete) {
+      draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
+    }
+  }
+
+  /** The running plan has sent the orders that it could send. */
+  static void progressed(Draft<PlannerState, PlannerEffect> draft) {
+    draft.set(draft.state().with(draft.state().demand().withChanges(0)));
+  }
+
+  private static void drop(Draft<PlannerState, PlannerEffect> draft) {
+    draft.set(draft.state().at(PlanStage.IDLE));
+    draft.emit(new PlannerEffect.DropPlan());
+  }
+
+  private static void stall(Draft<PlannerState, PlannerEffect> draft, int action) {
+    draft.set(draft.state().with(draft.state().links().stalling(action)));
+  }
+
+  /** Refuses the event unless a plan runs. */
+  private static boolean runs(Draft<PlannerState, PlannerEffect> draft) {
+    if (!draft.state().isRunning()) {
+      draft.refuse(PlannerRefusal.NOT_RUNNING);
+    }
+    return draft.state().isRunning();
+  }
+}

@@ -1,0 +1,170 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import io.systole.cib.Cib;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The differences in a newer CIB that matter to a DC.
+ *
+ * @param configuration whether the configuration is another
+ * @param tickets whether the state of a ticket is another
+ * @param connected whether the connection to a remote node was started
+ * @param attributes nodes whose transient attributes are others
+ * @param forgotten nodes of whose history something is gone, other than pending entries and the
+ *     monitors of a resource whose role has changed
+ * @param results entries of histories that are new or other than they were
+ */
+record CibDifference(
+    boolean configuration,
+    boolean tickets,
+    boolean connected,
+    ImmutableSortedSet<NodeName> attributes,
+    ImmutableSortedSet<NodeName> forgotten,
+    ImmutableList<SeenResult> results) {
+
+  static CibDifference between(Cib before, Cib after) {
+    Changed changed = Changed.children(before.status(), after.status());
+    TreeMap<NodeName, Element> old = states(changed.before());
+    TreeMap<NodeName, Element> young = states(changed.after());
+    ImmutableSortedSet.Builder<NodeName> attributes = ImmutableSortedSet.naturalOrder();
+    ImmutableSortedSet.Builder<NodeName> forgotten = ImmutableSortedSet.naturalOrder();
+    ImmutableList.Builder<SeenResult> results = ImmutableList.builder();
+    boolean connected = false;
+    for (NodeName node : ImmutableSortedSet.copyOf(Sets.union(old.keySet(), young.keySet()))) {
+      Optional<Element> then = Optional.ofNullable(old.get(node));
+      Optional<Element> now = Optional.ofNullable(young.get(node));
+      connected |= !connection(then).equals(connection(now));
+      if (!attributes(then).equals(attributes(now))) {
+        attributes.add(node);
+      }
+      Changed resources = Changed.children(resources(then), resources(now));
+      TreeMap<String, SeenResult> had = history(node, resources.before());
+      TreeMap<String, SeenResult> has = history(node, resources.after());
+      if (had.entrySet().stream()
+          .anyMatch(e ->
+              !has.containsKey(e.getKey())
+                  && !e.getValue().isPending()
+                  && !endedByPlan(e.getValue(), had, has))) {
+        forgotten.add(node);
+      }
+      has.forEach((id, result) -> {
+        if (!result.equals(had.get(id))) {
+          results.add(result);
+        }
+      });
+    }
+    return new CibDifference(
+        !before.configurationDigest().equals(after.configurationDigest()),
+        !tickets(changed.before()).equals(tickets(changed.after())),
+        connected,
+        attributes.build(),
+        forgotten.build(),
+        results.build());
+  }
+
+  /**
+   * A change of role takes the entries of the resource's monitors with it. The plan has foreseen
+   * that.
+   */
+  private static boolean endedByPlan(
+      SeenResult gone, Map<String, SeenResult> had, Map<String, SeenResult> has) {
+    String last = key(gone.resource(), gone.resource() + "_last_0");
+    SeenResult now = has.get(last);
+    return SeenResult.recurs(gone.operation())
+        && now != null
+        && SeenResult.endsRecurring(now.operation(), /* ofConnection= */ false)
+        && !now.equals(had.get(last));
+  }
+
+  private static String key(String resource, String entry) {
+    return resource + " " + entry;
+  }
+
+  /** The entries of histories that are gone, of the nodes whose {@code <node_state>} is wanted. */
+  static ImmutableList<SeenResult> removed(Cib before, Cib after, Predicate<Element> wanted) {
+    Changed changed = Changed.children(before.status(), after.status());
+    TreeMap<NodeName, Element> young = states(changed.after());
+    ImmutableList.Builder<SeenResult> removed = ImmutableList.builder();
+    Maps.filterValues(states(changed.before()), wanted::test)
+        .forEach((node, then) -> {
+          Changed resources =
+              Changed.children(
+                  resources(Optional.of(then)), resources(Optional.ofNullable(young.get(node))));
+          TreeMap<String, SeenResult> had = history(node, resources.before());
+          had.keySet().removeAll(history(node, resources.after()).keySet());
+          removed.addAll(had.values());
+        });
+    return removed.build();
+  }
+
+  /** The children of two versions of an element, without those that both have in one place. */
+  private record Changed(List<Element> before, List<Element> after) {
+    static Changed children(Element before, Element after) {
+      List<Element> old = before.children();
+      List<Element> young = after.children();
+      int common = Math.min(old.size(), young.size());
+      List<Integer> places =
+          old.size() == young.size()
+              ? before.differingChildren(after)
+              : IntStream.range(0, Math.max(old.size(), young.size()))
+                  .filter(i -> i >= common || !old.get(i).equals(young.get(i)))
+                  .boxed()
+                  .toList();
+      return new Changed(at(places, old), at(places, young));
+    }
+
+    private static List<Element> at(List<Integer> places, List<Element> children) {
+      return places.stream().filter(i -> i < children.size()).map(children::get).toList();
+    }
+  }
+
+  private static TreeMap<NodeName, Element> states(List<Element> status) {
+    TreeMap<NodeName, Element> states = new TreeMap<>();
+    for (Element state : status) {
+      if (state.is("node_state")) {
+        NodeStates.name(state).ifPresent(node -> states.put(node, state));
+      }
+    }
+    return states;
+  }
+
+  private static List<Element> tickets(List<Element> status) {
+    return status.stream().filter(child -> child.is("tickets")).toList();
+  }
+
+  private static Optional<String> connection(Optional<Element> state) {
+    return state.flatMap(element -> element.attribute(RemoteNodeWriter.STARTED_BY));
+  }
+
+  private static Optional<Element> attributes(Optional<Element> state) {
+    return state.flatMap(element -> element.child("transient_attributes"));
+  }
+
+  private static Element resources(Optional<Element> state) {
+    return state
+        .flatMap(element -> element.at("lrm", "lrm_resources"))
+        .orElse(Element.of("lrm_resources"));
+  }
+
+  private static TreeMap<String, SeenResult> history(NodeName node, List<Element> resources) {
+    TreeMap<String, SeenResult> history = new TreeMap<>();
+    for (Element resource : resources) {
+      for (Element operation : resource.children("lrm_rsc_op")) {
+        history.put(
+            key(resource.id(), operation.id()), new SeenResult(node, resource.id(), operation));
+      }
+    }
+    return history;
+  }
+}

@@ -1,0 +1,181 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.Cib;
+import io.systole.cib.resources.FenceDevices;
+import io.systole.cib.resources.FencingTopology;
+import io.systole.cib.resources.NodeDefinition;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.nodes.Service;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Sends this node's fencer its devices and the levels of each node, as the CIB has them: a fencer
+ * reads no CIB.
+ */
+public final class FenceDeviceConfig {
+
+  private FenceDeviceConfig() {}
+
+  /** The devices that the fencer has may be wrong when the quorum has come or gone. */
+  static void viewChanged(StatusStep step, View view) {
+    if (step.scope().join().view().filter(old -> old.quorate() != view.quorate()).isPresent()) {
+      step.set(step.state().pushing(Optional.empty()));
+    }
+  }
+
+  static void push(StatusStep step) {
+    StatusState status = step.state();
+    Epoch epoch = step.scope().join().seen();
+    Cib cib = status.cib();
+    // Before the first CIB there are no levels yet, which is not the same as none.
+    if (!step.scope().participation().has(Service.FENCER)
+        || epoch.number() == 0
+        || cib.equals(Cib.empty())) {
+      return;
+    }
+    boolean quorate = step.scope().join().view().filter(View::quorate).isPresent();
+    Optional<StatusState.Pushed> before =
+        status.pushed().filter(pushed -> pushed.epoch().equals(epoch));
+    if (before
+        .filter(pushed -> pushed.quorate() == quorate && stillHolds(pushed, status, step.self()))
+        .isPresent()) {
+      return;
+    }
+    Element configured = DeviceCorrection.devices(step);
+    if (EvidenceOption.isInEffect(status.options())) {
+      configured = configured.with(EvidenceOption.ATTRIBUTE, "true");
+    }
+    // A node that waits without quorum may be the one that is to be fenced.
+    Element devices =
+        WatchdogFencing.device(status)
+            .filter(_ -> quorate)
+            .map(configured::plus)
+            .orElse(configured);
+    boolean dated = cib.configuration().descendants().anyMatch(e -> e.is("date_expression"));
+    StatusState.Pushed pushed =
+        new StatusState.Pushed(epoch, cib, status.cibAtSeconds(), quorate, dated, devices.digest());
+    step.set(status.pushing(Optional.of(pushed)));
+    if (before.filter(last -> last.devices().equals(devices.digest())).isEmpty()) {
+      step.emit(new StatusEffect.PushDevices(epoch, devices));
+    }
+  }
+
+  /**
+   * Whether the pushed devices are still current. Most CIB changes are results that do not affect
+   * them.
+   */
+  private static boolean stillHolds(StatusState.Pushed pushed, StatusState status, NodeName self) {
+    Cib then = pushed.from();
+    Cib now = status.cib();
+    return then.equals(now)
+        || ((!pushed.dated() || pushed.atSeconds() == status.cibAtSeconds())
+            && then.configurationDigest().equals(now.configurationDigest())
+            && then.root().attribute("dc-uuid").equals(now.root().attribute("dc-uuid"))
+            && (then.nodeState(self).equals(now.nodeState(self))
+                || (attributes(then, self).equals(attributes(now, self))
+                    && running(then, self).equals(running(now, self)))));
+  }
+
+  private static ImmutableList<Element> attributes(Cib cib, NodeName self) {
+    return cib.nodeState(self)
+        .map(state -> state.children("transient_attributes"))
+        .orElse(ImmutableList.of());
+  }
+
+  /**
+   * The devices that a node may use, and all levels.
+   *
+   * @param nowSeconds the time for which rules are evaluated, since 1970
+   */
+  public static Element devices(Cib cib, long nowSeconds, NodeName self) {
+    ResolvedConfiguration configuration = ResolvedConfiguration.of(cib.root(), nowSeconds);
+    ImmutableSortedSet<String> running = running(cib, self);
+    Element.Builder devices = Element.builder("devices");
+    for (FenceDevices.Device device : FenceDevices.usableOn(configuration, self.value())) {
+      if (!device.id().isEmpty() && !device.agent().isEmpty()) {
+        devices.child(device(device, running.contains(device.id())));
+      }
+    }
+    addLevels(configuration, devices);
+    return devices.build();
+  }
+
+  private static Element device(FenceDevices.Device device, boolean verified) {
+    Element.Builder element =
+        Element.builder("device")
+            .attribute("id", device.id())
+            .attribute("agent", device.agent())
+            .attribute("targets", "")
+            .attribute("priority", device.priority())
+            .attribute("verified", Boolean.toString(verified));
+    if (device.unfences()) {
+      element.attribute("provides", "unfencing");
+    }
+    device
+        .parameters()
+        .forEach((name, value) -> {
+          if (!name.isEmpty()) {
+            element.child(Element.of("param", "name", name, "value", value));
+          }
+        });
+    return element.build();
+  }
+
+  /** The devices that were started on the node and not stopped since, by its history. */
+  private static ImmutableSortedSet<String> running(Cib cib, NodeName self) {
+    ImmutableSortedSet.Builder<String> running = ImmutableSortedSet.naturalOrder();
+    Optional<Element> history = cib.nodeState(self).flatMap(all -> all.at("lrm", "lrm_resources"));
+    for (Element resource : history.map(Element::children).orElse(ImmutableList.of())) {
+      if (resource.attribute("class", "stonith").equals("stonith")
+          && resource.children().stream()
+              .anyMatch(entry -> new SeenResult(self, resource.id(), entry).leftItStarted())) {
+        running.add(resource.id());
+      }
+    }
+    return running.build();
+  }
+
+  /** Resolves patterns and attributes to names: a fencer knows no node's attributes. */
+  private static void addLevels(ResolvedConfiguration configuration, Element.Builder devices) {
+    FencingTopology topology = FencingTopology.of(configuration.element());
+    if (topology.isEmpty()) {
+      return;
+    }
+    // The node's own spelling goes in first, and stays the key.
+    Map<String, Map<String, String>> targets = new TreeMap<>(Comparator.comparing(NodeName::key));
+    for (NodeDefinition node : NodeDefinition.all(configuration.element())) {
+      targets.put(
+          node.name(),
+          node.listed().map(configuration.nodeAttributes()::permanent).orElse(ImmutableMap.of()));
+    }
+    topology.namedNodes().forEach(name -> targets.putIfAbsent(name, ImmutableMap.of()));
+    targets.forEach((name, attributes) -> {
+      if (NodeName.isValid(name)) {
+        addLevels(name, topology.of(name, attributes), devices);
+      }
+    });
+  }
+
+  private static void addLevels(
+      String target, ImmutableList<FencingTopology.Level> levels, Element.Builder devices) {
+    for (FencingTopology.Level level : levels) {
+      devices.child(
+          Element.builder("level")
+              .attribute("target", target)
+              .attribute("index", level.index())
+              .attribute("devices", String.join(",", level.devices()))
+              .build());
+    }
+  }
+}

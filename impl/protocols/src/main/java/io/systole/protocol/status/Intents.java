@@ -1,0 +1,64 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.StatusHistories;
+import io.systole.cib.values.Values;
+import io.systole.protocol.executor.AgentParameters;
+import io.systole.protocol.executor.LrmHistory;
+import io.systole.xml.Element;
+import io.systole.xml.XmlNames;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Makes the entries of the ledger from the actions of a plan. */
+final class Intents {
+  private static final String META = "CRM_meta_";
+
+  private Intents() {}
+
+  /** The entry of an {@code <rsc_op>}. */
+  static Intent of(TransitionKey key, GraphAction action) {
+    Element primitive = action.element().child("primitive").orElse(Element.of("primitive"));
+    Intent.Call call =
+        new Intent.Call(
+            primitive.id(),
+            StatusHistories.agentOf(primitive),
+            action.operation(),
+            action.attribute(META + "interval").flatMap(Values::strictNumber).orElse(0L),
+            action.node().orElseThrow(),
+            action.performer().orElseThrow());
+    // Most actions of a large plan are probes, and no later plan needs their details.
+    Map<String, String> given =
+        action
+            .element()
+            .child("attributes")
+            .filter(_ -> !call.isProbe())
+            .map(AgentParameters::read)
+            .orElse(ImmutableSortedMap.of());
+    TreeMap<String, String> meta = new TreeMap<>();
+    given.forEach((name, value) -> {
+      if (name.startsWith(META) && isKept(name.substring(META.length()))) {
+        meta.put(name.substring(META.length()), value);
+      }
+    });
+    action.element().attribute(Intent.LOCK).ifPresent(since -> meta.put(Intent.LOCK, since));
+    Intent.Details details =
+        new Intent.Details(
+            call.isProbe() ? "" : LrmHistory.digest(given, call.recurs()),
+            0,
+            action.timeout(),
+            ImmutableSortedMap.copyOfSorted(meta));
+    return new Intent(
+        key, call, Intent.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
+  }
+
+  private static boolean isKept(String name) {
+    return (name.startsWith("notify_") && XmlNames.isAttributeName(name))
+        || Intent.ENDS.contains(name)
+        || name.equals("record_pending");
+  }
+}

@@ -1,0 +1,93 @@
+package io.systole.protocol.status;
+
+import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.history.StatusHistories;
+import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.protocol.nodes.Office;
+import io.systole.protocol.operations.Evidence;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the ledger of an earlier round, and the evidence about its entries. */
+public final class LedgerTakeover {
+
+  private LedgerTakeover() {}
+
+  static void open(StatusStep step) {
+    Cib cib = step.cib();
+    step.set(
+        step.state()
+            .with(
+                new StatusState.Capacity(
+                    NodePlaces.reported(cib, step.office().orElseThrow().members()),
+                    NodePlaces.NO_PLAN,
+                    step.state().capacity().nowSeconds())));
+    step.emit(
+        new StatusEffect.UpdateLedger(
+            new LedgerEvent.LedgerOpened(
+                LedgerSection.read(cib.status()), RunningOperations.reported(cib.root()))));
+  }
+
+  public static Evidence evidence(StatusView view, Intent intent) {
+    Cib cib = view.cib();
+    Intent.Call call = intent.call();
+    Optional<Element> history = history(cib, intent);
+    return new Evidence(
+        successOf(cib, intent),
+        view.scope().nodes().office().orElseThrow().members().contains(call.performer()),
+        call.node().equals(call.performer())
+            || showsActive(
+                SeenResult.resource(cib.nodeState(call.performer()), call.node().value())),
+        history.stream()
+            .flatMap(one -> OperationRecord.in(one).stream())
+            .anyMatch(entry -> entry.isOf(intent.key())),
+        call.is("migrate_to"),
+        showsActive(history));
+  }
+
+  /** The performers of operations that are down, although this DC has not fenced them. */
+  public static List<NodeName> absentPerformers(StatusView view, Office office) {
+    return view.scope().ledger().underWay().stream()
+        .map(intent -> intent.call().performer())
+        .filter(node -> !office.members().contains(node))
+        .distinct()
+        .sorted()
+        .filter(node -> isDown(view, node))
+        .toList();
+  }
+
+  private static boolean isDown(StatusView view, NodeName node) {
+    Optional<NodeState> state = view.cib().nodeState(node).map(NodeState::new);
+    boolean online = state.filter(known -> known.hasController() && known.hasJoined()).isPresent();
+    return state.map(NodeState::isExpectedDown).orElse(!NodeIds.isListed(view.cib(), node))
+        || (!online && !view.state().options().flag(ClusterOption.FENCING_ENABLED));
+  }
+
+  /** Whether an operation has succeeded, if the CIB has its end. */
+  static Optional<Boolean> successOf(Cib cib, Intent intent) {
+    return history(cib, intent)
+        .flatMap(history -> StatusHistories.successOf(intent.key(), history));
+  }
+
+  private static boolean showsActive(Optional<Element> history) {
+    return history
+        .flatMap(RemoteNodeWriter::last)
+        .map(OperationRecord::new)
+        .filter(last -> OcfResult.withoutDegradation(last.rc()) == OcfResult.OK)
+        .filter(last -> !last.operation().equals("stop"))
+        .isPresent();
+  }
+
+  private static Optional<Element> history(Cib cib, Intent intent) {
+    return SeenResult.resource(cib.nodeState(intent.call().node()), intent.call().resource());
+  }
+}

@@ -1,0 +1,125 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibSection;
+import io.systole.cib.NodeState;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.nodes.Office;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Gives each member one entry in the nodes section and one state, both with the same id. The
+ * scheduler would fence a node with two states, and overlook the resources of one without an entry.
+ */
+final class NodeListing {
+
+  private static final String NODES = "nodes";
+
+  private NodeListing() {}
+
+  /** The DC corrects a nodes section that an administrator has replaced, before it plans. */
+  static void cibChanged(StatusStep step, Cib before, Cib after) {
+    Optional<Office> dc = step.office();
+    if (dc.isPresent()
+        && !before.section(CibSection.NODES).equals(after.section(CibSection.NODES))) {
+      step.configure(entries(after, step.scope().settings(), dc.get().members()));
+    }
+  }
+
+  /** The edits that list all members, and give each listed node the id of its state. */
+  static ImmutableList<CibEdit> entries(Cib cib, NodeSettings settings, Set<NodeName> members) {
+    Map<String, NodeName> owners = owners(cib, settings, members);
+    ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
+    Set<String> listed = new TreeSet<>();
+    for (Element entry : cib.nodes()) {
+      String name = entry.attribute("uname", "");
+      Optional<String> id = idOf(entry, owners);
+      boolean outdated =
+          NodeIds.isRemote(entry)
+              ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
+              : id.isEmpty() && owners.containsKey(entry.id());
+      if (outdated) {
+        // The node that takes the id must not inherit these attributes.
+        edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
+      } else if (!NodeIds.isRemote(entry)) {
+        listed.add(name);
+        id.filter(right -> !right.equals(entry.id()))
+            .ifPresent(right -> edits.add(renumber(name, right)));
+      }
+    }
+    for (NodeName node : members) {
+      if (!listed.contains(node.value())) {
+        String id = NodeIds.ofMember(cib, settings, node);
+        Element entry = Element.of("node", "id", id, "type", "member", "uname", node.value());
+        edits.add(new CibEdit.Modify(NODES, entry, true));
+      }
+    }
+    return edits.build();
+  }
+
+  /** The edits that delete all states of a member but the one with its id. */
+  static List<CibEdit> withoutOtherStates(Cib cib, NodeName member, String id) {
+    return cib.status().children().stream()
+        .filter(state -> NodeIds.isOf(state, member))
+        .filter(state -> NodeIds.isRemote(state) || !state.id().equals(id))
+        .<CibEdit>map(
+            state -> new CibEdit.Delete("status", Element.of("node_state", "id", state.id())))
+        .toList();
+  }
+
+  /**
+   * Returns the node that owns each id. Members keep their ids, and then listed nodes keep those of
+   * their states. Any other node of the engine receives a free id if its listed one is taken.
+   */
+  private static Map<String, NodeName> owners(
+      Cib cib, NodeSettings settings, Set<NodeName> members) {
+    Map<String, NodeName> owners = new LinkedHashMap<>();
+    members.forEach(node -> owners.put(NodeIds.ofMember(cib, settings, node), node));
+    for (Element state : cib.status().children("node_state")) {
+      if (!NodeIds.isRemote(state)) {
+        new NodeState(state)
+            .name()
+            .filter(node -> NodeIds.isListed(cib, node))
+            .ifPresent(node -> owners.putIfAbsent(state.id(), node));
+      }
+    }
+    List<Element> stateless =
+        cib.nodes().stream().filter(entry -> idOf(entry, owners).isEmpty()).toList();
+    settings
+        .nodes()
+        .forEach((node, id) -> {
+          if (stateless.stream()
+              .anyMatch(entry -> NodeIds.isOf(entry, node) && owners.containsKey(entry.id()))) {
+            boolean taken =
+                owners.containsKey(id)
+                    || stateless.stream().anyMatch(entry -> entry.id().equals(id));
+            owners.put(taken ? node.value() : id, node);
+          }
+        });
+    return owners;
+  }
+
+  private static Optional<String> idOf(Element entry, Map<String, NodeName> owners) {
+    return owners.entrySet().stream()
+        .filter(owner -> NodeIds.isOf(entry, owner.getValue()))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** In place, so that an attribute that is set meanwhile stays. */
+  private static CibEdit renumber(String name, String id) {
+    return new CibEdit.At(
+        "/cib/configuration/nodes/node[@uname='" + name + "']",
+        CibEdit.At.Way.MODIFY,
+        Optional.of(Element.of("node", "id", id)),
+        false);
+  }
+}

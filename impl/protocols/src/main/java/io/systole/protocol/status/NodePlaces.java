@@ -1,0 +1,110 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import io.systole.cib.Cib;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.ActionLimits.Places;
+import io.systole.xml.Element;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How many operations each node runs at once: its {@code PCMK_node_action_limit}, or else {@code
+ * node-action-limit}, or else two per processor. A member reports its own part with its history.
+ */
+public final class NodePlaces {
+  /** The variable that sets the limit of one node. */
+  public static final String VARIABLE = "PCMK_node_action_limit";
+
+  /** Agents wait for others more than they compute. */
+  public static final int PER_PROCESSOR = 2;
+
+  /** The processors of a remote node are not known. */
+  public static final int OF_REMOTE_NODE = 8;
+
+  static final ActionLimits NO_PLAN =
+      new ActionLimits(
+          ImmutableSortedSet.of(),
+          false,
+          ImmutableSortedMap.of(),
+          new Places(OF_REMOTE_NODE, false),
+          0,
+          -1);
+
+  /** The places of a node whose processors are not known. */
+  public static final Places UNREPORTED = of(0, 2);
+
+  private static final String OWN_LIMIT = "action-limit";
+  private static final String DEFAULT_LIMIT = "default-action-limit";
+
+  private NodePlaces() {}
+
+  /** The places of a node with this {@code PCMK_node_action_limit}; 0 if it has none. */
+  public static Places of(int ownLimit, int processors) {
+    return ownLimit > 0
+        ? new Places(ownLimit, true)
+        : new Places(PER_PROCESSOR * processors, false);
+  }
+
+  /** Adds a node's places to its {@code <lrm_resources>}. */
+  static Element writtenTo(Element history, Places places) {
+    return history.with(
+        places.withProbes() ? OWN_LIMIT : DEFAULT_LIMIT, Integer.toString(places.count()));
+  }
+
+  /** A member of an earlier release reports nothing. */
+  static ImmutableSortedMap<NodeName, Places> reported(Cib cib, Set<NodeName> members) {
+    ImmutableSortedMap.Builder<NodeName, Places> all = ImmutableSortedMap.naturalOrder();
+    for (NodeName node : members) {
+      cib.nodeState(node)
+          .flatMap(state -> state.at("lrm", "lrm_resources"))
+          .flatMap(NodePlaces::reportedIn)
+          .ifPresent(places -> all.put(node, places));
+    }
+    return all.buildOrThrow();
+  }
+
+  /** The places that a member has written to its {@code <lrm_resources>}. */
+  public static Optional<Places> reportedIn(Element history) {
+    return read(history, OWN_LIMIT, true).or(() -> read(history, DEFAULT_LIMIT, false));
+  }
+
+  private static Optional<Places> read(Element history, String name, boolean own) {
+    return Optional.of(Values.integer(history.attribute(name, ""), 0))
+        .filter(count -> count > 0)
+        .map(count -> new Places(count, own));
+  }
+
+  /** The places of a cluster node. A limit that an administrator has set covers probes, too. */
+  public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
+    Places own = reported.orElse(UNREPORTED);
+    return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;
+  }
+
+  public static Places ofRemoteNode(int nodeActionLimit) {
+    return ofMember(Optional.of(NO_PLAN.otherPlaces()), nodeActionLimit);
+  }
+
+  /** Takes over the limits of a new plan. */
+  static void planStarted(StatusStep step, StatusEvent.PlanStarted plan) {
+    int set = step.state().options().integer(ClusterOption.NODE_ACTION_LIMIT);
+    ImmutableSortedMap<NodeName, Places> reported = step.state().capacity().reported();
+    ImmutableSortedSet<NodeName> members = step.office().orElseThrow().members();
+    ActionLimits limits =
+        new ActionLimits(
+            members,
+            false,
+            ImmutableSortedMap.copyOf(
+                Maps.toMap(
+                    members, node -> ofMember(Optional.ofNullable(reported.get(node)), set))),
+            ofRemoteNode(set),
+            plan.graph().batchLimit(),
+            plan.graph().migrationLimit());
+    step.set(step.state().with(new StatusState.Capacity(reported, limits, plan.nowSeconds())));
+  }
+}

@@ -1,0 +1,174 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.Cib;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.history.StatusHistories;
+import io.systole.cib.values.Values;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.Order;
+import io.systole.protocol.operations.OrdersEvent;
+import io.systole.protocol.operations.OrdersEvent.Executed.Form;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads orders and the executor's answers, and builds the orders that the DC sends. */
+public record OrderReader(StatusView view) {
+
+  /** The order of a message. */
+  public static Order order(Epoch epoch, NodeName to, TransitionKey key, Element operation) {
+    String admitted = meta(operation, OperationOrder.ADMITTED);
+    String name = operation.attribute("operation", "");
+    boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
+    boolean counted = admitted.equals("true");
+    // A DC without a ledger would take the removal of a pending entry for a clean-up.
+    boolean shown =
+        !admitted.isEmpty()
+            && !recurs
+            && !name.equals("delete")
+            && Values.strictFlag(meta(operation, "CRM_meta_record_pending")).orElse(true);
+    Order.Kind kind = recurs ? Order.Kind.MONITOR : Order.Kind.OPERATION;
+    Order.Display display = counted ? Order.Display.ALWAYS : Order.Display.IF_PLACE_IS_FREE;
+    boolean leavesNone = name.equals("notify") || name.equals("delete") || name.equals("cancel");
+    return new Order(
+        epoch,
+        to,
+        key,
+        counted ? kind : Order.Kind.PROBE,
+        shown ? display : Order.Display.NEVER,
+        operation.child("primitive").isPresent() && !leavesNone,
+        operation);
+  }
+
+  /** The order for an entry that the ledger has recorded. Only the running plan has unsent ones. */
+  public OrdersEvent recorded(Intent intent) {
+    Office office = view.scope().nodes().office().orElseThrow();
+    StatusState.Capacity capacity = view.state().capacity();
+    Intent.Call call = intent.call();
+    boolean counted = !call.isProbe() || capacity.limits().placesOf(call.node()).withProbes();
+    Element operation =
+        OperationOrder.withParameter(
+                new PlanReader(view).awaiting(intent.key()).orElseThrow().element(),
+                OperationOrder.ADMITTED,
+                Boolean.toString(counted))
+            .without(LedgerMarks.KEPT)
+            .without(LedgerMarks.URGENT)
+            .without(LedgerMarks.REPLANS)
+            .without(LedgerMarks.PRIORITY)
+            .with("transition-key", intent.key().toString());
+    Optional<NodeName> target =
+        call.is("migrate_to")
+            ? office.members().stream()
+                .filter(node -> node.value().equals(intent.meta("migrate_target")))
+                .findFirst()
+            : Optional.empty();
+    // Members of an earlier release report no places.
+    return new OrdersEvent.OrderRecorded(
+        order(office.epoch(), call.performer(), intent.key(), operation),
+        target,
+        capacity.reported().keySet().containsAll(office.members()));
+  }
+
+  /** Whether an order ends a recurring operation. */
+  public static boolean cancels(Order order) {
+    return order.operation().attribute("operation", "").equals("cancel");
+  }
+
+  /** The operation of an order as this node's executor needs it. */
+  public Element forExecutor(Order order) {
+    return RemoteNodeWriter.numbered(view.cib(), order.operation());
+  }
+
+  public OrdersEvent executed(TransitionKey key, int rc, Element result) {
+    Form form;
+    if (result.children().isEmpty()) {
+      boolean notification =
+          result.has(LedgerSection.LAST_NOTIFICATION) && entryOf(view.cib(), key).isPresent();
+      form = notification ? Form.NOTIFICATION : Form.NOTHING;
+    } else {
+      boolean fenced = RemoteFencing.isFenced(view.cib(), nodeOf(result, view.self()));
+      form = fenced ? Form.ENTRIES_OF_FENCED_NODE : Form.ENTRIES;
+    }
+    return new OrdersEvent.Executed(key, rc, form, result);
+  }
+
+  /** The executor's whole history, for the decision whether this node takes part. */
+  public ParticipationEvent standing(Element history) {
+    return new ParticipationEvent.HistoryArrived(
+        history,
+        StoppedResources.anyMayBeActive(HistoryWriter.own(view, history)),
+        WatchdogFencing.conflict(view),
+        view.scope().join().view().isPresent());
+  }
+
+  /** The executor's whole history, for the orders that this node has. */
+  public OrdersEvent history(Element history, Collection<Order> outstanding) {
+    List<OperationRecord> entries = history.descendants().map(OperationRecord::new).toList();
+    Set<TransitionKey> known = keys(entries.stream().flatMap(entry -> entry.key().stream()));
+    OrdersEvent.HistoryArrived.Keys keys =
+        new OrdersEvent.HistoryArrived.Keys(
+            keys(
+                entries.stream().filter(OperationRecord::isPending).flatMap(e -> e.key().stream())),
+            keys(outstanding.stream().filter(order -> hasEnded(history, order)).map(Order::key)),
+            keys(
+                RunningOperations.reported(view.cib().root()).stream()
+                    .filter(intent -> intent.call().performer().equals(view.self()))
+                    .map(Intent::key)
+                    .filter(key -> !known.contains(key))));
+    Scope scope = view.scope();
+    Epoch seen = scope.join().seen();
+    return new OrdersEvent.HistoryArrived(
+        history,
+        keys,
+        seen,
+        scope.participation().has(Service.EXECUTOR),
+        scope.proposals().holdsHistoryOf(seen));
+  }
+
+  private static ImmutableSortedSet<TransitionKey> keys(Stream<TransitionKey> keys) {
+    return keys.collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
+  }
+
+  private static boolean hasEnded(Element history, Order order) {
+    String resource = resourceOf(order);
+    return history
+        .descendants()
+        .anyMatch(one ->
+            one.id().equals(resource) && StatusHistories.successOf(order.key(), one).isPresent());
+  }
+
+  /** The ledger's entry of an order in the CIB. It outlasts the round, and this controller. */
+  static Optional<Intent> entryOf(Cib cib, TransitionKey key) {
+    return LedgerSection.read(cib.status()).stream()
+        .filter(intent -> intent.key().equals(key))
+        .findFirst();
+  }
+
+  /** The node whose history has a result: a remote one, or else this one. */
+  static NodeName nodeOf(Element result, NodeName self) {
+    return result.children().getFirst().attribute("on_node").map(NodeName::new).orElse(self);
+  }
+
+  static String resourceOf(Order order) {
+    return order.operation().child("primitive").map(Element::id).orElse("");
+  }
+
+  static String meta(Element operation, String name) {
+    return operation.child("attributes").flatMap(all -> all.attribute(name)).orElse("");
+  }
+}

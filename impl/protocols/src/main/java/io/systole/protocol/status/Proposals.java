@@ -1,0 +1,159 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.Machine;
+import io.systole.kernel.Step;
+import io.systole.protocol.status.ProposalQueue.Batch;
+import io.systole.protocol.status.ProposalQueue.Purpose;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Brings edits into the CIB in the order in which they were wanted, whatever comes between.
+ *
+ * <p>Spec: {@code ProposalsNode}.
+ */
+public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, ProposalsEffect> {
+
+  /** The default for {@link #Proposals(int)}. */
+  public static final int MAX_WAITING = 4096;
+
+  private final int maxWaiting;
+
+  /** Beyond {@code maxWaiting} batches, the node's whole history is proposed instead of results. */
+  public Proposals(int maxWaiting) {
+    this.maxWaiting = maxWaiting;
+  }
+
+  @Override
+  public Step<ProposalQueue, ProposalsEffect> step(ProposalQueue queue, ProposalsEvent event) {
+    Draft<ProposalQueue, ProposalsEffect> draft = new Draft<>(queue);
+    switch (event) {
+      case ProposalsEvent.EditsWanted(Batch batch) -> draft.set(queue.plus(batch));
+      case ProposalsEvent.ResultsWanted results -> results(draft, results);
+      case ProposalsEvent.ResultsOutdated _ -> draft.set(only(queue, Purpose::isOfDc));
+      case ProposalsEvent.IdChanged changed -> draft.set(renumbered(queue, changed));
+      case ProposalsEvent.OfficeLeft _ ->
+          draft.set(
+              only(queue, purpose -> !purpose.isOfDc()).reaching(ProposalQueue.NONE.reached()));
+      case ProposalsEvent.GatheringPassed _ -> ResultGathering.release(draft);
+      case ProposalsEvent.FlushDue(boolean ready) -> flush(draft, ready);
+      case ProposalsEvent.EditsAccepted accepted ->
+          answered(draft, accepted.number(), batch -> accepted(draft, batch, accepted));
+      case ProposalsEvent.EditsRefused refused ->
+          answered(draft, refused.number(), batch -> refused(draft, batch, refused));
+      case ProposalsEvent.Rested _ -> draft.set(queue.resting(false));
+      case ProposalsEvent.CibLost(Epoch seen) ->
+          answered(draft, queue.last(), batch -> again(draft, batch, seen));
+    }
+    return draft.step();
+  }
+
+  private void results(
+      Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
+    if (draft.state().waiting().size() >= maxWaiting) {
+      draft.emit(new ProposalsEffect.AskHistory());
+    } else if (!ResultGathering.gathers(draft, results)) {
+      draft.set(
+          draft.state().plus(new Batch(Purpose.RESULTS, results.round(), "", results.edits())));
+    }
+  }
+
+  private static ProposalQueue only(ProposalQueue queue, Predicate<Purpose> wanted) {
+    return queue.waiting(
+        queue.waiting().stream()
+            .filter(batch -> wanted.test(batch.purpose()))
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  private static ProposalQueue renumbered(ProposalQueue queue, ProposalsEvent.IdChanged changed) {
+    ImmutableList.Builder<Batch> waiting = ImmutableList.builder();
+    for (Batch batch : queue.waiting()) {
+      waiting.add(
+          batch.purpose().isOfDc()
+              ? batch
+              : batch.with(HistoryEdits.moved(batch.edits(), changed.old(), changed.id())));
+    }
+    return queue.waiting(waiting.build());
+  }
+
+  /** Proposes the first batch, if nothing is under way and the CIB manager takes changes. */
+  private static void flush(Draft<ProposalQueue, ProposalsEffect> draft, boolean ready) {
+    ResultGathering.settle(draft);
+    ProposalQueue queue = draft.state();
+    ImmutableList<Batch> waiting = queue.waiting();
+    if (queue.underWay().isPresent()
+        || waiting.isEmpty()
+        || ResultGathering.isGathered(waiting.getFirst())
+        || queue.resting()
+        || !ready) {
+      return;
+    }
+    Batch first = waiting.getFirst();
+    int merged = 1;
+    while (merged < waiting.size() && canJoin(first, waiting.get(merged))) {
+      merged++;
+    }
+    Batch batch =
+        first.with(
+            HistoryEdits.joined(
+                waiting.subList(0, merged).stream().flatMap(one -> one.edits().stream()).toList()));
+    draft.set(queue.propose(batch, waiting.subList(merged, waiting.size())));
+    draft.emit(new ProposalsEffect.Propose(draft.state().last(), batch.epoch(), batch.edits()));
+  }
+
+  /** Results, and the DC's upkeep, may share a proposal: nobody awaits a single one of them. */
+  private static boolean canJoin(Batch first, Batch next) {
+    boolean shares = first.purpose() == Purpose.RESULTS || first.purpose() == Purpose.UPKEEP;
+    return shares && next.purpose() == first.purpose() && next.round().equals(first.round());
+  }
+
+  private static void answered(
+      Draft<ProposalQueue, ProposalsEffect> draft, long number, Consumer<Batch> then) {
+    ProposalQueue queue = draft.state();
+    if (queue.underWay().isEmpty() || queue.last() != number) {
+      draft.refuse(ProposalsRefusal.NOT_ASKED);
+      return;
+    }
+    draft.set(queue.answered());
+    then.accept(queue.underWay().get());
+  }
+
+  private static void accepted(
+      Draft<ProposalQueue, ProposalsEffect> draft,
+      Batch batch,
+      ProposalsEvent.EditsAccepted accepted) {
+    if (!batch.round().equals(accepted.seen())) {
+      return;
+    }
+    if (batch.purpose().precedesPlan()
+        && accepted.version().compareTo(draft.state().reached()) > 0) {
+      draft.set(draft.state().reaching(accepted.version()));
+    }
+    draft.emit(new ProposalsEffect.ReportWritten(batch.purpose(), batch.round(), batch.subject()));
+  }
+
+  /**
+   * New nodes that were refused for good are proposed again in the next round, and must not hold up
+   * what comes after them. All else must come into the CIB, whatever the reason was.
+   */
+  private static void refused(
+      Draft<ProposalQueue, ProposalsEffect> draft,
+      Batch batch,
+      ProposalsEvent.EditsRefused refused) {
+    if (refused.again() || batch.purpose() != Purpose.CONFIGURATION) {
+      again(draft, batch, refused.seen());
+      draft.set(draft.state().resting(true));
+      draft.emit(new ProposalsEffect.StartRetry());
+    }
+  }
+
+  /** Puts a batch back to where it was, unless the round is over whose DC wanted it. */
+  private static void again(Draft<ProposalQueue, ProposalsEffect> draft, Batch batch, Epoch seen) {
+    if (!batch.purpose().isOfDc() || batch.round().equals(seen)) {
+      draft.set(draft.state().again(batch));
+    }
+  }
+}

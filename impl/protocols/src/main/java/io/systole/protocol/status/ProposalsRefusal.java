@@ -1,0 +1,9 @@
+package io.systole.protocol.status;
+
+import io.systole.kernel.Refusal;
+
+/** Why {@link Proposals} did not act on an event. */
+public enum ProposalsRefusal implements Refusal {
+  /** The answer is not to the proposal under way. */
+  NOT_ASKED
+}

@@ -1,0 +1,14 @@
+package io.systole.protocol.status;
+
+import java.util.Optional;
+
+/**
+ * The facts of a node's replica that the status of every node shows.
+ *
+ * @param waiting the operations and commands whose changes wait for a term
+ * @param setAside the versions of configurations that have lost, until somebody dismisses them
+ */
+public record ReplicaNotices(Optional<String> waiting, Optional<String> setAside) {
+
+  static final ReplicaNotices NONE = new ReplicaNotices(Optional.empty(), Optional.empty());
+}

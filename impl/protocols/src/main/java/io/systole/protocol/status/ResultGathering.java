@@ -1,0 +1,94 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.kernel.Draft;
+import io.systole.protocol.operations.Company;
+import io.systole.protocol.status.ProposalQueue.Batch;
+import io.systole.protocol.status.ProposalQueue.Purpose;
+import java.time.Duration;
+
+/**
+ * Lets the results of a busy node share one change of the CIB. Each change costs every node a
+ * message, a digest and a patchset, which is more than a quick agent costs. Only expected results
+ * wait, and only while further ones are likely to come.
+ */
+public final class ResultGathering {
+
+  /** With fewer probes outstanding, their results do not wait. */
+  public static final int MANY_ORDERS = 16;
+
+  public static final Duration LONGEST = Duration.ofSeconds(1);
+
+  private static final Duration PER_PROBE = Duration.ofMillis(5);
+
+  /** The result of an operation keeps its place in the DC taken, so it waits only briefly. */
+  private static final Duration OF_OPERATION = Duration.ofMillis(50);
+
+  /** No action waits for the first result of a monitor. */
+  private static final Duration OF_MONITOR = Duration.ofMillis(150);
+
+  private ResultGathering() {}
+
+  /** Queues results if they may wait. Returns whether they do. */
+  static boolean gathers(
+      Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
+    if (results.company().isEmpty()) {
+      return false;
+    }
+    Company company = results.company().get();
+    String kind = company.kind().name();
+    boolean begun =
+        Iterables.any(
+            draft.state().waiting(), batch -> isGathered(batch) && batch.subject().equals(kind));
+    boolean waits =
+        switch (company.kind()) {
+          case OPERATION -> company.coming() >= (begun ? 1 : 2);
+          case PROBE -> company.coming() >= (begun ? 1 : MANY_ORDERS);
+          case MONITOR -> begun || company.busy();
+        };
+    if (waits) {
+      if (!begun) {
+        draft.emit(new ProposalsEffect.StartGathering(company.kind(), patience(company)));
+      }
+      draft.set(
+          draft.state().plus(new Batch(Purpose.GATHERED, results.round(), kind, results.edits())));
+    }
+    return waits;
+  }
+
+  private static Duration patience(Company company) {
+    return switch (company.kind()) {
+      case OPERATION -> OF_OPERATION;
+      case PROBE -> Comparators.min(LONGEST, PER_PROBE.multipliedBy(company.coming()));
+      case MONITOR -> OF_MONITOR;
+    };
+  }
+
+  /** Ends the gathering when other edits wait behind it. */
+  static void settle(Draft<ProposalQueue, ProposalsEffect> draft) {
+    ImmutableList<Batch> waiting = draft.state().waiting();
+    if (!waiting.isEmpty()
+        && !isGathered(waiting.getLast())
+        && Iterables.any(waiting, ResultGathering::isGathered)) {
+      release(draft);
+    }
+  }
+
+  static void release(Draft<ProposalQueue, ProposalsEffect> draft) {
+    draft.emit(new ProposalsEffect.CancelGathering());
+    ImmutableList.Builder<Batch> all = ImmutableList.builder();
+    for (Batch batch : draft.state().waiting()) {
+      all.add(
+          isGathered(batch)
+              ? new Batch(Purpose.RESULTS, batch.round(), batch.subject(), batch.edits())
+              : batch);
+    }
+    draft.set(draft.state().waiting(all.build()));
+  }
+
+  static boolean isGathered(Batch batch) {
+    return batch.purpose() == Purpose.GATHERED;
+  }
+}

@@ -1,0 +1,80 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import io.systole.cib.history.Intent;
+import io.systole.xml.Element;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Notes in a node's history which resources wait for it after it was shut down in order (Pacemaker
+ * Explained, cluster options, {@code shutdown-lock}). The scheduler sends the start time of the
+ * lock with the order to stop the resource. The lock ends when the resource does anything else on
+ * the node.
+ */
+final class ShutdownLockWriter {
+
+  private static final String LOCK = Intent.LOCK;
+  private static final String NONE = "0";
+
+  private ShutdownLockWriter() {}
+
+  /**
+   * The result of an operation with the lock that comes of it.
+   *
+   * @param result an {@code <lrm_resource>}
+   * @param asked the lock that its order has asked for
+   * @param known what the CIB has of the resource on the node
+   */
+  static Element written(Element result, Optional<String> asked, Optional<Element> known) {
+    if (asked.isPresent() && !runs(result)) {
+      return result.with(LOCK, asked.get());
+    }
+    boolean locked = known.filter(resource -> !lock(resource).equals(NONE)).isPresent();
+    return locked && !foundNothing(result) ? result.with(LOCK, NONE) : result;
+  }
+
+  /**
+   * An executor's whole history with the locks that the CIB has: the node is back, and they last. A
+   * locked resource that the executor has forgotten has no entries, so it is probed.
+   */
+  static Element kept(Element history, Optional<Element> known) {
+    ImmutableMap<String, Element> resources = SeenResult.resources(known);
+    Set<String> told = new TreeSet<>(Lists.transform(history.children(), Element::id));
+    Stream<Element> forgotten =
+        resources.values().stream()
+            .filter(resource -> !told.contains(resource.id()) && !lock(resource).equals(NONE))
+            .map(resource -> resource.withoutChildren(_ -> true));
+    return history.withChildren(
+        Stream.concat(history.children().stream(), forgotten)
+            .map(resource -> {
+              String lock = lock(resources.getOrDefault(resource.id(), resource));
+              return lock.equals(NONE) ? resource : resource.with(LOCK, lock);
+            })
+            .toList());
+  }
+
+  /** The node probes a resource when it is back, before it starts it. */
+  private static boolean foundNothing(Element result) {
+    return RemoteNodeWriter.last(result)
+        .filter(entry ->
+            entry.attribute("operation", "").equals("monitor")
+                && entry.attribute("rc-code", "").equals("7"))
+        .isPresent();
+  }
+
+  private static boolean runs(Element result) {
+    return result.children("lrm_rsc_op").stream()
+        .anyMatch(operation ->
+            operation.attribute("operation", "").equals("start")
+                && operation.attribute("rc-code", "").equals("0")
+                && operation.id().equals(result.id() + "_last_0"));
+  }
+
+  private static String lock(Element resource) {
+    return resource.attribute(LOCK, NONE);
+  }
+}

@@ -1,0 +1,127 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.Cib;
+import io.systole.cib.options.OptionValues;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.xml.Digest;
+import java.util.Optional;
+
+/**
+ * The controller's copy of the CIB and of the node attributes.
+ *
+ * @param cib the newest that the CIB manager sent
+ * @param cibAtSeconds when it arrived, since 1970
+ * @param replica the state of the CIB manager
+ * @param attributes all node attributes; empty while the attribute manager has not sent them
+ * @param pushed the devices last sent to the fencer
+ * @param capacity of the DC's round
+ */
+public record StatusState(
+    Cib cib,
+    long cibAtSeconds,
+    Replica replica,
+    Optional<ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>>> attributes,
+    Optional<Pushed> pushed,
+    Capacity capacity) {
+
+  public static final StatusState INITIAL =
+      new StatusState(
+          Cib.empty(), 0, Replica.ABSENT, Optional.empty(), Optional.empty(), Capacity.NONE);
+
+  /**
+   * This node's CIB manager.
+   *
+   * @param synchronised whether it takes changes
+   * @param held the configuration as it would be after the changes that wait for a fencing
+   * @param disk why it can't store the CIB
+   */
+  public record Replica(
+      boolean synchronised, Optional<Cib> held, Optional<String> disk, ReplicaNotices notices) {
+
+    static final Replica ABSENT =
+        new Replica(false, Optional.empty(), Optional.empty(), ReplicaNotices.NONE);
+
+    Replica inStep(boolean next) {
+      return new Replica(next, held, disk, notices);
+    }
+
+    Replica holding(Optional<Cib> next) {
+      return new Replica(synchronised, next, disk, notices);
+    }
+
+    Replica withDisk(Optional<String> fault) {
+      return new Replica(synchronised, held, fault, notices);
+    }
+
+    Replica with(ReplicaNotices next) {
+      return new Replica(synchronised, held, disk, next);
+    }
+  }
+
+  /**
+   * The devices that were sent to the fencer.
+   *
+   * @param from the CIB in which the devices were last looked up
+   * @param atSeconds the time for which its rules were evaluated
+   * @param quorate whether this node had quorum, without which it has no watchdog device
+   * @param dated whether the configuration has a rule about the time
+   */
+  public record Pushed(
+      Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Digest devices) {}
+
+  /**
+   * The limits of operations.
+   *
+   * @param reported by the members in this round
+   * @param limits those of the last plan
+   * @param nowSeconds the time of the last plan, change of the CIB or fencing; for display only
+   */
+  public record Capacity(
+      ImmutableSortedMap<NodeName, ActionLimits.Places> reported,
+      ActionLimits limits,
+      long nowSeconds) {
+
+    static final Capacity NONE = new Capacity(ImmutableSortedMap.of(), NodePlaces.NO_PLAN, 0);
+
+    Capacity at(long seconds) {
+      return new Capacity(reported, limits, seconds);
+    }
+  }
+
+  /** Returns the cluster options, evaluated at the time when the CIB arrived. */
+  public OptionValues options() {
+    return cib.options(cibAtSeconds);
+  }
+
+  /** The transient attributes of a node; none while the attribute manager has not sent them. */
+  ImmutableSortedMap<String, String> attributesOf(NodeName node) {
+    return attributes
+        .map(all -> all.getOrDefault(node, ImmutableSortedMap.of()))
+        .orElse(ImmutableSortedMap.of());
+  }
+
+  StatusState holding(Cib next, long nowSeconds) {
+    return new StatusState(next, nowSeconds, replica, attributes, pushed, capacity.at(nowSeconds));
+  }
+
+  StatusState with(Replica next) {
+    return new StatusState(cib, cibAtSeconds, next, attributes, pushed, capacity);
+  }
+
+  StatusState with(Capacity next) {
+    return new StatusState(cib, cibAtSeconds, replica, attributes, pushed, next);
+  }
+
+  StatusState attributed(
+      Optional<ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>>> next) {
+    return new StatusState(cib, cibAtSeconds, replica, next, pushed, capacity);
+  }
+
+  /** Without a value, the devices are looked up and sent anew. */
+  StatusState pushing(Optional<Pushed> next) {
+    return new StatusState(cib, cibAtSeconds, replica, attributes, next, capacity);
+  }
+}

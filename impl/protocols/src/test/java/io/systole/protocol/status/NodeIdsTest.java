@@ -1,0 +1,46 @@
+package io.systole.protocol.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdits;
+import io.systole.cib.EditResult;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Xml;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class NodeIdsTest {
+
+  /** The engine gives id 3 to the node that joins. The CIB has n3 with that id and an attribute. */
+  @ParameterizedTest
+  @CsvSource({"n4, down, 3 n4 0", "n4, member, 3 n3 1 n4 n4 0", "N3, member, 3 N3 1"})
+  void anIdIsUsedAgainOnlyIfItsNodeIsGone(String joins, String expected, String nodes)
+      throws Exception {
+    Cib cib =
+        Cib.of(
+            Xml.parse(
+                "<cib><configuration><nodes><node id='3' uname='n3'><instance_attributes id='a'/>"
+                    + "</node></nodes></configuration><status><node_state id='3' uname='n3'"
+                    + (" in_ccm='false' crmd='offline' expected='"
+                        + expected
+                        + "'/></status></cib>")));
+    NodeName node = new NodeName(joins);
+    NodeSettings settings = RemoteSteps.settings(node, "3", Duration.ZERO);
+
+    Cib after =
+        ((EditResult.Applied) CibEdits.apply(cib, NodeListing.entries(cib, settings, Set.of(node))))
+            .cib();
+
+    assertEquals(
+        nodes,
+        String.join(
+            " ",
+            after.nodes().stream()
+                .map(one ->
+                    one.id() + " " + one.attribute("uname", "") + " " + one.children().size())
+                .toList()));
+  }
+}
