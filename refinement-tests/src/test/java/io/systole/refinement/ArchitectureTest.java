@@ -1,5 +1,7 @@
 package io.systole.refinement;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +16,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.systole.cib.options.ClusterOption;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.protocol.controller.ControllerMessage;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.OrdersEffect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -175,6 +182,52 @@ class ArchitectureTest {
         HOUSE_CLASSES.stream().anyMatch(c -> Rules.isIn(c, HOUSE + "." + module)),
         () -> "no classes of " + module + " were found, so nothing was checked");
     rule.check(HOUSE_CLASSES);
+  }
+
+  /** The controller's machines know each other's types in one direction only. */
+  @Test
+  void theProtocolsHaveNoCycles() {
+    slices().matching(HOUSE + ".protocol.(*)..").should().beFreeOfCycles().check(HOUSE_CLASSES);
+  }
+
+  @Test
+  void onlyTheStatusReadsXmlForTheController() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "..protocol.nodes",
+            "..protocol.leadership",
+            "..protocol.planning",
+            "..protocol.operations",
+            "..protocol.controller")
+        .and()
+        .haveSimpleNameNotEndingWith("Codec")
+        .should()
+        .accessClassesThat()
+        .resideInAPackage(HOUSE + ".xml")
+        .check(HOUSE_CLASSES);
+  }
+
+  /** Each of these effects is made at one place, from the effect of a machine with a graph test. */
+  @Test
+  void onlyMachinesOrderAnOperationOrAFencing() {
+    assertEquals(Set.of("NodeRoutes"), makers(ControllerEffect.Fence.class));
+    assertEquals(Set.of("OrderRoutes"), makers(ControllerEffect.Execute.class));
+    assertEquals(
+        Set.of("OrderRoutes", "ControllerMessageCodec"),
+        makers(ControllerMessage.OperationOrdered.class));
+    assertEquals(Set.of("FencingPolicy", "FencingRequests"), makers(NodesEffect.Fence.class));
+    assertEquals(Set.of("Orders"), makers(OrdersEffect.SendOrder.class));
+    assertEquals(Set.of("Orders"), makers(OrdersEffect.Pass.class));
+    assertEquals(Set.of("Ledger"), makers(LedgerEffect.SendOrder.class));
+  }
+
+  private static Set<String> makers(Class<?> effect) {
+    return HOUSE_CLASSES.get(effect).getConstructorCallsToSelf().stream()
+        .map(call -> call.getOriginOwner().getName())
+        .filter(name -> !name.equals(effect.getName()))
+        .map(name -> name.replaceAll(".*\\.|\\$.*", ""))
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   @Test

@@ -31,8 +31,8 @@ class StyleTest {
           "/cib/configuration/",
           "/admin/edits/",
           "/cib/check/Structure.java",
-          "/protocol/controller/TransientAttributesWriter.java",
-          "/protocol/controller/WatchdogFencing.java",
+          "/protocol/status/TransientAttributesWriter.java",
+          "/protocol/status/WatchdogFencing.java",
           "/scheduler/simulate/Watchdog.java",
           "/admin/rules/RuleCheck.java");
 

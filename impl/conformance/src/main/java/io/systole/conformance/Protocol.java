@@ -1,6 +1,8 @@
 package io.systole.conformance;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibState;
@@ -13,6 +15,12 @@ import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinState;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.NodesState;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
@@ -25,7 +33,13 @@ public enum Protocol {
   JOIN("Join", JoinState.class, JoinEvent.class, JoinEffect.class),
   TRANSITION("Transition", TransitionState.class, TransitionEvent.class, TransitionEffect.class),
   CIB("Cib", CibState.class, CibEvent.class, CibEffect.class),
-  FENCING("Fencing", FencingState.class, FencingEvent.class, FencingEffect.class);
+  FENCING("Fencing", FencingState.class, FencingEvent.class, FencingEffect.class),
+  LEDGER("Ledger", LedgerState.class, LedgerEvent.class, LedgerEffect.class),
+  NODES("Nodes", NodesState.class, NodesEvent.class, NodesEffect.class);
+
+  /** The protocols that have examples in the suite for other implementations. */
+  public static final ImmutableSet<Protocol> IN_SUITE =
+      Sets.immutableEnumSet(ELECTION, JOIN, TRANSITION, CIB, FENCING);
 
   private final String machine;
   private final Class<?> states;

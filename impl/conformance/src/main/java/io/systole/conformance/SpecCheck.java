@@ -8,8 +8,10 @@ import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.FencingBinding;
 import io.systole.conformance.binding.FencingValues;
 import io.systole.conformance.binding.JoinBinding;
+import io.systole.conformance.binding.LedgerBinding;
 import io.systole.conformance.binding.Names;
 import io.systole.conformance.binding.OpaqueChanges;
+import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
@@ -22,21 +24,12 @@ import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceProblem;
-import io.systole.protocol.cib.CibEffect;
-import io.systole.protocol.cib.CibEvent;
-import io.systole.protocol.cib.CibState;
+import io.systole.kernel.trace.TraceReader;
 import io.systole.protocol.election.ElectionEffect;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.election.ElectionState;
-import io.systole.protocol.fencing.FencingEffect;
-import io.systole.protocol.fencing.FencingEvent;
-import io.systole.protocol.fencing.FencingState;
-import io.systole.protocol.join.JoinEffect;
-import io.systole.protocol.join.JoinEvent;
-import io.systole.protocol.join.JoinState;
-import io.systole.protocol.transition.TransitionEffect;
-import io.systole.protocol.transition.TransitionEvent;
-import io.systole.protocol.transition.TransitionState;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -100,7 +93,7 @@ public final class SpecCheck {
     for (String text : lines.subList(1, lines.size())) {
       Json.Members line = ValueReader.members(Json.parse(text));
       Trace.TracedStep step = check.read(protocol, Canonical.json(line.get("node")), line);
-      questions.add(TraceValidator.question(check.form(protocol), step));
+      questions.add(TraceValidator.question(check.form(protocol, step).orElseThrow(), step));
     }
     return questions.build();
   }
@@ -165,13 +158,15 @@ public final class SpecCheck {
   }
 
   private List<String> differences(Protocol protocol, Trace.TracedStep step) throws TlcException {
-    if ((protocol == Protocol.FENCING && UnspecifiedFencing.has(step))
+    Optional<TraceValidator.Form<?, ?, ?>> form = form(protocol, step);
+    if (form.isEmpty()
+        || (protocol == Protocol.FENCING && UnspecifiedFencing.has(step))
         || (protocol == Protocol.CIB && UnspecifiedRounds.has(step))) {
       unspecified++;
       return List.of();
     }
     checked++;
-    return new TraceValidator<>(specifications.evaluator(), form(protocol)).differences(step);
+    return new TraceValidator<>(specifications.evaluator(), form.get()).differences(step);
   }
 
   private Names names() {
@@ -179,51 +174,38 @@ public final class SpecCheck {
   }
 
   /** Each step is checked alone, so the numbers of nodes and devices may change between two. */
-  private TraceValidator.Form<?, ?, ?> form(Protocol protocol) {
+  private Optional<TraceValidator.Form<?, ?, ?>> form(Protocol protocol, Trace.TracedStep step) {
     Names names = names();
-    String operator = protocol.machine() + "Step";
-    return switch (protocol) {
-      case ELECTION ->
-          new TraceValidator.Form<>(
-              operator,
-              ElectionState.class,
-              ElectionEvent.class,
-              ElectionEffect.class,
-              names,
-              new Expecting(new ElectionBinding(names), names.nodes(expected)));
-      case JOIN ->
-          new TraceValidator.Form<>(
-              operator,
-              JoinState.class,
-              JoinEvent.class,
-              JoinEffect.class,
-              names,
-              new JoinBinding(names));
-      case TRANSITION ->
-          new TraceValidator.Form<>(
-              operator,
-              TransitionState.class,
-              TransitionEvent.class,
-              TransitionEffect.class,
-              names,
-              new TransitionBinding());
-      case CIB ->
-          new TraceValidator.Form<>(
-              operator,
-              CibState.class,
-              CibEvent.class,
-              CibEffect.class,
-              names,
-              new OpaqueChanges(names, ValueReader::configuration, values::configuration));
-      case FENCING ->
-          new TraceValidator.Form<>(
-              operator,
-              FencingState.class,
-              FencingEvent.class,
-              FencingEffect.class,
-              names,
-              new FencingBinding(new FencingValues(names, ImmutableList.copyOf(values.devices()))));
-    };
+    Optional<? extends Binding<?, ?, ?>> binding =
+        switch (protocol) {
+          case ELECTION ->
+              Optional.of(new Expecting(new ElectionBinding(names), names.nodes(expected)));
+          case JOIN -> Optional.of(new JoinBinding(names));
+          case TRANSITION -> Optional.of(new TransitionBinding());
+          case CIB ->
+              Optional.of(
+                  new OpaqueChanges(names, ValueReader::configuration, values::configuration));
+          case FENCING ->
+              Optional.of(
+                  new FencingBinding(
+                      new FencingValues(names, ImmutableList.copyOf(values.devices()))));
+          case LEDGER ->
+              LedgerBinding.of(names, (LedgerState) step.pre(), (LedgerEvent) step.event());
+          case NODES -> Optional.of(new RecordValues(names).binding());
+        };
+    return binding.map(one -> form(protocol, names, one));
+  }
+
+  @SuppressWarnings("unchecked") // the form checks each value against the protocol's classes
+  private static <S, E, F> TraceValidator.Form<S, E, F> form(
+      Protocol protocol, Names names, Binding<S, E, F> binding) {
+    return new TraceValidator.Form<>(
+        protocol.machine() + "Step",
+        (Class<S>) protocol.states(),
+        (Class<E>) protocol.events(),
+        (Class<F>) protocol.effects(),
+        names,
+        binding);
   }
 
   /** Gives the election's constant along with each event. */

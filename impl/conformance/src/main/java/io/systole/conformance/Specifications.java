@@ -17,6 +17,7 @@ public final class Specifications implements AutoCloseable {
   private static final ImmutableList<String> FILES =
       ImmutableList.of(
           "lib/Bus.tla",
+          "lib/Drafts.tla",
           "lib/Epochs.tla",
           "lib/History.tla",
           "lib/Maps.tla",
@@ -25,6 +26,8 @@ public final class Specifications implements AutoCloseable {
           "election/ElectionNode.tla",
           "fencing/FencingNode.tla",
           "join/JoinNode.tla",
+          "nodes/NodesNode.tla",
+          "recovery/LedgerNode.tla",
           "transition/TransitionNode.tla",
           "traces/Traces.tla",
           "traces/Traces.cfg");

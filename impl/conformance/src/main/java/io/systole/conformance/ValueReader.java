@@ -3,6 +3,7 @@ package io.systole.conformance;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -42,6 +43,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * Reads the values of a trace back into records: the reverse of {@link Canonical}. A trace has only
@@ -92,9 +95,7 @@ final class ValueReader {
     }
     if (Collection.class.isAssignableFrom(raw)) {
       List<Object> items = items(json).stream().map(item -> read(item, Types.at(type, 0))).toList();
-      return raw == ImmutableList.class
-          ? ImmutableList.copyOf(items)
-          : ImmutableSortedSet.copyOf(items);
+      return collection(items, raw);
     }
     if (raw.isSealed() && raw.isInterface()) {
       return variant(text(members(json).get("type")), json, raw);
@@ -180,9 +181,22 @@ final class ValueReader {
         pairs.put(read(items(pair).getFirst(), keys), read(items(pair).getLast(), values));
       }
     }
-    return Types.raw(type) == ImmutableMap.class
-        ? ImmutableMap.copyOf(pairs)
-        : ImmutableSortedMap.copyOf(pairs);
+    if (Types.raw(type) == ImmutableMap.class) {
+      return ImmutableMap.copyOf(pairs);
+    }
+    ImmutableSortedMap<Object, Object> sorted = ImmutableSortedMap.copyOf(pairs);
+    return Types.raw(type) == TreePMap.class ? TreePMap.fromSortedMap(sorted) : sorted;
+  }
+
+  private static Object collection(List<Object> items, Class<?> type) {
+    if (type == ImmutableList.class) {
+      return ImmutableList.copyOf(items);
+    }
+    if (type == ImmutableSet.class) {
+      return ImmutableSet.copyOf(items);
+    }
+    ImmutableSortedSet<Object> sorted = ImmutableSortedSet.copyOf(items);
+    return type == TreePSet.class ? TreePSet.fromSortedSet(sorted) : sorted;
   }
 
   private Object plain(Json json, Class<?> type) {

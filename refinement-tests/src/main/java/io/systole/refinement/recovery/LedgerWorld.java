@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
+import io.systole.conformance.binding.LedgerBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Step;
 import io.systole.protocol.operations.LedgerEffect;
@@ -26,17 +27,23 @@ public record LedgerWorld(
     ImmutableSet<TransitionKey> deadlines,
     LedgerEvent.LedgerOpened handover) {
 
+  private static final LedgerBinding VALUES =
+      new LedgerBinding(
+          node -> Tla.of(Integer.parseInt(node.value())),
+          TransitionKey::action,
+          limits -> LedgerBinding.places(limits.otherPlaces()));
+
   Map<String, Tla> variables() {
     Tla entries =
         Tla.record(
-            "recorded", LedgerValues.intents(handover.recorded()),
-            "reported", LedgerValues.intents(handover.reported()));
+            "recorded", VALUES.intents(handover.recorded()),
+            "reported", VALUES.intents(handover.reported()));
     return ImmutableMap.of(
         "scenario", Tla.of(scenario),
-        "node", LedgerValues.state(node),
-        "does", Tla.tuple(does.stream().map(LedgerValues::effect).toList()),
-        "requested", Tla.set(LedgerValues.keys(requested)),
-        "deadlines", Tla.set(LedgerValues.keys(deadlines)),
+        "node", VALUES.state(node),
+        "does", Tla.tuple(does.stream().map(VALUES::effect).toList()),
+        "requested", Tla.set(VALUES.keys(requested)),
+        "deadlines", Tla.set(VALUES.keys(deadlines)),
         "handover", entries);
   }
 

@@ -41,7 +41,7 @@ final class DroppedGuards implements AutoCloseable {
 
   private DroppedGuards(Path folder) throws IOException, TlcException {
     this.folder = folder;
-    for (Protocol protocol : Protocol.values()) {
+    for (Protocol protocol : Protocol.IN_SUITE) {
       writeMachine(protocol);
     }
     writeRoot();

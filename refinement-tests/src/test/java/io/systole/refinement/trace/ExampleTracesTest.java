@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -79,7 +79,7 @@ class ExampleTracesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @FieldSource("io.systole.conformance.Protocol#IN_SUITE")
   void theSchemaIsThatOfTheMachine(Protocol protocol) throws IOException {
     Path file = SUITE.resolve(protocol.word()).resolve("schema.json");
     if (WRITE) {
@@ -92,7 +92,7 @@ class ExampleTracesTest {
   @Test
   void goodExamplesPassAndBadOnesAreRefusedAtTheirLastStep() throws Exception {
     try (Specifications specifications = Specifications.open()) {
-      for (Protocol protocol : Protocol.values()) {
+      for (Protocol protocol : Protocol.IN_SUITE) {
         assertEquals(List.of(), problems(specifications, example(protocol, "good")));
         List<String> bad = example(protocol, "bad");
         List<TraceProblem> found = problems(specifications, bad);
@@ -109,7 +109,7 @@ class ExampleTracesTest {
   void theSuiteNoticesEachDroppedGuard() throws Exception {
     try (DroppedGuards guards = DroppedGuards.open()) {
       List<String> unnoticed = new ArrayList<>();
-      for (Protocol protocol : Protocol.values()) {
+      for (Protocol protocol : Protocol.IN_SUITE) {
         guards
             .unnoticed(protocol, example(protocol, "good"))
             .forEach(guard -> unnoticed.add(protocol.word() + " " + guard));
@@ -164,7 +164,7 @@ class ExampleTracesTest {
   private static void write(DroppedGuards guards) throws IOException, TlcException, JsonException {
     List<Trace.TracedStep> all = steps(RUN);
     String wanted = System.getProperty("systole.protocol", "");
-    for (Protocol protocol : Protocol.values()) {
+    for (Protocol protocol : Protocol.IN_SUITE) {
       if (!wanted.isEmpty() && !wanted.contains(protocol.word())) {
         continue;
       }

@@ -112,12 +112,7 @@ record Membership(CorosyncText text) {
 
   /** The votes that give quorum whichever nodes have them. */
   int quorum() throws AdminException {
-    Voting voting = voting();
-    if (text.conf().twoNode() && voting.nodeVotes().size() == 2) {
-      return 1;
-    }
-    int all = voting.nodeVotes().stream().mapToInt(Integer::intValue).sum() + deviceVotes();
-    return voting.expectedVotes().orElse(all) / 2 + 1;
+    return Math.toIntExact(voting().quorum());
   }
 
   Voting voting() throws AdminException {

@@ -54,9 +54,8 @@ record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count)
       return shortage(left, running.quorum())
           .filter(_ -> !winsTie(left, running.expected(), online, node));
     }
-    long expected = voting.expectedVotes().map(Long::valueOf).orElseGet(this::configuredVotes);
-    return left >= (engine.twoNode() ? 1 : expected / 2 + 1)
-            || winsTie(left, expected, online, node)
+    long expected = voting.expected();
+    return left >= voting.quorum() || winsTie(left, expected, online, node)
         ? Optional.empty()
         : Optional.of(lenientFormat("%s of %s are left", left, expected));
   }
@@ -73,10 +72,6 @@ record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count)
             .flatMap(member -> online.stream().filter(name -> is(member, name)))
             .limit(1)
             .anyMatch(breaker -> !breaker.equals(lost));
-  }
-
-  private long configuredVotes() {
-    return engine.quorum().voting().nodeVotes().stream().mapToLong(Integer::longValue).sum();
   }
 
   private int votes(String node) {

@@ -31,6 +31,7 @@ final class QuorumOutlookTest {
           3 1 -1    |                                                  | n2 |
           1 1 1     | expected_votes: 4                                | n1 | 2 of 4 are left
           1 1       | two_node: 1                                      | n1 |
+          1 1 -1    | two_node: 1                                      | n1 | 1 of 3 are left
           1 1       | auto_tie_breaker: 1                              | n2 |
           1 1       | auto_tie_breaker: 1                              | n1 | 1 of 2 are left
           -1 1 1 1  | auto_tie_breaker: 1                              | n3 |

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The election, the join, the transition and the ledger work with the messages and views of their
- * controller, and the controller with their messages and states.
+ * The traced machines work with the messages and views of their controller, and the controller with
+ * their messages and states.
  */
 final class ControllerParts implements Check {
   private static final ImmutableSet<String> PARTS =
-      ImmutableSet.of("Election", "Join", "Transition", "Ledger");
+      ImmutableSet.of("Election", "Join", "Transition", "Ledger", "Nodes");
 
   private final Findings findings;
 
@@ -66,7 +66,7 @@ final class ControllerParts implements Check {
     Map<String, Line> last = new TreeMap<>();
     for (Line part : parts) {
       last.put(Ascii.toLowerCase(part.machine()), part);
-      given(whole, part).ifPresent(event -> same(part, part.args(), whole, event));
+      given(whole, part).ifPresent(event -> same(part, withoutFacts(part), whole, event));
       Stream.concat(
               part.effects("CastVote").stream().map(effect -> effect.at("vote")),
               part.effects("Say").stream().map(effect -> effect.at("message")))
@@ -81,12 +81,12 @@ final class ControllerParts implements Check {
                       part.machine(),
                       part.place().from(whole.place()))));
     }
-    // Only a DC has a ledger.
-    Line ledger = last.remove("ledger");
-    if (ledger != null && !ledger.action().equals("LedgerClosed")) {
-      same(whole, whole.state().at("dc", "ledger"), ledger, ledger.state());
-    }
     last.forEach((name, part) -> same(whole, whole.state().at(name), part, part.state()));
+  }
+
+  /** The machine of the nodes receives a view together with facts of the CIB. */
+  private static Value withoutFacts(Line part) {
+    return part.machine().equals("Nodes") ? part.args().only("view") : part.args();
   }
 
   /** The arguments that the controller's event has for a part's step. */

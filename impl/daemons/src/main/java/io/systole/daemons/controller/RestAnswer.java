@@ -18,7 +18,7 @@ record RestAnswer(
     if (!question.is("rest")) {
       others.answer(question, receiver);
     } else if (state.get().isRestingDc() && !triesAgain()) {
-      receiver.accept(state.get().daemons().cib().version().writtenTo(Element.of("rest")));
+      receiver.accept(state.get().status().cib().version().writtenTo(Element.of("rest")));
     } else {
       receiver.accept(Inquiries.failure("it is no DC, or has work to do"));
     }

@@ -39,6 +39,18 @@ public record Voting(
    */
   public record QuorumDevice(int votes, Duration delay) {}
 
+  /** The votes that the engine expects. */
+  public long expected() {
+    return expectedVotes.map(Long::valueOf).orElseGet(this::total);
+  }
+
+  /**
+   * The votes that give quorum whichever nodes have them. More than two ignore {@code two_node}.
+   */
+  public long quorum() {
+    return options.contains(Option.TWO_NODE) && nodeVotes.size() <= 2 ? 1 : expected() / 2 + 1;
+  }
+
   /**
    * Why watchdogs may not fence under this configuration.
    *

@@ -456,9 +456,8 @@ public final class TestCluster {
   /** An operation ends on a node's executor. */
   public void finish(Node node, ControllerEffect.Execute execute, int rc) {
     Element result = TestResults.result(node.name, execute.operation(), execute.key(), rc);
-    histories.put(
-        node.name,
-        history(node).withoutChildren(resource -> resource.id().equals(result.id())).plus(result));
+    Element others = history(node).withoutChildren(resource -> resource.id().equals(result.id()));
+    histories.put(node.name, others.plus(result));
     tell(node, new ControllerEvent.Executed(execute.key(), rc, result));
   }
 
@@ -474,21 +473,18 @@ public final class TestCluster {
 
   private void fence(Node node, ControllerEffect.Fence fence) {
     note(node.name + " has " + fence.target() + " fenced: " + fence.action());
-    if (!fencerAnswers) {
-      return;
+    ControllerEvent ended =
+        new ControllerEvent.FenceEnded(
+            fence.epoch(), fence.target(), fence.action(), fencingSucceeds, "");
+    if (fencerAnswers) {
+      queue.add(() -> tell(node, ended));
     }
-    boolean succeeded = fencingSucceeds;
-    queue.add(() ->
-        tell(
-            node,
-            new ControllerEvent.FenceEnded(
-                fence.epoch(), fence.target(), fence.action(), succeeded, "")));
   }
 
   private void fenceEarly(Node node, ControllerEffect.Fence fence) {
     if (fencerDeclines) {
-      queue.add(() ->
-          tell(node, new ControllerEvent.EarlyFencingDeclined(fence.epoch(), fence.target())));
+      var declined = new ControllerEvent.EarlyFencingDeclined(fence.epoch(), fence.target());
+      queue.add(() -> tell(node, declined));
     } else {
       fence(node, fence);
     }

@@ -15,6 +15,7 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import java.io.IOException;
 import java.util.List;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -45,7 +46,7 @@ public final class ConformCommand implements Command {
     if (words.size() < 2) {
       throw AdminException.usage("PROTOCOL or PROGRAM is missing", "Name both.");
     }
-    Protocol protocol = ProtocolNames.read(words.getFirst());
+    Protocol protocol = ProtocolNames.inSuite(words.getFirst());
     SpecCheck.Report report;
     try (Specifications specifications = Specifications.open()) {
       report = Suite.run(specifications, protocol, words.subList(1, words.size()));

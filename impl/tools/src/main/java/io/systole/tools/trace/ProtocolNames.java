@@ -9,12 +9,23 @@ final class ProtocolNames {
 
   static final String ALL = "election, join, transition, cib or fencing";
 
+  static final String TRACED = "election, join, transition, cib, fencing, ledger or nodes";
+
   private ProtocolNames() {}
 
   static Protocol read(String word) throws AdminException {
+    return Protocol.named(word).orElseThrow(() -> unknown(word, TRACED));
+  }
+
+  /** A protocol that the suite has. */
+  static Protocol inSuite(String word) throws AdminException {
     return Protocol.named(word)
-        .orElseThrow(
-            () -> AdminException.usage("there is no protocol '" + word + "'", "Name " + ALL + "."));
+        .filter(Protocol.IN_SUITE::contains)
+        .orElseThrow(() -> unknown(word, ALL));
+  }
+
+  private static AdminException unknown(String word, String known) {
+    return AdminException.usage("there is no protocol '" + word + "'", "Name " + known + ".");
   }
 
   static AdminException unchecked(Exception cause) {

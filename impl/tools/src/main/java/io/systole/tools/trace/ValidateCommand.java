@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -50,7 +51,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
           .argName("PROTOCOL")
           .desc(
               "Also check each step against its TLA+ specification: "
-                  + ProtocolNames.ALL
+                  + ProtocolNames.TRACED
                   + ". Without a name, all of them. Compare what is received with what was sent,"
                   + " and check the promises over the whole run.")
           .get();

@@ -1,0 +1,193 @@
+package io.systole.conformance.binding;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.conformance.tla.Tla;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.operations.OrderRequest;
+import io.systole.protocol.operations.WaitingOrders;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/**
+ * States, events and effects of the ledger, as {@code spec/recovery/LedgerNode} has them.
+ *
+ * @param numbers gives each key a number, in the order of the keys
+ * @param places of all nodes. The specification has no limit per node
+ */
+public record LedgerBinding(
+    Function<NodeName, Tla> nodes,
+    ToIntFunction<TransitionKey> numbers,
+    Function<ActionLimits, Tla.Function> places)
+    implements Binding<LedgerState, LedgerEvent, LedgerEffect> {
+
+  /** The bound of a lane on one node, which the specification leaves out. */
+  private static final int LANE = 160;
+
+  /** The binding for one step of a trace; empty if the specification does not cover that step. */
+  public static Optional<LedgerBinding> of(Names names, LedgerState pre, LedgerEvent event) {
+    List<Intent> intents = new ArrayList<>(pre.entries().values());
+    byTurn(pre.waiting()).forEach(request -> intents.add(request.intent()));
+    Set<NodeName> sites = new TreeSet<>(Lists.transform(intents, one -> one.call().node()));
+    if (event instanceof LedgerEvent.DispatchDue(ActionLimits limits, _)
+        && (intents.size() > LANE || sites.stream().map(limits::placesOf).distinct().count() > 1)) {
+      return Optional.empty();
+    }
+    intents.addAll(pre.writes().last());
+    TreeSet<TransitionKey> keys = new TreeSet<>();
+    switch (event) {
+      case LedgerEvent.LedgerOpened opened ->
+          Iterables.addAll(intents, Iterables.concat(opened.recorded(), opened.reported()));
+      case LedgerEvent.OrderRequested(OrderRequest request) -> intents.add(request.intent());
+      default -> {}
+    }
+    intents.forEach(intent -> keys.add(intent.key()));
+    ImmutableList<TransitionKey> ordered = ImmutableSortedSet.copyOf(keys).asList();
+    return Optional.of(
+        new LedgerBinding(
+            names::node,
+            key -> ordered.indexOf(key) + 1,
+            limits ->
+                // The text separates limits that are equal for these nodes.
+                places(
+                        sites.stream()
+                            .findFirst()
+                            .map(limits::placesOf)
+                            .orElse(limits.otherPlaces()))
+                    .with("perNode", Tla.of(limits.places() + " " + limits.otherPlaces()))));
+  }
+
+  /** The fields of limits that give each node these places. */
+  public static Tla.Function places(ActionLimits.Places all) {
+    return (Tla.Function)
+        Tla.record("places", Tla.of(all.count()), "withProbes", Tla.of(all.withProbes()));
+  }
+
+  @Override
+  public Tla event(LedgerEvent event) {
+    Tla.Function typed =
+        (Tla.Function) Tla.record("type", Tla.of(event.getClass().getSimpleName()));
+    return switch (event) {
+      case LedgerEvent.LedgerOpened opened ->
+          typed
+              .with("recorded", intents(opened.recorded()))
+              .with("reported", intents(opened.reported()));
+      case LedgerEvent.OrderRequested(OrderRequest request) ->
+          typed.with("request", request(request));
+      case LedgerEvent.DispatchDue due -> typed.with("limits", limits(due.limits()));
+      case LedgerEvent.OperationEnded(TransitionKey key, Ending ending) ->
+          typed.with("key", key(key)).with("ending", Tla.of(ending.name()));
+      case LedgerEvent.NodeFenced(NodeName node) -> typed.with("node", node(node));
+      case LedgerEvent.EntryReleased(TransitionKey key) -> typed.with("key", key(key));
+      case LedgerEvent.DeadlinePassed(TransitionKey key) -> typed.with("key", key(key));
+      case LedgerEvent.PlanDropped _, LedgerEvent.LedgerWritten _, LedgerEvent.LedgerClosed _ ->
+          typed;
+    };
+  }
+
+  @Override
+  public Tla state(LedgerState state) {
+    return Tla.record(
+        "open", Tla.of(state.open()),
+        "entries", intents(state.entries().values()),
+        "waiting", Tla.tuple(byTurn(state.waiting()).stream().map(this::request).toList()),
+        "last", intents(state.writes().last()),
+        "writing", Tla.of(state.writes().underWay()),
+        "unsent", Tla.tuple(keys(state.writes().unsent())),
+        "settledFor", Tla.tuple(state.settledFor().map(this::limits).stream().toList()));
+  }
+
+  @Override
+  public Tla effect(LedgerEffect effect) {
+    Tla type = Tla.of(effect.getClass().getSimpleName());
+    return switch (effect) {
+      case LedgerEffect.WriteLedger write ->
+          Tla.record("type", type, "entries", intents(write.entries()));
+      case LedgerEffect.SendOrder(Intent intent) ->
+          Tla.record("type", type, "intent", intent(intent));
+      case LedgerEffect.StartDeadline(Intent intent) ->
+          Tla.record("type", type, "intent", intent(intent));
+      case LedgerEffect.CancelDeadline(TransitionKey key) ->
+          Tla.record("type", type, "key", key(key));
+      case LedgerEffect.AskExecutor(NodeName performer) ->
+          Tla.record("type", type, "performer", node(performer));
+      case LedgerEffect.ReportEnd(Intent intent, Ending ending) ->
+          Tla.record("type", type, "intent", intent(intent), "ending", Tla.of(ending.name()));
+    };
+  }
+
+  public Tla intents(Collection<Intent> intents) {
+    return Tla.set(intents.stream().map(this::intent).toList());
+  }
+
+  public List<Tla> keys(Collection<TransitionKey> keys) {
+    return keys.stream().map(this::key).toList();
+  }
+
+  /** The specification has one queue in place of the machine's many. */
+  private static List<OrderRequest> byTurn(WaitingOrders waiting) {
+    return waiting.queues().values().stream()
+        .flatMap(Collection::stream)
+        .sorted()
+        .map(WaitingOrders.Turn::request)
+        .toList();
+  }
+
+  private Tla request(OrderRequest request) {
+    return Tla.record(
+        "intent", intent(request.intent()),
+        "urgent", Tla.of(request.urgent()),
+        "priority", Tla.of(request.priority()));
+  }
+
+  private Tla intent(Intent intent) {
+    return Tla.record(
+        "key", key(intent.key()),
+        "call", call(intent.call()),
+        "stage", Tla.of(intent.stage().name()),
+        "kept", Tla.of(intent.kept()));
+  }
+
+  private Tla call(Intent.Call call) {
+    String other = call.agent().isFenceDevice() ? "device" : "service";
+    return Tla.record(
+        "resource", Tla.of(call.resource()),
+        "agent", Tla.of(call.agent().isConnection() ? "connection" : other),
+        "operation", Tla.of(call.operation()),
+        "recurs", Tla.of(call.recurs()),
+        "node", node(call.node()),
+        "performer", node(call.performer()));
+  }
+
+  private Tla limits(ActionLimits limits) {
+    return places
+        .apply(limits)
+        .with("members", Tla.set(limits.members().stream().map(this::node).toList()))
+        .with("unheard", Tla.of(limits.unheard()))
+        .with("batch", Tla.of(limits.batch()))
+        .with("migrations", Tla.of(limits.migrations()));
+  }
+
+  private Tla node(NodeName node) {
+    return nodes.apply(node);
+  }
+
+  private Tla key(TransitionKey key) {
+    return Tla.of(numbers.applyAsInt(key));
+  }
+}

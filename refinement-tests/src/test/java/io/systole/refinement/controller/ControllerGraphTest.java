@@ -1,0 +1,113 @@
+package io.systole.refinement.controller;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.conformance.binding.Names;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.leadership.Leadership;
+import io.systole.protocol.leadership.LeadershipEffect;
+import io.systole.protocol.leadership.LeadershipEvent;
+import io.systole.protocol.leadership.LeadershipState;
+import io.systole.protocol.leadership.NodeList;
+import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.Nodes;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.NodesState;
+import io.systole.protocol.nodes.Participation;
+import io.systole.protocol.nodes.ParticipationEffect;
+import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.ParticipationState;
+import io.systole.protocol.operations.Orders;
+import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.operations.OrdersEvent;
+import io.systole.protocol.operations.OrdersState;
+import io.systole.protocol.planning.Planner;
+import io.systole.protocol.planning.PlannerEffect;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.planning.PlannerState;
+import io.systole.protocol.status.ProposalQueue;
+import io.systole.protocol.status.Proposals;
+import io.systole.protocol.status.ProposalsEffect;
+import io.systole.protocol.status.ProposalsEvent;
+import io.systole.refinement.alphabet.AlphabetComposition;
+import io.systole.refinement.alphabet.AlphabetComposition.Subject;
+import io.systole.refinement.graph.Bounds;
+import io.systole.refinement.spec.AlphabetCheck;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Each machine of the controller has the graphs of its specification. */
+class ControllerGraphTest {
+
+  private static final NodeName SELF = AlphabetComposition.NAMES.nodes().getFirst();
+
+  @TestFactory
+  Stream<DynamicTest> nodes() {
+    return AlphabetCheck.sameGraphs(
+        "nodes",
+        _ -> new Subject<>(new Nodes(SELF), NodesState.INITIAL, NodesEvent.class),
+        NodesEvent.class,
+        NodesEffect.class);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> participation() {
+    return AlphabetCheck.sameGraphs(
+        "participation",
+        _ ->
+            new Subject<>(
+                new Participation(), ParticipationState.INITIAL, ParticipationEvent.class),
+        ParticipationEvent.class,
+        ParticipationEffect.class);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> orders() {
+    return AlphabetCheck.sameGraphs(
+        "orders",
+        _ -> new Subject<>(new Orders(SELF, 1), OrdersState.INITIAL, OrdersEvent.class),
+        OrdersEvent.class,
+        OrdersEffect.class);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> planning() {
+    return AlphabetCheck.sameGraphs(
+        "planning",
+        _ -> new Subject<>(new Planner(), PlannerState.INITIAL, PlannerEvent.class),
+        PlannerEvent.class,
+        PlannerEffect.class);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> proposals() {
+    return AlphabetCheck.sameGraphs(
+        "proposals",
+        _ -> new Subject<>(new Proposals(2), ProposalQueue.NONE, ProposalsEvent.class),
+        ProposalsEvent.class,
+        ProposalsEffect.class);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> terms() {
+    return AlphabetCheck.sameGraphs(
+        "terms", ControllerGraphTest::leadership, LeadershipEvent.class, LeadershipEffect.class);
+  }
+
+  private static Subject<?, ?, ?> leadership(Bounds bounds) {
+    NodeList listed =
+        new NodeList(
+            ImmutableSortedMap.copyOf(
+                Maps.toMap(Names.count(bounds.number("Size")).all(), _ -> "id")),
+            bounds.text("Minority").equals("TRUE"),
+            Duration.ofSeconds(1));
+    Optional<Votes> stored =
+        Optional.of(Votes.NONE).filter(_ -> bounds.text("Readable").equals("TRUE"));
+    return new Subject<>(
+        new Leadership(SELF, listed), LeadershipState.initial(stored), LeadershipEvent.class);
+  }
+}
