@@ -20,6 +20,8 @@ import java.util.function.BiFunction;
  * <p>A node that the cluster counts as fenced ends at once: its roles are killed without being
  * asked first, and whoever carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends
  * the resources. {@link WatchdogRules} decides when the node's watchdog is fed.
+ *
+ * <p>Specified in {@code spec/supervisor}.
  */
 public final class SupervisorMachine
     implements Machine<SupervisorState, SupervisorEvent, SupervisorEffect> {
