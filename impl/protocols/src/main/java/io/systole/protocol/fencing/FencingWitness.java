@@ -16,7 +16,7 @@ import java.util.function.Function;
  * The fencings that still count, as one fencer has seen them: it saw them begin, and the target's
  * fencer has not joined since. The dates in the history have no part in this.
  *
- * <p>Spec: FencingWitness.
+ * <p>Specified in {@code spec/witness}.
  *
  * @param watched the targets of pending operations. One run of an agent can serve several of them,
  *     so all count from the first

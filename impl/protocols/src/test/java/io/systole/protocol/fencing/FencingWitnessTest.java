@@ -86,7 +86,7 @@ class FencingWitnessTest {
     assertTrue(counts());
   }
 
-  /** Spec: FencingWitness!ValidHoldsNothing, on drawn runs. */
+  /** Spec: Witness!ValidHoldsNothing, on drawn runs. */
   @Test
   void aNodeWhoseFencingCountsHoldsNothing() {
     Random random = new Random(1);
