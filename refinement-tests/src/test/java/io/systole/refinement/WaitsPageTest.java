@@ -85,7 +85,7 @@ class WaitsPageTest {
       Patience.LENGTH
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
-      TransitionEffect.StartActionTimer
+      TransitionEffect.StartActionTimer RequestEffect.StartTimer
       """;
 
   private final ListMultimap<String, Path> sources = ArrayListMultimap.create();

@@ -22,6 +22,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.fencing.AgentAbilities;
+import io.systole.protocol.fencing.ClearedHistory;
 import io.systole.protocol.fencing.DelayRange;
 import io.systole.protocol.fencing.FenceRequest;
 import io.systole.protocol.fencing.FencingConfiguration;
@@ -37,6 +38,7 @@ import io.systole.protocol.fencing.FencingRecords;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
 import io.systole.protocol.fencing.FencingWitness;
+import io.systole.protocol.fencing.ManualDevices;
 import io.systole.protocol.fencing.MissedFencing;
 import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.fencing.SelfFencing;
@@ -59,12 +61,11 @@ final class Fencer {
   private final DeviceAgents agents;
   private final DeviceQuestions questions;
   private final FencerPeers peers;
-  private final OwnFencingRelay relay;
+  private final FenceRequests requests;
   private final FencerWatchdog watchdog;
   private final FencerEvidence evidence;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
-  private final EarlyRequests early;
   private final Map<Long, Reply> waiting = new HashMap<>();
 
   private Element configured = Element.of("devices");
@@ -80,7 +81,6 @@ final class Fencer {
   Fencer(RoleContext context) throws RoleException {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
-    this.early = new EarlyRequests(context.loop());
     this.machine =
         MachineShell.open(
             context,
@@ -97,7 +97,7 @@ final class Fencer {
         new FencerEvidence(
             context, new PowerQueries(agents, this::state, () -> abilities, context.log()));
     this.peers = new FencerPeers(context, this::asked, this::askPeers);
-    this.relay = new OwnFencingRelay(context, peers, this::state);
+    this.requests = new FenceRequests(context, peers, new OwnRounds());
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
     if (watchdog.isConfigured()) {
       // This group comes first, so that its view is there when an order needs it.
@@ -183,7 +183,7 @@ final class Fencer {
           request.reply(Element.of("accepted"));
         });
     if (request.body().is("devices")) {
-      early.configured();
+      requests.levelsReceived();
     }
   }
 
@@ -219,46 +219,20 @@ final class Fencer {
 
   private void fence(Element body, String client, Reply request) {
     FenceRequest wish = FencerMessages.fence(++handles, body, client);
-    Duration delay = FencerMessages.delay(body);
-    if (wish.isConfirmed()) {
-      admit(request, wish, delay);
-    } else {
-      early.whenConfigured(request, () -> admit(request, wish, delay));
-    }
+    requests.requested(wish, FencerMessages.delay(body), request);
   }
 
-  private void admit(Reply request, FenceRequest wish, Duration delay) {
-    if (wish.isEarly() && isExplained(wish)) {
-      request.fail(FencerMessages.OTHER_FENCING);
-    } else if (delay.isZero()) {
-      fence(request, wish);
-    } else {
-      log(wish.aim() + " waits for " + delay);
-      var _ = context.loop().after(delay, "delay", () -> fence(request, wish));
-    }
-  }
-
-  private boolean isExplained(FenceRequest wish) {
-    return wish.epoch()
-        .filter(epoch -> state().history().explainsLoss(wish.aim().target(), epoch))
-        .isPresent();
-  }
-
-  private void fence(Reply request, FenceRequest wish) {
-    if (SelfFencing.isWanted(state(), wish)) {
-      log("this node is alone and fences itself");
-      ImmutableList<SelfFencing.Use> plan = SelfFencing.plan(state(), wish);
-      agents.runAll(
-          plan.stream().filter(use -> !WatchdogPermits.isWatchdog(use.device())).toList(),
-          () -> {
-            if (plan.stream().anyMatch(use -> WatchdogPermits.isWatchdog(use.device()))) {
-              watchdog.fenceSelf();
-            }
-            request.fail(FencerMessages.STILL_ON);
-          });
-    } else {
-      relay.serve(wish, request, () -> openRound(request, wish));
-    }
+  private void fenceAlone(Reply request, FenceRequest wish) {
+    log("this node is alone and fences itself");
+    ImmutableList<SelfFencing.Use> plan = SelfFencing.plan(state(), wish);
+    agents.runAll(
+        plan.stream().filter(use -> !WatchdogPermits.isWatchdog(use.device())).toList(),
+        () -> {
+          if (plan.stream().anyMatch(use -> WatchdogPermits.isWatchdog(use.device()))) {
+            watchdog.fenceSelf();
+          }
+          request.fail(FencerMessages.STILL_ON);
+        });
   }
 
   private void openRound(Reply request, FenceRequest wish) {
@@ -369,6 +343,25 @@ final class Fencer {
 
   private void log(String line) {
     context.log().info(line);
+  }
+
+  /** Serves the requests that stay on this node. */
+  private final class OwnRounds implements FenceRequests.Rounds {
+
+    @Override
+    public FencingState state() {
+      return machine.state();
+    }
+
+    @Override
+    public void open(Reply client, FenceRequest request) {
+      openRound(client, request);
+    }
+
+    @Override
+    public void fenceSelf(Reply client, FenceRequest request) {
+      fenceAlone(client, request);
+    }
   }
 
   /** The group of the fencers. */

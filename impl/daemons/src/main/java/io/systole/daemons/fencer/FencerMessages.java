@@ -40,6 +40,12 @@ final class FencerMessages {
       new IpcError(
           "other-fencing", "another fencing of the node came first", "wait for its result");
 
+  static final IpcError NOT_CONFIGURED =
+      new IpcError(
+          "not-configured",
+          "this node's fencer has not received the fence devices and levels",
+          "see whether the node's controller runs and has joined, or ask on another node");
+
   private FencerMessages() {}
 
   /**

@@ -1,18 +1,21 @@
 package io.systole.daemons.fencer;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.protocol.fencing.ClearedHistory;
 import io.systole.protocol.fencing.FencingHistory;
 import io.systole.protocol.fencing.OperationId;
+import io.systole.protocol.fencing.QuestionMachine;
 import io.systole.xml.Element;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -28,18 +31,20 @@ final class FencerPeers implements EngineListener {
 
   static final String GROUP = "fence-questions";
 
-  /** More questions at once are refused. */
-  private static final int MAX_WAITING = 256;
+  private static final IpcError TOO_MANY =
+      new IpcError(
+          "too-many-questions",
+          QuestionMachine.MAX_WAITING + " questions to other fencers wait for an answer",
+          "wait until some are answered");
 
   private final RoleContext context;
   private final BiConsumer<Element, Reply> questions;
   private final Consumer<Element> multicast;
-  private final ClearedHistory cleared = new ClearedHistory();
-  private final Map<String, Waiting> waiting = new TreeMap<>();
-  private ImmutableSortedSet<NodeName> members = ImmutableSortedSet.of();
+  private final QuestionMachine machine;
+  private final Map<String, Reply> clients = new HashMap<>();
+  private QuestionMachine.State state = QuestionMachine.State.INITIAL;
+  private ClearedHistory cleared = ClearedHistory.NONE;
   private long asked;
-
-  private record Waiting(NodeName node, Reply reply) {}
 
   /**
    * @param questions answers a question on this node
@@ -50,31 +55,20 @@ final class FencerPeers implements EngineListener {
     this.context = context;
     this.questions = questions;
     this.multicast = multicast;
+    this.machine = new QuestionMachine(context.node());
   }
 
-  /** Has the node that the question names answer it; this one if it names none. */
+  /** Forwards the question to its {@code node}; the default is the local node. */
   void ask(Element question, Reply reply) {
     NodeName node = question.attribute("node").map(NodeName::new).orElse(context.node());
-    if (node.equals(context.node())) {
-      questions.accept(question, reply);
-    } else if (!members.contains(node)) {
-      reply.fail(gone(node));
-    } else if (waiting.size() >= MAX_WAITING) {
-      reply.fail(
-          new IpcError(
-              "too-many-questions",
-              MAX_WAITING + " questions to other fencers wait for an answer",
-              "wait until some are answered"));
-    } else {
-      String number = context.incarnation() + "." + ++asked;
-      waiting.put(number, new Waiting(node, reply));
-      multicast.accept(envelope("question", number, node).child(question).build());
-    }
+    String number = context.incarnation() + "." + ++asked;
+    clients.put(number, reply);
+    step(new QuestionMachine.Asked(number, node), question);
   }
 
   /** The first other node that can be asked. */
   Optional<NodeName> anyOther() {
-    return members.stream().filter(node -> !node.equals(context.node())).findFirst();
+    return machine.anyOther(state);
   }
 
   /** The history without what was cleared. */
@@ -84,29 +78,22 @@ final class FencerPeers implements EngineListener {
 
   /** Hides operations on all nodes. */
   void clear(ImmutableList<OperationId> operations) {
-    cleared.add(operations);
+    cleared = cleared.plus(operations);
     multicast.accept(ClearedHistory.write(operations));
   }
 
   @Override
   public void viewChanged(View view) {
-    members = view.members();
-    for (Map.Entry<String, Waiting> entry : ImmutableList.copyOf(waiting.entrySet())) {
-      NodeName node = entry.getValue().node();
-      if (!members.contains(node)) {
-        waiting.remove(entry.getKey());
-        entry.getValue().reply().fail(gone(node));
-      }
-    }
-    if (!cleared.all().isEmpty()) {
-      multicast.accept(ClearedHistory.write(cleared.all()));
+    step(new QuestionMachine.MembersChanged(view.members()), Element.of("nothing"));
+    if (!cleared.cleared().isEmpty()) {
+      multicast.accept(ClearedHistory.write(cleared.cleared().asList()));
     }
   }
 
   @Override
   public void delivered(NodeName sender, Element message) {
     switch (message.name()) {
-      case "history-cleared" -> cleared.add(ClearedHistory.read(message));
+      case "history-cleared" -> cleared = cleared.plus(ClearedHistory.read(message));
       case "question" -> {
         if (message.attribute("node", "").equals(context.node().value())) {
           answer(sender, message);
@@ -114,7 +101,9 @@ final class FencerPeers implements EngineListener {
       }
       case "answer", "refusal" -> {
         if (message.attribute("node", "").equals(context.node().value())) {
-          answered(sender, message);
+          step(
+              new QuestionMachine.AnswerDelivered(message.attribute("number", ""), sender),
+              message);
         }
       }
       default ->
@@ -154,22 +143,39 @@ final class FencerPeers implements EngineListener {
     }
   }
 
-  private void answered(NodeName sender, Element message) {
-    Waiting known = waiting.get(message.attribute("number", ""));
-    if (known == null || !known.node().equals(sender)) {
-      return;
+  /**
+   * @param payload the question or the message that the event is about
+   */
+  private void step(QuestionMachine.Event event, Element payload) {
+    Step<QuestionMachine.State, QuestionMachine.Effect> step = machine.step(state, event);
+    state = step.state();
+    for (QuestionMachine.Effect effect : step.effects()) {
+      switch (effect) {
+        case QuestionMachine.AnswerHere(String number) -> questions.accept(payload, take(number));
+        case QuestionMachine.Send(String number, NodeName node) ->
+            multicast.accept(envelope("question", number, node).child(payload).build());
+        case QuestionMachine.PassAnswer(String number, NodeName node) ->
+            pass(node, payload, take(number));
+        case QuestionMachine.FailAbsent(String number, NodeName node) ->
+            take(number).fail(gone(node));
+        case QuestionMachine.FailBusy(String number) -> take(number).fail(TOO_MANY);
+      }
     }
-    waiting.remove(message.attribute("number", ""));
+  }
+
+  private Reply take(String number) {
+    return Objects.requireNonNull(clients.remove(number));
+  }
+
+  private static void pass(NodeName sender, Element message, Reply client) {
     if (message.is("answer") && !message.children().isEmpty()) {
-      known.reply().reply(message.children().getFirst());
+      client.reply(message.children().getFirst());
     } else {
-      known
-          .reply()
-          .fail(
-              new IpcError(
-                  message.attribute("code", "no-answer"),
-                  sender + ": " + message.attribute("reason", "it has not answered"),
-                  message.attribute("remedy", "")));
+      client.fail(
+          new IpcError(
+              message.attribute("code", "no-answer"),
+              sender + ": " + message.attribute("reason", "it has not answered"),
+              message.attribute("remedy", "")));
     }
   }
 

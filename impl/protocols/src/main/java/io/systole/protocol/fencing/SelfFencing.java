@@ -25,11 +25,15 @@ public final class SelfFencing {
 
   /** Whether the wish is that this node fences itself, and nobody else could do it. */
   public static boolean isWanted(FencingState state, FenceRequest request) {
-    NodeName self = state.self();
-    return request.aim().target().equals(self)
+    return stopsThisNode(state, request)
+        && state.surroundings().view().filter(view -> isAlone(view, state.self())).isPresent();
+  }
+
+  /** Whether a device would stop this node for the request. */
+  static boolean stopsThisNode(FencingState state, FenceRequest request) {
+    return request.aim().target().equals(state.self())
         && !request.aim().action().byTargetItself()
-        && !request.isConfirmed()
-        && state.surroundings().view().filter(view -> isAlone(view, self)).isPresent();
+        && !request.isConfirmed();
   }
 
   private static boolean isAlone(View view, NodeName self) {

@@ -1,9 +1,7 @@
-package io.systole.daemons.fencer;
+package io.systole.protocol.fencing;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.protocol.fencing.FencingHistory;
-import io.systole.protocol.fencing.FencingRecord;
-import io.systole.protocol.fencing.OperationId;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.xml.Element;
 import java.util.Collection;
 import java.util.TreeSet;
@@ -14,15 +12,16 @@ import java.util.TreeSet;
  *
  * <p>Fencers exchange these lists. The union of two lists is the same in any order.
  */
-final class ClearedHistory {
+public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
+
+  /** A fencer that has just started. */
+  public static final ClearedHistory NONE = new ClearedHistory(ImmutableSortedSet.of());
 
   /** Operations beyond the length of the history are in no history any more. */
   private static final int MAX_COUNT = FencingHistory.MAX_RECORDS;
 
-  private final TreeSet<OperationId> cleared = new TreeSet<>();
-
   /** Returns the history without the cleared records. */
-  FencingHistory visible(FencingHistory history) {
+  public FencingHistory visible(FencingHistory history) {
     return cleared.isEmpty()
         ? history
         : FencingHistory.of(
@@ -32,7 +31,7 @@ final class ClearedHistory {
   }
 
   /** The operations that have ended, of one node or, without a name, of all. */
-  static ImmutableList<OperationId> ended(FencingHistory history, String target) {
+  public static ImmutableList<OperationId> ended(FencingHistory history, String target) {
     return history.records().values().stream()
         .filter(record -> !record.isPending())
         .filter(record -> target.isEmpty() || record.aim().target().value().equals(target))
@@ -40,18 +39,18 @@ final class ClearedHistory {
         .collect(ImmutableList.toImmutableList());
   }
 
-  void add(Collection<OperationId> operations) {
-    cleared.addAll(operations);
-    while (cleared.size() > MAX_COUNT) {
-      cleared.pollFirst();
+  /** Returns the union, without the oldest operations if it is too long. */
+  public ClearedHistory plus(Collection<OperationId> operations) {
+    TreeSet<OperationId> all = new TreeSet<>(cleared);
+    all.addAll(operations);
+    while (all.size() > MAX_COUNT) {
+      all.pollFirst();
     }
+    return new ClearedHistory(ImmutableSortedSet.copyOf(all));
   }
 
-  ImmutableList<OperationId> all() {
-    return ImmutableList.copyOf(cleared);
-  }
-
-  static Element write(ImmutableList<OperationId> operations) {
+  /** The message that sends operations to the other fencers. */
+  public static Element write(ImmutableList<OperationId> operations) {
     return Element.builder("history-cleared")
         .children(
             operations.stream().map(id -> Element.of("operation", "id", id.toString())).toList())
@@ -59,7 +58,7 @@ final class ClearedHistory {
   }
 
   /** Reads what {@link #write} writes; what is no operation is left out. */
-  static ImmutableList<OperationId> read(Element message) {
+  public static ImmutableList<OperationId> read(Element message) {
     return message.children("operation").stream()
         .flatMap(operation -> OperationId.parse(operation.id()).stream())
         .collect(ImmutableList.toImmutableList());

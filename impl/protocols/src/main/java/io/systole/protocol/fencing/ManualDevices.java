@@ -1,4 +1,4 @@
-package io.systole.daemons.fencer;
+package io.systole.protocol.fencing;
 
 import com.google.common.base.Splitter;
 import io.systole.xml.Element;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Devices and levels that an administrator adds or removes by hand. They last until the controller
  * sends the configuration again, since that replaces all that was known.
  */
-final class ManualDevices {
+public final class ManualDevices {
 
   private static final Splitter IDS = Splitter.on(',').omitEmptyStrings().trimResults();
 
@@ -20,7 +20,7 @@ final class ManualDevices {
    * The devices as the controller sent them, with these added. A device with the same name is
    * replaced. A level with the same target and index keeps its devices and gets the new ones.
    */
-  static Element with(Element devices, Element added) {
+  public static Element with(Element devices, Element added) {
     Element all = devices;
     for (Element child : added.children()) {
       Predicate<Element> same = same(child);
@@ -43,7 +43,7 @@ final class ManualDevices {
    *
    * @throws IllegalArgumentException if a child is neither a device nor a level
    */
-  static Element without(Element devices, Element removed) {
+  public static Element without(Element devices, Element removed) {
     Element rest = devices;
     for (Element child : removed.children()) {
       rest = rest.withoutChildren(same(child));

@@ -1,0 +1,39 @@
+package io.systole.protocol.fencing;
+
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.time.Duration;
+
+/** The commands of {@link RequestMachine} to its shell. */
+public sealed interface RequestEffect {
+
+  /** Replace the timer of the request; ends in {@code WaitEnded}. */
+  record StartTimer(long handle, Duration after) implements RequestEffect {}
+
+  /** Stop the timer of the request. */
+  record CancelTimer(long handle) implements RequestEffect {}
+
+  /** Report {@code WaitEnded} at once, in the situation that the earlier effects have left. */
+  record Resume(long handle) implements RequestEffect {}
+
+  /** Send the request to a peer; may end in {@code PeerAnswered} or {@code PeerFailed}. */
+  record Relay(FenceRequest request, NodeName peer) implements RequestEffect {}
+
+  /** Give the request to {@link FencingMachine}, which answers the client. */
+  record OpenRound(FenceRequest request) implements RequestEffect {}
+
+  /** Carry out {@link SelfFencing#plan}. */
+  record FenceSelf(FenceRequest request) implements RequestEffect {}
+
+  /** Send the peer's answer to the client. */
+  record PassAnswer(long handle, Element answer) implements RequestEffect {}
+
+  /** Fail the request, because the levels have not arrived. */
+  record RefuseUnconfigured(long handle) implements RequestEffect {}
+
+  /** Fail the request, because another fencing of its target came first. */
+  record RefuseRepetition(long handle) implements RequestEffect {}
+
+  /** Log a message for the administrator. */
+  record Report(boolean alarming, String text) implements RequestEffect {}
+}

@@ -1,0 +1,158 @@
+package io.systole.protocol.fencing;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.protocol.fencing.RequestEvent.Situation;
+import io.systole.protocol.fencing.RequestState.Stage;
+import io.systole.protocol.fencing.RequestState.Waiting;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * Decides when and where a request for fencing gets its round. A request passes these stages:
+ *
+ * <ol>
+ *   <li>It is held until the controller has sent the levels. Without them the fencer would take any
+ *       one device for enough, also one of two power supplies. A confirmation needs no device.
+ *   <li>An early request is refused if another fencing explains the loss of its target.
+ *   <li>It waits for its delay.
+ *   <li>A request to fence this node goes to a peer. This node would lose its power in the middle
+ *       of its own round. Nobody would then conclude the round or turn a second supply on again,
+ *       and the cluster would fence the node once more. If the peer fails, the round is opened
+ *       here.
+ * </ol>
+ *
+ * <p>Specified in {@code spec/requests}.
+ */
+public final class RequestMachine implements Machine<RequestState, RequestEvent, RequestEffect> {
+
+  /** A controller sends the levels as soon as it is connected and knows an epoch. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  @Override
+  public Step<RequestState, RequestEffect> step(RequestState state, RequestEvent event) {
+    return switch (event) {
+      case RequestEvent.Requested requested -> requested(state, requested);
+      case RequestEvent.LevelsReceived() ->
+          Step.to(
+              new RequestState(true, state.waiting()),
+              Iterables.transform(state.held(), RequestEffect.Resume::new));
+      case RequestEvent.WaitEnded(long handle, Situation situation) ->
+          state
+              .request(handle)
+              .map(waiting -> waitEnded(state, waiting, situation))
+              .orElseGet(() -> Step.refuse(state, RequestRefusal.NOT_WAITING));
+      case RequestEvent.PeerAnswered(long handle, Element answer) ->
+          ifRelayed(
+              state, handle, one -> end(state, one, new RequestEffect.PassAnswer(handle, answer)));
+      case RequestEvent.PeerFailed(long handle, String reason) ->
+          ifRelayed(state, handle, one -> takeBack(state, one, reason));
+    };
+  }
+
+  /** Spec: {@code RequestsNode!Requested}. */
+  private static Step<RequestState, RequestEffect> requested(
+      RequestState state, RequestEvent.Requested event) {
+    FenceRequest request = event.request();
+    Waiting held = new Waiting(request, event.delay(), Stage.HELD);
+    if (state.configured() || request.isConfirmed()) {
+      return admit(state, held, event.situation());
+    }
+    // The fencer would not open more rounds at once.
+    return state.held().size() >= FencingState.MAX_ROUNDS
+        ? Step.to(state, new RequestEffect.RefuseUnconfigured(request.handle()))
+        : Step.to(state.with(held), new RequestEffect.StartTimer(request.handle(), PATIENCE));
+  }
+
+  /** Spec: {@code RequestsNode!WaitEnded}. */
+  private static Step<RequestState, RequestEffect> waitEnded(
+      RequestState state, Waiting waiting, Situation situation) {
+    FenceRequest request = waiting.request();
+    return switch (waiting.stage()) {
+      case HELD ->
+          state.configured()
+              ? admit(state, waiting, situation)
+              : end(state, request, new RequestEffect.RefuseUnconfigured(request.handle()));
+      case DELAYED -> route(state, waiting, situation);
+      // A change of the view can lose the request or the answer. The peer's round has its own end.
+      case RELAYED ->
+          situation.fencer().history().pending(one -> one.aim().equals(request.aim())).isEmpty()
+              ? takeBack(state, request, "the peer has not answered")
+              : Step.to(state, new RequestEffect.StartTimer(request.handle(), request.timeout()));
+    };
+  }
+
+  /** Spec: {@code RequestsNode!Admit}. */
+  private static Step<RequestState, RequestEffect> admit(
+      RequestState state, Waiting waiting, Situation situation) {
+    FenceRequest request = waiting.request();
+    if (request.isEarly() && isExplained(request, situation.fencer().history())) {
+      return end(state, request, new RequestEffect.RefuseRepetition(request.handle()));
+    }
+    if (waiting.delay().isZero()) {
+      return route(state, waiting, situation);
+    }
+    return Step.to(
+        state.with(new Waiting(request, waiting.delay(), Stage.DELAYED)),
+        new RequestEffect.Report(false, request.aim() + " waits for " + waiting.delay()),
+        new RequestEffect.StartTimer(request.handle(), waiting.delay()));
+  }
+
+  private static boolean isExplained(FenceRequest request, FencingHistory history) {
+    return request
+        .epoch()
+        .filter(epoch -> history.explainsLoss(request.aim().target(), epoch))
+        .isPresent();
+  }
+
+  /** Spec: {@code RequestsNode!Route}. */
+  private static Step<RequestState, RequestEffect> route(
+      RequestState state, Waiting waiting, Situation situation) {
+    FenceRequest request = waiting.request();
+    if (SelfFencing.isWanted(situation.fencer(), request)) {
+      return end(state, request, new RequestEffect.FenceSelf(request));
+    }
+    if (!SelfFencing.stopsThisNode(situation.fencer(), request) || situation.peer().isEmpty()) {
+      return end(state, request, new RequestEffect.OpenRound(request));
+    }
+    NodeName peer = situation.peer().get();
+    // The timer comes first, because the relay may fail at once and cancel it.
+    return Step.to(
+        state.with(new Waiting(request, waiting.delay(), Stage.RELAYED)),
+        new RequestEffect.Report(false, request.aim() + " is passed on to " + peer),
+        new RequestEffect.StartTimer(request.handle(), request.timeout()),
+        new RequestEffect.Relay(request, peer));
+  }
+
+  /** Spec: {@code RequestsNode!RelayedOutcome}. */
+  private static Step<RequestState, RequestEffect> ifRelayed(
+      RequestState state,
+      long handle,
+      Function<FenceRequest, Step<RequestState, RequestEffect>> step) {
+    return state
+        .request(handle)
+        .filter(waiting -> waiting.stage() == Stage.RELAYED)
+        .map(waiting -> step.apply(waiting.request()))
+        .orElseGet(() -> Step.refuse(state, RequestRefusal.NOT_RELAYED));
+  }
+
+  private static Step<RequestState, RequestEffect> takeBack(
+      RequestState state, FenceRequest request, String reason) {
+    String text = request.aim() + " is coordinated by this node after all: " + reason;
+    return end(
+        state, request, new RequestEffect.Report(true, text), new RequestEffect.OpenRound(request));
+  }
+
+  private static Step<RequestState, RequestEffect> end(
+      RequestState state, FenceRequest request, RequestEffect... last) {
+    ImmutableList.Builder<RequestEffect> effects = ImmutableList.builder();
+    if (state.request(request.handle()).isPresent()) {
+      effects.add(new RequestEffect.CancelTimer(request.handle()));
+    }
+    return Step.to(state.without(request.handle()), effects.add(last).build());
+  }
+}

@@ -1,0 +1,50 @@
+package io.systole.protocol.fencing;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.kernel.SortedCollections;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The requests for fencing that have no round on this node yet.
+ *
+ * @param configured whether the controller has sent the devices and levels
+ * @param waiting by their handles, which grow in the order of arrival
+ */
+public record RequestState(boolean configured, ImmutableSortedMap<Long, Waiting> waiting) {
+
+  /** A fencer that has just started. */
+  public static final RequestState INITIAL = new RequestState(false, ImmutableSortedMap.of());
+
+  /** The reason for which a request waits. */
+  public enum Stage {
+    /** The levels are not known. */
+    HELD,
+    /** The client has asked for a delay. */
+    DELAYED,
+    /** A peer is the originator. */
+    RELAYED
+  }
+
+  /** A request with the delay that its client has asked for. */
+  public record Waiting(FenceRequest request, Duration delay, Stage stage) {}
+
+  Optional<Waiting> request(long handle) {
+    return Optional.ofNullable(waiting.get(handle));
+  }
+
+  Set<Long> held() {
+    return Maps.filterValues(waiting, one -> one.stage() == Stage.HELD).keySet();
+  }
+
+  RequestState with(Waiting one) {
+    return new RequestState(
+        configured, SortedCollections.with(waiting, one.request().handle(), one));
+  }
+
+  RequestState without(long handle) {
+    return new RequestState(configured, SortedCollections.without(waiting, handle));
+  }
+}

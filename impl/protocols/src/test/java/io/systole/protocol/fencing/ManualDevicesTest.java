@@ -1,0 +1,54 @@
+package io.systole.protocol.fencing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.systole.xml.Element;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A change by hand touches only the device or the level that it names. */
+class ManualDevicesTest {
+
+  private static final Element A = Element.of("device", "id", "a");
+  private static final Element B = Element.of("device", "id", "b");
+
+  @Test
+  void aDeviceReplacesOnlyThatOfItsName() {
+    Element newer = A.with("agent", "fence_other");
+    assertEquals(devices(B, newer), ManualDevices.with(devices(A, B), devices(newer)));
+  }
+
+  @Test
+  void aLevelKeepsItsDevicesAndHasEachOnce() {
+    assertEquals(
+        devices(level("n1", "1", "a,b")),
+        ManualDevices.with(devices(level("n1", "1", "a")), devices(level("n1", "1", "b,a"))));
+  }
+
+  @Test
+  void aLevelIsNamedByItsTargetAndItsIndex() {
+    Element otherTarget = level("n2", "1", "a");
+    Element otherIndex = level("n1", "2", "a");
+    assertEquals(
+        devices(A, otherTarget, otherIndex),
+        ManualDevices.without(
+            devices(A, level("n1", "1", "a"), otherTarget, otherIndex),
+            devices(level("n1", "1", ""))));
+  }
+
+  @Test
+  void anotherElementIsRefused() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> ManualDevices.without(devices(A), devices(Element.of("node"))));
+  }
+
+  private static Element level(String target, String index, String devices) {
+    return Element.of("level", "target", target).with("index", index).with("devices", devices);
+  }
+
+  private static Element devices(Element... children) {
+    return Element.builder("devices").children(List.of(children)).build();
+  }
+}
