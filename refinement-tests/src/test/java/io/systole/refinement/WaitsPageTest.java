@@ -78,7 +78,7 @@ class WaitsPageTest {
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
       ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
-      ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
+      ConditionLog.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
       SelfSigned.VALIDITY CertificateFile.NOTICE RemoteAccess.RETRY
       AgentDescriptions.FRESH_FOR_A_START
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING

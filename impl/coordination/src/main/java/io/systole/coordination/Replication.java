@@ -2,8 +2,13 @@ package io.systole.coordination;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.coordination.replica.ConfirmationMachine;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.ReadinessEffect;
+import io.systole.coordination.replica.ReadinessEvent;
+import io.systole.coordination.replica.ReadinessMachine;
+import io.systole.coordination.replica.ReadinessState;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
@@ -28,13 +33,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Drives the machine of a replica: its messages, its rounds, and its catching up. */
+/** Drives the machines of a replica: its messages, its rounds, and its catching up. */
 final class Replication {
-  /** A replica that had all records so shortly ago is ready for a round. */
-  private static final Duration NEAR = Duration.ofSeconds(1);
-
-  /** Replicas that disagree about the members call rounds no faster than this. */
-  private static final Duration ROUND_INTERVAL = Duration.ofMillis(50);
+  private static final ReadinessMachine READINESS = new ReadinessMachine(Roster.SILENCE);
 
   private final StoreReplica machine;
   private final StoreServer.World world;
@@ -43,21 +44,10 @@ final class Replication {
   private final CopySource source = new CopySource();
   private final CatchUp catchUp = new CatchUp();
   private final Deque<ReplicaMessage> ownMessages = new ArrayDeque<>();
+  private final ConfirmationMachine confirmations;
   private ReplicaState state;
-  private Optional<StoreEffect.Save> unsaved = Optional.empty();
-  private Optional<ReplicaMessage> withheld = Optional.empty();
-  private Optional<Duration> nearAt = Optional.empty();
-  private Optional<Duration> calledAt = Optional.empty();
-  private Duration awakeAt = Duration.ZERO;
-
-  /** Whether this process was a member of the latest round, so that its copy is nearly new. */
-  private boolean member;
-
-  /** Whether a message of the round may be lost. */
-  private boolean broken;
-
-  private boolean reportedReady;
-  private boolean fetchedAll;
+  private ReadinessState readiness = ReadinessState.INITIAL;
+  private ConfirmationMachine.State withheld = ConfirmationMachine.State.NONE;
 
   /** Receives the events that concern clients. It must not call back. */
   interface Listener {
@@ -80,6 +70,7 @@ final class Replication {
     this.world = world;
     this.listener = listener;
     this.roster = new Roster(machine.self());
+    this.confirmations = new ConfirmationMachine(machine.self());
   }
 
   ReplicaState state() {
@@ -95,17 +86,15 @@ final class Replication {
     roster.clear();
     source.restart(copy.position());
     catchUp.stop();
-    unsaved = Optional.empty();
-    nearAt = Optional.empty();
-    member = false;
+    note(new ReadinessEvent.CopyReset());
     listener.roundEnded();
     listener.replaced();
   }
 
   void viewChanged(View view) {
-    awakeAt = world.now();
-    calledAt = Optional.empty();
-    roster.viewChanged(view, awakeAt);
+    Duration now = world.now();
+    note(new ReadinessEvent.ViewChanged(now));
+    roster.viewChanged(view, now);
     step(new StoreEvent.ViewChanged(view));
     beat(roster.peers().keySet());
     review();
@@ -118,12 +107,12 @@ final class Replication {
     noticePause();
     boolean greeted = roster.hasGreeted(sender);
     if (!roster.received(sender, message, world.now())) {
-      broken |= state.round().filter(round -> round.members().contains(sender)).isPresent();
+      note(new ReadinessEvent.GapSeen(sender, state.round()));
     }
     if (message.hasHeartbeat()) {
       Round known = message.getHeartbeat().getHello().getRound();
       learn(known);
-      broken |= lacksHello(sender, known);
+      note(new ReadinessEvent.HeartbeatArrived(sender, known.getMark(), state.round()));
       if (!greeted && roster.hasGreeted(sender)) {
         beat(ImmutableSet.of(sender));
       }
@@ -144,14 +133,12 @@ final class Replication {
 
   void saved(StoreEffect.Save save) {
     if (save.afterwards().getKindCase() != ReplicaMessage.KindCase.KIND_NOT_SET) {
-      confirm(save.afterwards());
+      confirm(new ConfirmationMachine.Stored(save.afterwards(), state.round()));
     }
-    if (unsaved.filter(last -> last.copy().position().equals(save.copy().position())).isPresent()) {
-      unsaved = Optional.empty();
-    }
+    note(new ReadinessEvent.Saved(save.copy().position()));
     deliverOwn();
     if (!state.isServing()) {
-      noteProgress();
+      note(new ReadinessEvent.Idled(world.now()));
       review();
     }
   }
@@ -159,25 +146,14 @@ final class Replication {
   void tick() {
     noticePause();
     source.tick(world.now());
-    sendWithheld();
+    confirm(new ConfirmationMachine.Ticked(state.round()));
     beat(roster.peers().keySet());
     review();
   }
 
-  /**
-   * A leader that has stood still may have been replaced. It leaves the round before it numbers
-   * more entries, since those would make its copy diverge.
-   */
+  /** Must come before any work that a pause of this process has made unsafe. */
   void noticePause() {
-    Duration now = world.now();
-    boolean paused = now.minus(awakeAt).compareTo(Roster.SILENCE) >= 0;
-    awakeAt = now;
-    if (paused && !roster.peers().isEmpty()) {
-      roster.resumed(now);
-      if (state.round().filter(round -> round.members().size() > 1).isPresent()) {
-        step(new StoreEvent.LeftOut());
-      }
-    }
+    note(new ReadinessEvent.Woke(world.now(), !roster.peers().isEmpty(), state.round()));
   }
 
   /** Gives the machine an event, and returns whether it was accepted. */
@@ -200,66 +176,35 @@ final class Replication {
   /** Begins a round or a request for records, if one is due. */
   void review() {
     fetch();
-    if (state.view().isEmpty()) {
-      return;
-    }
-    if (isReady() != reportedReady) {
-      beat(roster.peers().keySet());
-    }
-    Duration now = world.now();
-    if (calledAt.filter(at -> now.minus(at).compareTo(ROUND_INTERVAL) < 0).isEmpty()) {
-      outlook()
-          .membersToCall()
-          .ifPresent(members -> {
-            calledAt = Optional.of(now);
-            learn(roster.next(members, world.draw()));
-          });
+    if (state.view().isPresent()) {
+      Duration now = world.now();
+      note(new ReadinessEvent.Reviewed(now, isBehind(now)));
     }
   }
 
-  /**
-   * Where two disks are a quorum, a follower usually needs only its own and the leader's. So it
-   * gets the other follower's confirmation with the next tick.
-   */
-  private void confirm(ReplicaMessage message) {
-    roundOf(message)
-        .ifPresent(round -> {
-          boolean few =
-              round.isOpen()
-                  && round.quorum().needed() == 2
-                  && round.quorum().counted().containsAll(round.members())
-                  && !round.leader().equals(machine.self());
-          withheld = Optional.of(message).filter(_ -> few);
-          (few ? ImmutableSet.of(round.leader(), machine.self()) : round.members())
-              .forEach(to -> send(to, message));
-        });
+  private void note(ReadinessEvent event) {
+    Step<ReadinessState, ReadinessEffect> step = READINESS.step(readiness, event);
+    readiness = step.state();
+    for (ReadinessEffect effect : step.effects()) {
+      switch (effect) {
+        case ReadinessEffect.ForgiveSilence(Duration now) -> roster.resumed(now);
+        case ReadinessEffect.LeaveRound() -> step(new StoreEvent.LeftOut());
+        case ReadinessEffect.SendHeartbeats() -> beat(roster.peers().keySet());
+        case ReadinessEffect.ConsiderRound(Duration now) ->
+            outlook().membersToCall().ifPresent(members -> call(members, now));
+      }
+    }
   }
 
-  private void sendWithheld() {
-    withheld.ifPresent(message ->
-        roundOf(message)
-            .ifPresent(round ->
-                round.members().tailSet(round.leader(), false).stream()
-                    .filter(to -> !to.equals(machine.self()))
-                    .forEach(to -> send(to, message))));
-    withheld = Optional.empty();
+  private void call(Set<NodeName> members, Duration now) {
+    note(new ReadinessEvent.RoundCalled(now));
+    learn(roster.next(members, world.draw()));
   }
 
-  /**
-   * A member sends its hello as soon as it knows a round. If that is lost, the gap in its sequence
-   * may show before this replica knows the round.
-   */
-  private boolean lacksHello(NodeName sender, Round knownToSender) {
-    return state
-        .round()
-        .filter(round -> round.call().mark() == knownToSender.getMark())
-        .filter(round -> round.members().contains(sender))
-        .filter(round -> !round.hellos().byNode().containsKey(sender))
-        .isPresent();
-  }
-
-  private Optional<ViewRound> roundOf(ReplicaMessage message) {
-    return state.round().filter(round -> round.call().mark() == message.getRound());
+  private void confirm(ConfirmationMachine.Event event) {
+    Step<ConfirmationMachine.State, StoreEffect> step = confirmations.step(withheld, event);
+    withheld = step.state();
+    step.effects().forEach(this::perform);
   }
 
   private boolean apply(StoreEvent event) {
@@ -267,19 +212,21 @@ final class Replication {
     Step<ReplicaState, StoreEffect> step = machine.step(state, event);
     state = step.state();
     if (!before.equals(state.round().map(ViewRound::call))) {
-      broken = false;
+      note(new ReadinessEvent.RoundChanged());
       listener.roundEnded();
     }
-    for (StoreEffect effect : step.effects()) {
-      switch (effect) {
-        case StoreEffect.Send(var to, ReplicaMessage message) -> to.forEach(n -> send(n, message));
-        case StoreEffect.Save save -> save(save);
-        case StoreEffect.SetAside(Store store) -> world.setAside(store);
-        case StoreEffect.Commit commit -> listener.committed(commit);
-        case StoreEffect.Confirm confirm -> listener.confirmed(confirm);
-      }
-    }
+    step.effects().forEach(this::perform);
     return step.refusal().isEmpty();
+  }
+
+  private void perform(StoreEffect effect) {
+    switch (effect) {
+      case StoreEffect.Send(var to, ReplicaMessage message) -> to.forEach(n -> send(n, message));
+      case StoreEffect.Save save -> save(save);
+      case StoreEffect.SetAside(Store store) -> world.setAside(store);
+      case StoreEffect.Commit commit -> listener.committed(commit);
+      case StoreEffect.Confirm confirm -> listener.confirmed(confirm);
+    }
   }
 
   private void save(StoreEffect.Save save) {
@@ -287,7 +234,7 @@ final class Replication {
       listener.replaced();
     }
     source.add(save);
-    unsaved = Optional.of(save);
+    note(new ReadinessEvent.SaveBegun(save.copy().position()));
     world.save(save);
   }
 
@@ -307,42 +254,32 @@ final class Replication {
 
   private void learn(Round round) {
     if (roster.learn(round)) {
-      member = roster.isInLatest(machine.self()) && step(new StoreEvent.RoundBegun(round));
-      if (!member) {
-        step(new StoreEvent.LeftOut());
-      }
+      boolean joined = roster.isInLatest(machine.self()) && step(new StoreEvent.RoundBegun(round));
+      note(new ReadinessEvent.RoundLearned(joined));
     }
   }
 
   private void beat(Set<NodeName> to) {
     Heartbeat beat = heartbeat();
-    reportedReady = beat.getReady();
+    note(new ReadinessEvent.HeartbeatSent(beat.getReady()));
     to.forEach(peer -> send(peer, ReplicaMessage.newBuilder().setHeartbeat(beat).build()));
   }
 
   private Heartbeat heartbeat() {
-    boolean hopeless =
-        state
-            .round()
-            .filter(round -> round.phase() == ViewRound.Phase.GREETING && round.isGreeted())
-            .filter(round -> !round.hellos().mayLead())
-            .isPresent();
+    Duration now = world.now();
     return Heartbeat.newBuilder()
         .setView(roster.view())
         .setHello(state.hello(roster.latest()))
-        .setReady(isReady())
-        .setWorking(state.round().isPresent() && !broken && !hopeless)
+        .setReady(readiness.isReady(now, isBehind(now)))
+        .setWorking(readiness.isWorking(state.round()))
         .setServing(state.round().filter(ViewRound::isOpen).isPresent())
         .setRevision(state.copy().store().revision())
         .setBytes(state.copy().store().bytes())
         .build();
   }
 
-  private boolean isReady() {
-    Duration now = world.now();
-    return member
-        || nearAt.filter(at -> now.minus(at).compareTo(NEAR) < 0).isPresent()
-        || (unsaved.isEmpty() && roster.ahead(state.copy().position(), now).isEmpty());
+  private boolean isBehind(Duration now) {
+    return roster.ahead(state.copy().position(), now).isPresent();
   }
 
   /** The disk sets the pace: the next request waits until the last reply is written. */
@@ -350,7 +287,7 @@ final class Replication {
     Optional<NodeName> from = wantedSource();
     if (from.isEmpty()) {
       catchUp.stop();
-    } else if (unsaved.isEmpty()) {
+    } else if (readiness.isSaved()) {
       catchUp
           .next(from.get(), state.copy().position(), world.now())
           .ifPresent(
@@ -379,19 +316,11 @@ final class Replication {
     if (catchUp.expects(sender, supply, state.copy().position())) {
       Optional<StoreEvent> change = catchUp.take(sender, supply);
       boolean taken = change.map(this::step).orElse(true);
-      fetchedAll = taken && supply.getComplete();
-      noteProgress();
+      note(new ReadinessEvent.Supplied(taken && supply.getComplete(), world.now()));
       // After a reply that has brought nothing the next request waits for a tick.
       if (taken && (change.isPresent() || supply.hasPart())) {
         review();
       }
-    }
-  }
-
-  private void noteProgress() {
-    if (fetchedAll && unsaved.isEmpty()) {
-      fetchedAll = false;
-      nearAt = Optional.of(world.now());
     }
   }
 }

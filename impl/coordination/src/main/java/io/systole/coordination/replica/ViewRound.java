@@ -72,6 +72,11 @@ public record ViewRound(
     return stored.size() == members().size();
   }
 
+  /** Whether all hellos have arrived, and these members may not lead. */
+  boolean isHopeless() {
+    return phase == Phase.GREETING && isGreeted() && !hellos.mayLead();
+  }
+
   ReplicaMessage.Builder message() {
     return ReplicaMessage.newBuilder().setRound(call.mark());
   }

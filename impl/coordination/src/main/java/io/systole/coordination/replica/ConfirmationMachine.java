@@ -1,0 +1,76 @@
+package io.systole.coordination.replica;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Step;
+import java.util.Optional;
+
+/**
+ * Decides which members receive the confirmation of a stored record, and when. Where two disks are
+ * a quorum, a follower usually needs only its own and the leader's. So it gets the other follower's
+ * confirmation with the next tick. Specified in {@code spec/readiness}.
+ */
+public record ConfirmationMachine(NodeName self)
+    implements Machine<ConfirmationMachine.State, ConfirmationMachine.Event, StoreEffect> {
+
+  /** The last confirmation that the other followers have not received. */
+  public record State(Optional<ReplicaMessage> withheld) {
+
+    /** Nothing is withheld. */
+    public static final State NONE = new State(Optional.empty());
+  }
+
+  /** The inputs. A {@code round} is the replica's present one. */
+  public sealed interface Event {}
+
+  /** The record that a message confirms is on the disk. */
+  public record Stored(ReplicaMessage message, Optional<ViewRound> round) implements Event {}
+
+  /** The interval of the heartbeats has passed. */
+  public record Ticked(Optional<ViewRound> round) implements Event {}
+
+  @Override
+  public Step<State, StoreEffect> step(State state, Event event) {
+    return switch (event) {
+      case Stored(ReplicaMessage message, var round) ->
+          roundOf(message, round)
+              .map(present -> stored(message, present))
+              .orElseGet(() -> Step.refuse(state, StoreRefusal.OTHER_VIEW));
+      case Ticked(var round) ->
+          Step.to(
+              State.NONE,
+              state
+                  .withheld()
+                  .flatMap(
+                      message -> roundOf(message, round).map(present -> toOthers(message, present)))
+                  .stream()
+                  .toList());
+    };
+  }
+
+  /** Spec: {@code ReadinessNode!Stored}. */
+  private Step<State, StoreEffect> stored(ReplicaMessage message, ViewRound round) {
+    boolean few =
+        round.isOpen()
+            && round.quorum().needed() == 2
+            && round.quorum().counted().containsAll(round.members())
+            && !round.leader().equals(self);
+    return few
+        ? Step.to(
+            new State(Optional.of(message)),
+            new StoreEffect.Send(ImmutableSet.of(round.leader(), self), message))
+        : Step.to(State.NONE, new StoreEffect.Send(round.members(), message));
+  }
+
+  private StoreEffect toOthers(ReplicaMessage message, ViewRound round) {
+    return new StoreEffect.Send(
+        SortedCollections.without(round.members().tailSet(round.leader(), false), self), message);
+  }
+
+  private static Optional<ViewRound> roundOf(ReplicaMessage message, Optional<ViewRound> round) {
+    return round.filter(present -> present.call().mark() == message.getRound());
+  }
+}

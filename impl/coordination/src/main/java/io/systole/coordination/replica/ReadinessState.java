@@ -1,0 +1,96 @@
+package io.systole.coordination.replica;
+
+import io.systole.coordination.wire.ReplicaWire.Position;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The facts from which a replica derives its heartbeat. Times are of a clock that never jumps.
+ *
+ * @param calledAt when it last called a round in this view
+ * @param awakeAt when this process last ran
+ */
+public record ReadinessState(
+    Standing standing, Progress progress, Optional<Duration> calledAt, Duration awakeAt) {
+
+  /** A replica that has just started. */
+  public static final ReadinessState INITIAL =
+      new ReadinessState(
+          new Standing(false, false, false),
+          new Progress(Optional.empty(), false, Optional.empty()),
+          Optional.empty(),
+          Duration.ZERO);
+
+  /** A replica that had all records so shortly ago is ready for a round. */
+  private static final Duration NEAR = Duration.ofSeconds(1);
+
+  /**
+   * The replica among the others.
+   *
+   * @param member whether this process was a member of the latest round, so that its copy is nearly
+   *     new
+   * @param broken whether a message of the present round may be lost
+   * @param reportedReady in the last heartbeat
+   */
+  public record Standing(boolean member, boolean broken, boolean reportedReady) {}
+
+  /**
+   * The replica's catching up.
+   *
+   * @param unsaved the position of the last record, until that is on the disk
+   * @param fetchedAll whether the last reply had all records, until they are on the disk
+   * @param nearAt when all fetched records last were on the disk
+   */
+  public record Progress(
+      Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}
+
+  /**
+   * Whether a round with this replica would not have to wait for it. Spec: {@code
+   * ReadinessNode!IsReady}.
+   *
+   * @param behind whether a peer has a newer copy
+   */
+  public boolean isReady(Duration now, boolean behind) {
+    return standing.member
+        || progress.nearAt.filter(at -> now.minus(at).compareTo(NEAR) < 0).isPresent()
+        || (isSaved() && !behind);
+  }
+
+  /** Whether the round can still go on. Spec: {@code ReadinessNode!IsWorking}. */
+  public boolean isWorking(Optional<ViewRound> round) {
+    return !standing.broken && round.filter(present -> !present.isHopeless()).isPresent();
+  }
+
+  /** Whether all records are on the disk. The next request for records waits for that. */
+  public boolean isSaved() {
+    return progress.unsaved.isEmpty();
+  }
+
+  ReadinessState withMember(boolean member) {
+    return with(new Standing(member, standing.broken, standing.reportedReady));
+  }
+
+  ReadinessState withBroken(boolean broken) {
+    return with(new Standing(standing.member, broken, standing.reportedReady));
+  }
+
+  ReadinessState withReported(boolean ready) {
+    return with(new Standing(standing.member, standing.broken, ready));
+  }
+
+  ReadinessState withUnsaved(Optional<Position> unsaved) {
+    return with(new Progress(unsaved, progress.fetchedAll, progress.nearAt));
+  }
+
+  ReadinessState with(Progress next) {
+    return new ReadinessState(standing, next, calledAt, awakeAt);
+  }
+
+  ReadinessState withTimes(Optional<Duration> called, Duration awake) {
+    return new ReadinessState(standing, progress, called, awake);
+  }
+
+  private ReadinessState with(Standing next) {
+    return new ReadinessState(next, progress, calledAt, awakeAt);
+  }
+}

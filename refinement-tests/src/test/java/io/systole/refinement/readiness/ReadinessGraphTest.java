@@ -1,0 +1,14 @@
+package io.systole.refinement.readiness;
+
+import io.systole.refinement.spec.GraphCheck;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** The machines beside a replica's log have the graphs of their specification. */
+class ReadinessGraphTest {
+  @TestFactory
+  Stream<DynamicTest> sameGraphs() {
+    return GraphCheck.sameGraphs("readiness", ReadinessComposition::new);
+  }
+}
