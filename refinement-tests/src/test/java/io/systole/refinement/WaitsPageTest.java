@@ -87,7 +87,7 @@ class WaitsPageTest {
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       TransitionEffect.StartActionTimer PlannerEffect.StartTimer OrdersEffect.StartPendingTimer
       LeadershipEffect.StartHandoverTimer
-      TransitionEffect.StartActionTimer RequestEffect.StartTimer
+      RequestEffect.StartTimer
       """;
 
   private final ListMultimap<String, Path> sources = ArrayListMultimap.create();

@@ -73,6 +73,7 @@ final class SampledModels {
   private static Composition<?> composition(
       Protocol protocol, String model, Bounds bounds, StepSamples samples) {
     return switch (protocol) {
+      case LEDGER, NODES -> throw new IllegalArgumentException(protocol + " is not in the suite");
       case ELECTION ->
           new ElectionComposition(
               ElectionBounds.of(bounds),
