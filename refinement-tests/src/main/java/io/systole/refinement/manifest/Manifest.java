@@ -109,7 +109,7 @@ public record Manifest(
 
   /** The module that puts the machines together. */
   public String cluster() {
-    return machine.replace("Node", "");
+    return machine.replaceFirst("Node$", "");
   }
 
   /** Where the modules of its models are found: the shared ones, its own, and those it uses. */
