@@ -1,98 +1,129 @@
-; An inductive invariant of the replication of the CIB: three nodes, any number of epochs and changes.
-; It is about the rules of CibNode.tla that decide what is stored, without messages and views.
-; Each definition of a step names the operator whose rule it has.
+; Promise 3 for any number of nodes, epochs and changes. It has the rules of CibNode.tla that decide
+; what is stored, without views and the order of messages. ReplicationView.tla ties the two texts,
+; in the way that ../recovery/README.md describes. Two-node mode and keepers are left out.
 ;
-; A configuration is named by its term and its version: within a term each version follows from the one before.
-; One change is followed. It has made version V of term T; both are arbitrary.
+; A configuration is named by its term and its version. Within a term each version follows from
+; the one before (Cib!OneHistoryATerm). The proof follows one arbitrary change, which has made
+; version V of term T.
 
-(declare-datatypes ((Node 0)) (((n1) (n2) (n3))))
-(declare-const T Int)
-(declare-const V Int)
+(declare-sort State 0)
+(declare-sort Node 0)
+(declare-sort Quorum 0)
+(declare-sort Rank 0)                        ; epochs and versions
 
-(declare-datatypes ((State 0)) (((state
-  (seen (Array Node Int))                     ; on a node's disk: the greatest epoch that it has promised,
-  (term (Array Node Int))                     ; and the term
-  (version (Array Node Int))                  ; and the version of its configuration
-  (reported (Array Node Bool))                ; it has stored the change within term T, and may say so
-  (promised (Array Node (Array Int Bool)))    ; it has sent a summary with its promise for an epoch,
-  (saidTerm (Array Node (Array Int Int)))     ; with this term
-  (saidVersion (Array Node (Array Int Int)))  ; and this version
-  (begun (Array Int Bool))                    ; an epoch has become a term,
-  (has (Array Int Bool))))))                  ; with a configuration that has the change
+(declare-const now State)
+(declare-const next State)
 
-(define-fun majority ((a Bool) (b Bool) (c Bool)) Bool (or (and a b) (and a c) (and b c)))
-(define-fun atLeast ((t Int) (v Int) (u Int) (w Int)) Bool (or (> t u) (and (= t u) (>= v w))))
-(define-fun at ((table (Array Node (Array Int Int))) (n Node) (e Int)) Int (select (select table n) e))
-(define-fun hasPromised ((s State) (n Node) (e Int)) Bool (select (select (promised s) n) e))
-(define-fun isBegun ((s State) (t Int)) Bool (select (begun s) t))
+(declare-fun T () Rank)
+(declare-fun V () Rank)
+(declare-fun atMost (Rank Rank) Bool)
+(declare-fun belongs (Node Quorum) Bool)
 
-; What is to be proved: a change that a majority has reported is in the configuration of every later term.
-(define-fun safe ((s State)) Bool
-  (=> (majority (select (reported s) n1) (select (reported s) n2) (select (reported s) n3))
-      (forall ((t Int)) (=> (and (isBegun s t) (> t T)) (select (has s) t)))))
+; A node's disk. A crash changes nothing, since the state has only disks and sent messages.
+(declare-fun seen (State Node) Rank)
+(declare-fun term (State Node) Rank)
+(declare-fun version (State Node) Rank)
+; The node has promised an epoch, in a summary with a term and a version.
+(declare-fun promised (State Node Rank Rank Rank) Bool)
+; The node has reported that it has stored the change in term T.
+(declare-fun reported (State Node) Bool)
+; An epoch has become a term; and it has begun with a configuration that lacks the change.
+(declare-fun begun (State Rank) Bool)
+(declare-fun lacks (State Rank) Bool)
+(declare-fun acknowledged (State) Bool)
 
-(define-fun mayReport ((s State) (n Node)) Bool (or (select (reported s) n) (<= (select (seen s) n) T)))
+(define-fun assume.quorumsMeet () Bool
+  (forall ((p Quorum) (q Quorum)) (exists ((n Node)) (and (belongs n p) (belongs n q)))))
 
-(define-fun invariant ((s State)) Bool (and
-  (forall ((n Node)) (<= (select (term s) n) (select (seen s) n)))
-  (forall ((n Node)) (=> (select (reported s) n) (atLeast (select (term s) n) (select (version s) n) T V)))
-  (forall ((n Node) (e Int)) (=> (hasPromised s n e) (<= e (select (seen s) n))))
-  (forall ((n Node) (e Int)) (=> (and (hasPromised s n e) (> e T) (select (reported s) n))
-                                 (atLeast (at (saidTerm s) n e) (at (saidVersion s) n e) T V)))
-  ; A later term lacks the change only if no majority can ever report it.
-  (forall ((t Int)) (=> (and (isBegun s t) (> t T) (not (select (has s) t)))
-                        (not (majority (mayReport s n1) (mayReport s n2) (mayReport s n3)))))))
+(define-fun axioms () Bool (and
+  assume.quorumsMeet
+  (forall ((a Rank) (b Rank)) (or (atMost a b) (atMost b a)))
+  (forall ((a Rank) (b Rank)) (=> (and (atMost a b) (atMost b a)) (= a b)))
+  (forall ((a Rank) (b Rank) (c Rank)) (=> (and (atMost a b) (atMost b c)) (atMost a c)))))
+
+(define-fun after ((a Rank) (b Rank)) Bool (not (atMost a b)))
+(define-fun atLeast ((t Rank) (v Rank) (u Rank) (w Rank)) Bool
+  (or (after t u) (and (= t u) (atMost w v))))
+(define-fun isDropped ((s State)) Bool (exists ((e Rank)) (and (after e T) (lacks s e))))
+
+(define-fun quorumHasReported ((s State)) Bool
+  (exists ((q Quorum)) (forall ((n Node)) (=> (belongs n q) (reported s n)))))
+
+; The theorem: an acknowledged change is in the configuration of every later term.
+(define-fun safe ((s State)) Bool (=> (acknowledged s) (not (isDropped s))))
 
 (define-fun initial ((s State)) Bool (and
-  (>= T 1)
-  (forall ((n Node)) (and (= (select (seen s) n) 0) (= (select (term s) n) 0) (not (select (reported s) n))))
-  (forall ((n Node) (e Int)) (not (hasPromised s n e)))
-  (forall ((t Int)) (= (isBegun s t) (= t 0)))))
+  (not (acknowledged s))
+  (forall ((n Node) (e Rank) (t Rank) (v Rank)) (not (promised s n e t v)))
+  (forall ((n Node) (e Rank)) (not (or (reported s n) (lacks s e))))))
 
-; The parameters of a step: node n, epoch e, and a configuration (t, v).
-(declare-const s State)
-(declare-const next State)
-(declare-const n Node)
-(declare-const e Int)
-(declare-const t Int)
-(declare-const v Int)
-(define-fun notOlder () Bool (atLeast t v (select (term s) n) (select (version s) n)))
+(define-fun invariant ((s State)) Bool (and
+  (=> (acknowledged s) (quorumHasReported s))
+  (forall ((n Node)) (=> (reported s n) (atLeast (term s n) (version s n) T V)))
+  (forall ((n Node) (e Rank) (t Rank) (v Rank)) (=> (promised s n e t v) (and
+    (atMost e (seen s n))
+    (=> (and (after e T) (reported s n)) (atLeast t v T V)))))
+  ; A later term lacks the change only if no quorum can ever report it.
+  (=> (isDropped s) (forall ((q Quorum)) (exists ((n Node))
+    (and (belongs n q) (not (reported s n)) (after (seen s n) T)))))))
 
-; OnSnapshotWanted: n stores its promise, then says what it has. That may be ahead of its disk.
-(define-fun promise () Bool (and
-  (> e (select (seen s) n))
-  notOlder
-  (= next (state (store (seen s) n e) (term s) (version s) (reported s)
-                 (store (promised s) n (store (select (promised s) n) e true))
-                 (store (saidTerm s) n (store (select (saidTerm s) n) e t))
-                 (store (saidVersion s) n (store (select (saidVersion s) n) e v))
-                 (begun s) (has s)))))
+(define-fun sameNode ((n Node)) Bool (and
+  (= (seen next n) (seen now n)) (= (term next n) (term now n))
+  (= (version next n) (version now n)) (= (reported next n) (reported now n))
+  (forall ((e Rank) (t Rank) (v Rank)) (= (promised next n e t v) (promised now n e t v)))))
+(define-fun sameTerms () Bool
+  (forall ((e Rank)) (and (= (begun next e) (begun now e)) (= (lacks next e) (lacks now e)))))
+(define-fun sameAnswer () Bool (= (acknowledged next) (acknowledged now)))
 
-; OnSnapshot: an epoch becomes a term, with a configuration at least as good as that of a majority that has promised.
-(define-fun yields ((m Node)) Bool
-  (and (hasPromised s m e) (atLeast t v (at (saidTerm s) m e) (at (saidVersion s) m e))))
-(define-fun begin () Bool (and
-  (not (isBegun s e))
-  (isBegun s t)
-  (majority (yields n1) (yields n2) (yields n3))
-  (= next (state (seen s) (term s) (version s) (reported s) (promised s) (saidTerm s) (saidVersion s)
-                 (store (begun s) e true)
-                 (store (has s) e (ite (= t T) (>= v V) (and (> t T) (select (has s) t))))))))
+; CibNode!Stored: a write ends, and the node may send its summary or its report.
+; The summary may be ahead of the disk.
 
-; Stored: n stores a configuration. It reports that only if the term is the epoch that it has promised last.
-(define-fun keep () Bool (and
-  (<= t (select (seen s) n))
-  notOlder
-  (= next (state (seen s) (store (term s) n t) (store (version s) n v)
-                 (store (reported s) n (or (select (reported s) n) (and (= t T) (>= v V) (= (select (seen s) n) t))))
-                 (promised s) (saidTerm s) (saidVersion s) (begun s) (has s)))))
+(define-fun guard.promiseStays ((n Node)) Bool (atMost (seen now n) (seen next n)))
+(define-fun guard.storesNoOlder ((n Node)) Bool
+  (atLeast (term next n) (version next n) (term now n) (version now n)))
+(define-fun guard.promiseIsStored ((n Node) (e Rank)) Bool (atMost e (seen next n)))
+(define-fun guard.summaryCoversDisk ((n Node) (t Rank) (v Rank)) Bool
+  (atLeast t v (term next n) (version next n)))
+(define-fun guard.reportIsStored ((n Node)) Bool (atLeast (term next n) (version next n) T V))
+(define-fun guard.reportsInPromisedTerm ((n Node)) Bool (= (seen next n) T))
 
-; A crash changes nothing here, since the state has only disks and what was sent.
+(define-fun stores ((n Node)) Bool (and
+  (guard.promiseStays n) (guard.storesNoOlder n)
+  (=> (reported now n) (reported next n))
+  (=> (and (reported next n) (not (reported now n)))
+      (and (guard.reportIsStored n) (guard.reportsInPromisedTerm n)))
+  sameTerms sameAnswer
+  (forall ((e Rank) (t Rank) (v Rank)) (and
+    (=> (promised now n e t v) (promised next n e t v))
+    (=> (and (promised next n e t v) (not (promised now n e t v)))
+        (and (guard.promiseIsStored n e) (guard.summaryCoversDisk n t v)))))
+  (forall ((m Node)) (or (= m n) (sameNode m)))))
 
-; A state in which each step is possible: all have promised the first epoch.
-(define-fun firstEpoch () (Array Int Bool) (store ((as const (Array Int Bool)) false) 1 true))
-(define-fun zeros () (Array Node (Array Int Int)) ((as const (Array Node (Array Int Int))) ((as const (Array Int Int)) 0)))
-(define-fun example () State (state
-  ((as const (Array Node Int)) 1) ((as const (Array Node Int)) 0) ((as const (Array Node Int)) 0)
-  ((as const (Array Node Bool)) false) ((as const (Array Node (Array Int Bool))) firstEpoch) zeros zeros
-  (store ((as const (Array Int Bool)) false) 0 true) ((as const (Array Int Bool)) false)))
+; CibNode!OnSnapshot: epoch e becomes a term, with a copy of the configuration (t, v).
+
+(define-fun guard.sourceIsBest ((t Rank) (v Rank) (u Rank) (w Rank)) Bool (atLeast t v u w))
+(define-fun guard.quorumHasPromised ((q Quorum) (e Rank) (t Rank) (v Rank)) Bool
+  (forall ((n Node)) (=> (belongs n q)
+    (exists ((u Rank) (w Rank)) (and (promised now n e u w) (guard.sourceIsBest t v u w))))))
+(define-fun guard.copiesSource ((t Rank) (v Rank)) Bool
+  (or (not (atLeast t v T V)) (and (after t T) (lacks now t))))
+
+(define-fun beginsTerm ((q Quorum) (e Rank) (t Rank) (v Rank)) Bool (and
+  (forall ((x Rank)) (and
+    (= (begun next x) (or (begun now x) (= x e)))
+    (=> (lacks now x) (lacks next x))
+    (=> (and (lacks next x) (not (lacks now x))) (and (= x e) (guard.copiesSource t v)))))
+  (guard.quorumHasPromised q e t v)
+  sameAnswer (forall ((n Node)) (sameNode n))))
+
+; CibNode!Acknowledge
+
+(define-fun guard.awaitsQuorum () Bool (quorumHasReported now))
+
+(define-fun acknowledges () Bool
+  (and (acknowledged next) guard.awaitsQuorum sameTerms (forall ((n Node)) (sameNode n))))
+
+(define-fun step () Bool (or
+  acknowledges
+  (exists ((n Node)) (stores n))
+  (exists ((q Quorum) (e Rank) (t Rank) (v Rank)) (beginsTerm q e t v))))
