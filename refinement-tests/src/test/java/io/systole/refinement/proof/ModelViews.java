@@ -14,20 +14,29 @@ import io.systole.refinement.manifest.Mutant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
 /**
- * TLC's graph of a model, and its states in the terms of a proof.
- *
- * @param views per state, the value of the operator {@code Views}: a function from each subject
- *     that the proof follows, such as a resource, to a state for {@link Structure}
+ * TLC's graph of a model, and its states in the terms of a proof. The operator {@code Views} maps
+ * each subject that the proof follows, such as a resource, to a state for {@link Structure}.
  */
-record ModelViews(StateGraph graph, ImmutableList<Tla> views) {
+final class ModelViews {
 
   private static final String ROOT = "Tied";
-  private static final String OPERATOR = "Views";
+  private static final String OPERATOR = "ViewTexts";
+
+  private final StateGraph graph;
+  private final ImmutableList<Tla> texts;
+  private final Map<String, Tla> parsed = new HashMap<>();
+
+  private ModelViews(TlcSpec.Walk walk) {
+    this.graph = walk.graph();
+    this.texts = walk.values().get(OPERATOR);
+  }
 
   /**
    * Walks a model. Its own properties are left out, since other tests check them.
@@ -40,9 +49,7 @@ record ModelViews(StateGraph graph, ImmutableList<Tla> views) {
     Path folder = Files.createTempDirectory("systole-tie");
     try {
       Files.writeString(
-          folder.resolve(ROOT + ".tla"),
-          "---- MODULE %s ----\nEXTENDS %s, %s\n====\n"
-              .formatted(ROOT, manifest.model(model).module(), module));
+          folder.resolve(ROOT + ".tla"), rootModule(manifest.model(model).module(), module));
       Files.writeString(
           folder.resolve(ROOT + ".cfg"),
           Files.readString(manifest.folder().resolve(model + ".cfg"))
@@ -57,18 +64,34 @@ record ModelViews(StateGraph graph, ImmutableList<Tla> views) {
           ImmutableList.<Path>builder().add(manifest.folder()).addAll(manifest.libraries()).build();
       TlcSpec.Walk walk =
           new TlcSpec(folder, ROOT, ROOT, libraries).walkAndTell(ImmutableList.of(OPERATOR));
-      return new ModelViews(walk.graph(), walk.values().get(OPERATOR));
+      return new ModelViews(walk);
     } finally {
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 
+  /** Many states have the same view. As a text, it is parsed only once. */
+  private static String rootModule(String model, String view) {
+    return """
+    ---- MODULE Tied ----
+    EXTENDS TLC, %s, %s
+    ViewTexts == [subject \\in DOMAIN Views |-> ToString(Views[subject])]
+    ====
+    """
+        .formatted(model, view);
+  }
+
+  StateGraph graph() {
+    return graph;
+  }
+
   Set<Tla> subjects() {
-    return ((Tla.Function) views.getFirst()).pairs().keySet();
+    return ((Tla.Function) texts.getFirst()).pairs().keySet();
   }
 
   Tla.Function view(int state, Tla subject) {
-    Tla view = ((Tla.Function) views.get(state)).pairs().get(subject);
-    return (Tla.Function) Objects.requireNonNull(view);
+    Tla text = ((Tla.Function) texts.get(state)).pairs().get(subject);
+    return (Tla.Function)
+        parsed.computeIfAbsent(((Tla.Text) Objects.requireNonNull(text)).value(), Tla::parse);
   }
 }
