@@ -34,7 +34,8 @@ ViewOf(T) ==
    seen |-> {<<n, RankOf(disk[n].seen)>> : n \in Node},
    term |-> {<<n, RankOf(disk[n].term)>> : n \in Node},
    version |-> {<<n, disk[n].conf.version>> : n \in Node},
-   promised |-> {Promise(i.from, i.message) : i \in {i \in UnderWay("Summary") : i.message.promised}},
+   promised |-> {Promise(i.from, i.message) :
+                   i \in {i \in UnderWay("Summary") : i.message.promised}},
    reported |-> {i.from : i \in {i \in UnderWay("Persisted") :
                                    RankOf(i.message.epoch) = T /\ Holds(i.message.conf, 1)}},
    begun |-> {RankOf(s.term) : s \in Beginning},
