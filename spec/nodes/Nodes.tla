@@ -34,7 +34,7 @@ Remote ==
    [Planned(4, "on", [In(All, 2) EXCEPT !.fencer = FALSE]) EXCEPT !.empty = TRUE],
    Ended(1, 4, "reboot", TRUE), Ended(2, 4, "reboot", TRUE), Ended(2, 4, "reboot", FALSE),
    Heard(4, Some(Epoch(2)), TRUE, FALSE), Heard(4, Some(Epoch(2)), FALSE, FALSE),
-   Of("FencerConnected", "situation", In(All, 2)), Plain("FencerLost")}
+   Of("FencerConnected", "situation", In(All, 2)), Plain("FencerLost"), Of("ExecutorDoubted", "node", 2)}
 
 Admission ==
   {Joined(2, Everybody), Joined(3, Everybody), [Joined(3, Everybody) EXCEPT !.round = None],

@@ -79,8 +79,8 @@ Spec == Init /\ [][Next]_vars
 (* Promise 4. *)
 OnlyTheDcPlans == node.stage = "OFF" => node = N!Off(node.questions)
 
-(* An assumption of Recovery: each order is of a plan for the present status. *)
-RefutedPlanDoesNotRun == node.stage = "RUNNING" => ~N!EndsPlan(node)
+(* An assumption of Recovery. A plan that is only outdated is still safe. *)
+RefutedPlanDoesNotRun == node.stage = "RUNNING" => node.demand.level # "REFUTED"
 
 OrdersAreOfARunningPlan == Among(does, "RequestOrder") # {} => node.stage = "RUNNING"
 

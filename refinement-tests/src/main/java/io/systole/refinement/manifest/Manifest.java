@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The expected results of a protocol's models: {@code spec/PROTOCOL/manifest.json}. The format is
- * described in {@code spec/README.md}.
+ * described in {@code spec/checks.md}.
  *
  * @param folder of the protocol
  * @param machine the module that has the machine's guards

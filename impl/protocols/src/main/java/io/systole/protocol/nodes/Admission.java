@@ -12,7 +12,7 @@ import java.util.Set;
  * node waits for the end of each later one. Any other node joins at once, since that is the
  * quickest recovery beside a broken device.
  *
- * <p>Spec: {@code Admission}.
+ * <p>Spec: {@code NodesNode}, and for faults without a bound {@code Admission}.
  *
  * @param awaited by target, the numbers of the epochs of this controller's unanswered requests
  *     since the target was last a member
