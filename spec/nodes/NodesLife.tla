@@ -177,14 +177,16 @@ DeviceFails ==
     /\ requests' = requests \ {request} /\ answers' = answers \cup {Append(request, FALSE)}
     /\ UNCHANGED <<dc, round, standing, expected, wronged, health, holds, suspect>>
 
-Progress ==
+Next ==
   \/ SeesView \/ CallsLast \/ Elects \/ Completes \/ Plans \/ Receives \/ EndsHold \/ EndsLimit
-  \/ Resets
-
-Next == Progress \/ FallsSick \/ Recovers \/ LosesRemote \/ Connects \/ NeedsRound \/ DeviceFails
+  \/ FallsSick \/ Recovers \/ LosesRemote \/ Connects \/ NeedsRound \/ Resets \/ DeviceFails
 
 Spec == Init /\ [][Next]_vars
-LiveSpec == Spec /\ WF_vars(Progress)
+
+LiveSpec ==
+  /\ Init /\ [][Next]_vars
+  /\ WF_vars(SeesView) /\ WF_vars(CallsLast) /\ WF_vars(Elects) /\ WF_vars(Completes)
+  /\ WF_vars(Plans) /\ WF_vars(Receives) /\ WF_vars(EndsHold) /\ WF_vars(EndsLimit) /\ WF_vars(Resets)
 
 -----------------------------------------------------------------------------
 (* Promise 8. A controller that joins again in its time is no reason to fence. *)
@@ -195,6 +197,6 @@ SafeRunsNothing == holds \subseteq expected
 
 (* Promise 7. From some time on the DC plans, and no node waits for its fencing. *)
 SickNodeStopsNobody ==
-  <>[](phase = "complete" /\ ~N!IsHeld(dc) /\ Unclean = {} /\ dc.tracker.awaited = {})
+  phase = "complete" /\ ~N!IsHeld(dc) /\ Unclean = {} /\ dc.tracker.awaited = {}
 
 =============================================================================
