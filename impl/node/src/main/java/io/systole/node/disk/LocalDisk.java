@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -29,25 +29,40 @@ public final class LocalDisk implements Disk {
   /** The second one takes work while the first has not yet returned to the pool. */
   private static final Executor THREADS = Threads.pool("disk", 2);
 
-  private volatile Optional<FutureTask<?>> overdue = Optional.empty();
+  private final Duration patience;
+
+  /** Opens when the last overdue work ends. Its task is not kept, since that holds the result. */
+  private volatile CountDownLatch overdue = new CountDownLatch(0);
+
+  public LocalDisk() {
+    this(PATIENCE);
+  }
+
+  LocalDisk(Duration patience) {
+    this.patience = patience;
+  }
 
   /** Fails at once while earlier work is overdue, so a disk that hangs collects no threads. */
   @Override
   public <T> T inTime(Work<T> work) throws IOException {
-    if (overdue.filter(earlier -> !earlier.isDone()).isPresent()) {
+    if (overdue.getCount() > 0) {
       throw new IOException("the disk still does not respond");
     }
     FutureTask<T> task = new FutureTask<>(work::run);
+    CountDownLatch ended = new CountDownLatch(1);
     try {
-      THREADS.execute(task);
+      THREADS.execute(() -> {
+        task.run();
+        ended.countDown();
+      });
     } catch (RejectedExecutionException e) {
       throw new IOException(e.getMessage(), e);
     }
     try {
-      return task.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      overdue = Optional.of(task);
-      throw new IOException("the disk does not respond within " + PATIENCE.toSeconds() + " s", e);
+      overdue = ended;
+      throw new IOException("the disk does not respond within " + patience.toSeconds() + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the wait for the disk was interrupted", e);
