@@ -15,7 +15,6 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import java.io.IOException;
 import java.util.List;
-import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
