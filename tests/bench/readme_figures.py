@@ -25,8 +25,6 @@ FIGURES = [
            "idle other node, proportional memory (MB)", "MB"),
     Figure("CPU time of a plan for 1,000 running resources on 32 nodes", "scheduler.md",
            "32 x 1000 running", "s"),
-    Figure("the same with the optimising compiler, which an installed node does not use",
-           "scheduler-warm.md", "32 x 1000 running", "s"),
 ]
 # The names that the pages give to the two columns.
 COLUMNS = (("systole", "ours, s"), ("pacemaker", "the peer, s"))

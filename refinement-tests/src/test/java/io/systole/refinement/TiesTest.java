@@ -1,26 +1,29 @@
 package io.systole.refinement;
 
-import java.nio.file.Files;
-import java.io.IOException;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import com.google.common.io.MoreFiles;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.function.Predicate;
-import com.google.common.base.Splitter;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** {@code spec/ties.txt} is true to the sources. The test writes its table to {@code target}. */
 class TiesTest {
 
   private static final Path TOP = Path.of("..");
-  private static final Pattern LEFT_OUT = Pattern.compile("package-info|.*(Event|Effect|Refusal|Invariants)");
+  private static final Pattern LEFT_OUT =
+      Pattern.compile("package-info|.*(Event|Effect|Refusal|Invariants)");
 
   /** Lower these when further classes are tied. New rules belong in a machine with a graph. */
   private static final ImmutableMap<String, Integer> MOST_UNTIED_OF_CONTROLLER =
@@ -41,7 +44,8 @@ class TiesTest {
       List<String> tie = Splitter.on(' ').splitToList(row.tie());
       assertTrue(Files.exists(TOP.resolve("spec/" + tie.getFirst() + "/manifest.json")), row::tie);
       try (Stream<Path> tests = Files.walk(Path.of("src", "test", "java"))) {
-        Path test = tests.filter(file -> file.endsWith(tie.getLast() + ".java")).findAny().orElseThrow();
+        Path test =
+            tests.filter(file -> file.endsWith(tie.getLast() + ".java")).findAny().orElseThrow();
         assertTrue(Files.readString(test).contains('"' + tie.getFirst() + '"'), row::tie);
       }
     }
@@ -62,7 +66,12 @@ class TiesTest {
     return Files.readAllLines(TOP.resolve("spec/ties.txt")).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(Splitter.on('|').trimResults()::splitToList)
-        .map(cells -> new Row(cells.get(0), cells.get(1), cells.get(2), Splitter.on(' ').splitToList(cells.get(3))))
+        .map(cells ->
+            new Row(
+                cells.get(0),
+                cells.get(1),
+                cells.get(2),
+                Splitter.on(' ').splitToList(cells.get(3))))
         .toList();
   }
 
@@ -71,11 +80,18 @@ class TiesTest {
     Map<Path, Source> sources = new LinkedHashMap<>();
     for (Row row : rows()) {
       String module = row.within().startsWith("protocol.") ? "protocols" : "daemons";
-      Path folder = TOP.resolve("impl/" + module + "/src/main/java/io/systole/" + row.within().replace('.', '/'));
+      Path folder =
+          TOP.resolve(
+              "impl/" + module + "/src/main/java/io/systole/" + row.within().replace('.', '/'));
       List<String> names = row.classes();
       if (names.equals(List.of("*"))) {
         try (Stream<Path> files = Files.list(folder)) {
-          names = files.map(MoreFiles::getNameWithoutExtension).filter(LEFT_OUT.asMatchPredicate().negate()).sorted().toList();
+          names =
+              files
+                  .map(MoreFiles::getNameWithoutExtension)
+                  .filter(LEFT_OUT.asMatchPredicate().negate())
+                  .sorted()
+                  .toList();
         }
       }
       for (String name : names) {
@@ -94,11 +110,14 @@ class TiesTest {
   }
 
   private static String table(List<Source> sources) {
-    StringBuilder page = new StringBuilder("| part | tied lines | none | xml | moves |\n| --- | --- | --- | --- | --- |\n");
+    StringBuilder page =
+        new StringBuilder(
+            "| part | tied lines | none | xml | moves |\n| --- | --- | --- | --- | --- |\n");
     for (String part : sources.stream().map(source -> source.row().part()).distinct().toList()) {
       page.append("| " + part + " | " + lines(sources, part, Row::isTied));
       Stream.of("none", "xml", "moves")
-          .forEach(kind -> page.append(" | " + lines(sources, part, row -> row.tie().equals(kind))));
+          .forEach(
+              kind -> page.append(" | " + lines(sources, part, row -> row.tie().equals(kind))));
       page.append(" |\n");
     }
     page.append("\n| part | class | lines | specification and test |\n| --- | --- | --- | --- |\n");
@@ -106,7 +125,14 @@ class TiesTest {
       Row row = source.row();
       if (!row.tie().equals("moves")) {
         page.append(
-            String.format(Locale.ROOT, "| %s | `%s.%s` | %d | %s |%n", row.part(), row.within(), source.name(), source.lines(), row.tie()));
+            String.format(
+                Locale.ROOT,
+                "| %s | `%s.%s` | %d | %s |%n",
+                row.part(),
+                row.within(),
+                source.name(),
+                source.lines(),
+                row.tie()));
       }
     }
     return page.toString();

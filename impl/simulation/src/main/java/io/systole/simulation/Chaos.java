@@ -211,7 +211,7 @@ final class Chaos {
     later(own.seconds(1, 20), () -> cluster.network().heal());
   }
 
-  private void failResource(Machine node, Draws own) {
+  private void failResource(Computer node, Draws own) {
     ImmutableSortedSet<String> running = cluster.world().runningOn(node.name());
     if (!running.isEmpty()) {
       String resource = running.asList().get(own.below(running.size()));

@@ -125,7 +125,7 @@ final class EventInjector {
 
   /** The machine stays off until it is fenced or mended. */
   private void lose(String name) {
-    Machine machine = cluster.machine(name);
+    Computer machine = cluster.machine(name);
     if (machine.isUp()) {
       machine.crash();
       run.cluster().world().crashed(machine.name());

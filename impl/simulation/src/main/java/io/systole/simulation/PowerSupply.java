@@ -15,7 +15,7 @@ import java.util.TreeSet;
 final class PowerSupply {
 
   private final Cluster cluster;
-  private final Map<NodeName, Machine> machines = new TreeMap<>();
+  private final Map<NodeName, Computer> machines = new TreeMap<>();
   private final Set<String> outletsOff = new TreeSet<>();
   private ImmutableSet<NodeName> keptOff = ImmutableSet.of();
   private boolean attended;
@@ -24,7 +24,7 @@ final class PowerSupply {
     this.cluster = cluster;
   }
 
-  void plugIn(Machine machine) {
+  void plugIn(Computer machine) {
     machines.put(machine.name(), machine);
   }
 
@@ -34,7 +34,7 @@ final class PowerSupply {
   }
 
   /** Boots a machine that is down, if it has power. */
-  void powerOn(Machine machine) {
+  void powerOn(Computer machine) {
     if (!machine.isUp() && hasPower(machine) && !keptOff.contains(machine.name())) {
       cluster.story().told(machine.name() + " boots");
       machine.boot();
@@ -42,14 +42,14 @@ final class PowerSupply {
   }
 
   /** Ends a machine as if its cable were pulled. Somebody starts it again later. */
-  void crash(Machine machine) {
+  void crash(Computer machine) {
     machine.crash();
     cluster.world().crashed(machine.name());
     later(15, 60, () -> powerOn(machine));
   }
 
   /** The watchdog has run out. A machine that has crashed before stays down, but is safe now. */
-  void reset(Machine machine) {
+  void reset(Computer machine) {
     if (machine.isUp()) {
       cluster.story().told("the watchdog resets " + machine.name());
       machine.crash();
@@ -64,7 +64,7 @@ final class PowerSupply {
       cluster.world().unfenced(name); // it is in no level, so it is only ever turned on
       return;
     }
-    Machine machine = Objects.requireNonNull(machines.get(name));
+    Computer machine = Objects.requireNonNull(machines.get(name));
     List<String> outlets =
         device.equals(SimulatedCib.board(name)) || device.equals(LayoutCib.SWITCH)
             ? SimulatedCib.devices(name)
@@ -102,7 +102,7 @@ final class PowerSupply {
   }
 
   /** An administrator switches the machine on soon. A node that has left is restarted. */
-  void restoreSoon(Machine machine) {
+  void restoreSoon(Computer machine) {
     later(
         1,
         10,
@@ -115,14 +115,14 @@ final class PowerSupply {
   }
 
   /** An administrator switches the machine on. */
-  void restore(Machine machine) {
+  void restore(Computer machine) {
     if (!hasPower(machine)) {
       outletsOff.removeAll(SimulatedCib.devices(machine.name()));
     }
     powerOn(machine);
   }
 
-  private void losePower(Machine machine) {
+  private void losePower(Computer machine) {
     if (machine.isUp()) {
       machine.crash();
     }
@@ -133,7 +133,7 @@ final class PowerSupply {
     }
   }
 
-  private boolean hasPower(Machine machine) {
+  private boolean hasPower(Computer machine) {
     return !outletsOff.containsAll(SimulatedCib.devices(machine.name()));
   }
 

@@ -89,7 +89,7 @@ final class RecordedCluster {
     return dc;
   }
 
-  Machine machine(String name) {
+  Computer machine(String name) {
     RemoteNode remote = run.cluster().remotes().get(new NodeName(name));
     return remote == null ? run.node(name) : remote;
   }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * A machine that runs agents for the cluster node that has connected last. The operations of one
  * resource run in their order, also across connections.
  */
-final class RemoteNode implements Machine {
+final class RemoteNode implements Computer {
 
   private static final Duration RESTART = Duration.ofSeconds(2);
 

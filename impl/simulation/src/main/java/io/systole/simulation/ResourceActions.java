@@ -24,7 +24,7 @@ final class ResourceActions {
    */
   record Run(Duration takes, Supplier<AgentResult> end, Runnable killed) {}
 
-  ResourceActions(Cluster cluster, Machine machine) {
+  ResourceActions(Cluster cluster, Computer machine) {
     this.cluster = cluster;
     this.world = cluster.world();
     this.node = machine.name();

@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A simulated node: its disk, its clock, its watchdog and its daemons. */
-final class SimNode implements Machine {
+final class SimNode implements Computer {
 
   private static final Path STATE = Path.of("/simulated/state");
   private static final Path RUN = Path.of("/simulated/run");

@@ -85,7 +85,7 @@ public final class Simulation {
     return options.theme() == Theme.EVIDENCE ? usual.withDetection(Duration.ofSeconds(10)) : usual;
   }
 
-  Iterable<Machine> machines() {
+  Iterable<Computer> machines() {
     return Iterables.concat(nodes.values(), cluster.remotes().values());
   }
 
@@ -152,7 +152,7 @@ public final class Simulation {
 
   /** Starts all nodes, at slightly different times. */
   void boot() {
-    for (Machine machine : machines()) {
+    for (Computer machine : machines()) {
       time()
           .after(
               cluster.draws(RandomStream.POWER).between(Duration.ZERO, Duration.ofSeconds(2)),

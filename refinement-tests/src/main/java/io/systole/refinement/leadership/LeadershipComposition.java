@@ -105,7 +105,7 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
               both ? ImmutableSortedSet.of(other(node)) : ImmutableSortedSet.of();
           known =
               known.with(
-                  new Controller(memory.presence().members(number, members), memory.inStep()));
+                  new Controller(memory.tracker().members(number, members), memory.inStep()));
         }
         next =
             next.with(node, here.contains(node) ? known.with(known.copy().seeing(number)) : known);
@@ -144,7 +144,7 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
   private static boolean mayLead(LeadershipWorld world, NodeName dc, int v) {
     Controller memory = world.node(dc).controller().orElseThrow();
     return world.view(v).nodes().size() == 2
-        || new OneOfTwo(dc, true, memory.inStep(), memory.presence().isFenced(other(dc)))
+        || new OneOfTwo(dc, true, memory.inStep(), memory.tracker().isFenced(other(dc)))
             .mayLead(world.node(dc).copy().alone());
   }
 
@@ -183,14 +183,14 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
         && round.get().synchronised()
         && (round.get().both() || round.get().epoch().coordinator().equals(name))
         && round.get().epoch().number() == node.copy().seen()) {
-      Controller knowing = new Controller(memory.presence(), memory.inStep() || round.get().both());
+      Controller knowing = new Controller(memory.tracker(), memory.inStep() || round.get().both());
       if (!knowing.equals(memory)) {
         moves.may("Acknowledged", named(name), world.with(name, node.with(knowing)));
       }
     }
     if (node.result() > 0) {
       Controller knowing =
-          new Controller(memory.presence().fenced(other(name), node.result()), memory.inStep());
+          new Controller(memory.tracker().fenced(other(name), node.result()), memory.inStep());
       moves.may("FencingTold", named(name), world.with(name, node.with(knowing).resulting(0)));
     }
   }
@@ -296,9 +296,9 @@ public final class LeadershipComposition implements Composition<LeadershipWorld>
         .controller()
         .map(memory ->
             Tla.record(
-                "since", Tla.of(memory.presence().since()),
-                "lastMember", Tla.of(memory.presence().lastMember().getOrDefault(other(name), 0L)),
-                "fencing", Tla.of(memory.presence().fencings().getOrDefault(other(name), 0L)),
+                "since", Tla.of(memory.tracker().since()),
+                "lastMember", Tla.of(memory.tracker().lastMember().getOrDefault(other(name), 0L)),
+                "fencing", Tla.of(memory.tracker().fencings().getOrDefault(other(name), 0L)),
                 "inStep", Tla.of(memory.inStep())))
         .orElse(Tla.tuple());
   }

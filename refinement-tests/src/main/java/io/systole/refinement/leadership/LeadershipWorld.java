@@ -50,7 +50,7 @@ record LeadershipWorld(
   }
 
   /** The state of a controller. */
-  record Controller(NodeTracker presence, boolean inStep) {
+  record Controller(NodeTracker tracker, boolean inStep) {
 
     static final Controller STARTED = new Controller(NodeTracker.NONE, false);
   }

@@ -5,8 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.Version;
-import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeFiles;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Neighbours;
 import io.systole.admin.store.SavedStore;
@@ -47,14 +47,14 @@ public record Backup(
    * Reads a running cluster, but not its store. A node that cannot be reached is left out, with a
    * notice.
    */
-  public static Backup of(Session session, Machine.Finder machines, Instant now)
+  public static Backup of(Session session, NodeMachine.Finder machines, Instant now)
       throws AdminException {
     Element cib = session.cluster().query("").withoutChildren(child -> child.is("status"));
     NodeConfiguration self = session.configuration();
     if (self.engine().type() == NodeConfiguration.EngineType.REMOTE) {
       throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
     }
-    Machine local = machines.of(self.node().value());
+    NodeMachine local = machines.of(self.node().value());
     List<NodeFiles> nodes = new ArrayList<>();
     try {
       nodes.add(NodeFiles.read(local, self.file(), self.cluster()));
@@ -115,16 +115,16 @@ public record Backup(
     return saved.isPresent() ? saved.get() : nodes.getFirst().forNode(node);
   }
 
-  private static Optional<NodeFiles> other(Session session, Machine.Finder machines, String node)
-      throws AdminException {
+  private static Optional<NodeFiles> other(
+      Session session, NodeMachine.Finder machines, String node) throws AdminException {
     NodeConfiguration self = session.configuration();
     Optional<NodeConfiguration> neighbour = Neighbours.find(self, node);
     if (neighbour.isPresent()) {
-      Machine local = machines.of(self.node().value());
-      Machine machine = new Machine(node, local.shell(), local.root());
+      NodeMachine local = machines.of(self.node().value());
+      NodeMachine machine = new NodeMachine(node, local.shell(), local.root());
       return Optional.of(NodeFiles.read(machine, neighbour.get().file(), self.cluster()));
     }
-    Machine machine = machines.of(node);
+    NodeMachine machine = machines.of(node);
     try {
       machine.reach();
     } catch (AdminException unreachable) {

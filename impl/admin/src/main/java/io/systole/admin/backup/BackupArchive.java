@@ -5,9 +5,9 @@ import com.google.common.hash.Hashing;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
-import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.MachineFile;
 import io.systole.admin.nodes.NodeFiles;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.store.SavedStore;
 import io.systole.cib.Cib;
@@ -262,7 +262,7 @@ public final class BackupArchive {
           new MachineFile.Access(
               one.attribute("mode", ""), one.attribute("owner", ""), one.attribute("group", ""));
       byte[] content = take(one);
-      if (!access.isPlain() || content.length > Machine.MAX_FILE_BYTES) {
+      if (!access.isPlain() || content.length > NodeMachine.MAX_FILE_BYTES) {
         throw invalid(file, path + " has a wrong mode, owner or size");
       }
       files.add(MachineFile.of(path, access, content));

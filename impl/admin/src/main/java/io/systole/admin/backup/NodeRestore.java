@@ -6,8 +6,8 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
-import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeInstallation;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.nodes.NodeProcess;
 import io.systole.admin.nodes.Procedure;
 import io.systole.cib.NodeState;
@@ -21,7 +21,7 @@ import java.util.Locale;
  * Makes a cluster of machines on which none runs. It starts without resources and fence devices, so
  * a slow node is not fenced. {@link ConfigurationRestore} follows.
  */
-public record NodeRestore(Session session, Backup backup, Machine.Finder machines) {
+public record NodeRestore(Session session, Backup backup, NodeMachine.Finder machines) {
 
   /**
    * The permissions of a restore.
@@ -48,7 +48,7 @@ public record NodeRestore(Session session, Backup backup, Machine.Finder machine
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
     ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
     for (String name : backup.members()) {
-      Machine machine = machines.of(name);
+      NodeMachine machine = machines.of(name);
       try {
         machine.reach();
       } catch (AdminException unreachable) {

@@ -45,7 +45,7 @@ public final class NodeAddition {
           + " its attribute 'node', and start it. Then run: cibsecret sync";
 
   private final Session session;
-  private final Machine.Finder machines;
+  private final NodeMachine.Finder machines;
   private final Request request;
   private final String name;
 
@@ -58,7 +58,7 @@ public final class NodeAddition {
    */
   public record Request(Setup.Place place, boolean standby, boolean force, Duration limit) {}
 
-  public NodeAddition(Session session, Machine.Finder machines, Request request) {
+  public NodeAddition(Session session, NodeMachine.Finder machines, Request request) {
     this.session = session;
     this.machines = machines;
     this.request = request;
@@ -72,14 +72,14 @@ public final class NodeAddition {
     ClusterState cluster = Services.present(cib);
     int highestId = highestOtherId(cib, name);
     RunningCorosync.Edit edit = before -> before.with(request.place(), highestId);
-    Membership wanted = edit.apply(corosync.membership());
+    CorosyncNodes wanted = edit.apply(corosync.membership());
     checkName(cib, corosync.membership());
     if (isOnline(cluster, name) && bans(cib).isEmpty()) {
       return new Procedure(ImmutableList.of(), ImmutableList.of());
     }
     corosync.checkCalm(cluster);
     corosync.checkWatchdog(wanted);
-    List<Machine> others = others(corosync, cluster);
+    List<NodeMachine> others = others(corosync, cluster);
     checkQuorum(corosync, wanted, isOnline(cluster, name));
     NodeInstallation installation = installation(corosync, wanted);
     ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
@@ -112,7 +112,7 @@ public final class NodeAddition {
         .orElse(0);
   }
 
-  private void checkName(Element cib, Membership membership) throws AdminException {
+  private void checkName(Element cib, CorosyncNodes membership) throws AdminException {
     if (membership.node(name).isEmpty() && CibFragments.node(cib, name).isPresent()) {
       throw new AdminException(
           Kind.EXISTS,
@@ -131,16 +131,16 @@ public final class NodeAddition {
   }
 
   /** All present nodes must receive the new list, or they would reject the new node. */
-  private List<Machine> others(RunningCorosync corosync, ClusterState cluster)
+  private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster)
       throws AdminException {
-    List<Machine> others = new ArrayList<>(List.of(corosync.local()));
+    List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
           // Several machines may have been installed anew, and the list does not change.
           continue;
         }
-        Machine machine = machines.of(other);
+        NodeMachine machine = machines.of(other);
         machine.reach();
         others.add(machine);
       }
@@ -149,7 +149,7 @@ public final class NodeAddition {
   }
 
   /** The new list counts at the reload, and the new node votes only later. */
-  private void checkQuorum(RunningCorosync corosync, Membership wanted, boolean joined)
+  private void checkQuorum(RunningCorosync corosync, CorosyncNodes wanted, boolean joined)
       throws AdminException {
     int present = corosync.votes().present();
     if (!joined && corosync.membership().node(name).isEmpty() && present < wanted.quorum()) {
@@ -166,9 +166,9 @@ public final class NodeAddition {
   }
 
   /** A {@code systole.xml} that was written for the node stays. */
-  private NodeInstallation installation(RunningCorosync corosync, Membership wanted)
+  private NodeInstallation installation(RunningCorosync corosync, CorosyncNodes wanted)
       throws AdminException {
-    Machine machine = machines.of(name);
+    NodeMachine machine = machines.of(name);
     machine.reach();
     MachineFile conf = corosync.files().corosyncConf().with(wanted.text().bytes());
     NodeFiles files = corosync.files().plus(List.of(conf)).forNode(name);
@@ -212,7 +212,7 @@ public final class NodeAddition {
         SecretCopies.complete(Secrets.of(corosync.self()), cib), installation.isMember());
   }
 
-  private ImmutableList<String> warnings(ClusterState cluster, Membership wanted)
+  private ImmutableList<String> warnings(ClusterState cluster, CorosyncNodes wanted)
       throws AdminException {
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
     if (cluster.options().fencing()

@@ -43,7 +43,7 @@ public record NodeFiles(
    *
    * @param cluster names the cluster of a node that has no {@code systole.xml}
    */
-  public static NodeFiles read(Machine machine, Path configuration, String cluster)
+  public static NodeFiles read(NodeMachine machine, Path configuration, String cluster)
       throws AdminException {
     MachineFile own =
         machine
@@ -114,7 +114,7 @@ public record NodeFiles(
 
   /** The names of all nodes of the engine. */
   public ImmutableList<String> members() throws AdminException {
-    Optional<Membership> membership = membership();
+    Optional<CorosyncNodes> membership = membership();
     if (membership.isPresent()) {
       return membership.get().names();
     }
@@ -139,11 +139,11 @@ public record NodeFiles(
   }
 
   /** Empty if the node's engine is not Corosync. */
-  Optional<Membership> membership() throws AdminException {
+  Optional<CorosyncNodes> membership() throws AdminException {
     Optional<Path> conf = settings().corosyncConf();
     return conf.isEmpty()
         ? Optional.empty()
-        : Optional.of(Membership.of(needed(conf.get()).content()));
+        : Optional.of(CorosyncNodes.of(needed(conf.get()).content()));
   }
 
   MachineFile corosyncConf() throws AdminException {
@@ -152,7 +152,7 @@ public record NodeFiles(
 
   /** The units of systemd that run beside Systole's, in the order of their start. */
   ImmutableList<String> units() throws AdminException {
-    Optional<Membership> membership = membership();
+    Optional<CorosyncNodes> membership = membership();
     ImmutableList.Builder<String> units = ImmutableList.builder();
     if (membership.isPresent()) {
       units.add("corosync.service");
@@ -219,7 +219,7 @@ public record NodeFiles(
 
   /** The addresses of a node in the engine, one per link. */
   List<String> addressesOf(String name) throws AdminException {
-    Optional<Membership> membership = membership();
+    Optional<CorosyncNodes> membership = membership();
     if (membership.isPresent()) {
       return membership
           .get()

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Makes a machine that has the package a node, and ends its time as one. */
-public record NodeInstallation(Machine machine, NodeFiles wanted) {
+public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
 
   /**
    * A CIB of another cluster or time could overrule that of the running nodes, so a node begins
@@ -57,7 +57,7 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
 
   /** Whether the machine's Corosync knows it as this node of this cluster already. */
   boolean isMember() throws AdminException {
-    Optional<Membership> own = ownMembership();
+    Optional<CorosyncNodes> own = ownMembership();
     return own.isPresent()
         && !belongsElsewhere()
         && own.get()
@@ -67,7 +67,7 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
 
   /** Whether the machine has the name or the key of another cluster. */
   public boolean belongsElsewhere() throws AdminException {
-    Optional<Membership> own = ownMembership();
+    Optional<CorosyncNodes> own = ownMembership();
     if (own.isEmpty()) {
       return false;
     }
@@ -240,13 +240,13 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
   }
 
   /** Empty if the machine has no {@code corosync.conf}, or the example of the package. */
-  private Optional<Membership> ownMembership() throws AdminException {
+  private Optional<CorosyncNodes> ownMembership() throws AdminException {
     Optional<Path> path = wanted.settings().corosyncConf();
     Optional<MachineFile> file = path.isEmpty() ? Optional.empty() : machine.read(path.get());
     if (file.isEmpty()) {
       return Optional.empty();
     }
-    Membership own = Membership.of(file.get().content());
+    CorosyncNodes own = CorosyncNodes.of(file.get().content());
     CorosyncConf conf = own.text().conf();
     return conf.isExample() ? Optional.empty() : Optional.of(own);
   }

@@ -29,7 +29,7 @@ public final class NodeRemoval {
           + " crm_node --remove NODE --force";
 
   private final Session session;
-  private final Machine.Finder machines;
+  private final NodeMachine.Finder machines;
   private final Request request;
   private final List<String> warnings = new ArrayList<>();
 
@@ -41,7 +41,7 @@ public final class NodeRemoval {
    */
   public record Request(String node, boolean skipOffline, Duration limit) {}
 
-  public NodeRemoval(Session session, Machine.Finder machines, Request request) {
+  public NodeRemoval(Session session, NodeMachine.Finder machines, Request request) {
     this.session = session;
     this.machines = machines;
     this.request = request;
@@ -63,7 +63,7 @@ public final class NodeRemoval {
     }
     boolean online = node.filter(Node::online).isPresent();
     Optional<NodeInstallation> installation = installation(corosync, name, online);
-    Membership wanted = corosync.membership().without(name);
+    CorosyncNodes wanted = corosync.membership().without(name);
     corosync.checkWatchdog(wanted);
     checkQuorum(corosync, name, installation);
     ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
@@ -119,7 +119,7 @@ public final class NodeRemoval {
   }
 
   /** A node whose addition was interrupted may be known by its ban alone. */
-  private String knownName(Element cib, Membership membership) throws AdminException {
+  private String knownName(Element cib, CorosyncNodes membership) throws AdminException {
     Optional<String> listed = membership.node(request.node()).flatMap(CorosyncConf.Node::name);
     if (listed.isPresent()) {
       return listed.get();
@@ -132,7 +132,7 @@ public final class NodeRemoval {
   /** Empty if the machine is gone, or is no longer this node. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
-    Machine machine = machines.of(name);
+    NodeMachine machine = machines.of(name);
     try {
       machine.reach();
     } catch (AdminException unreachable) {
@@ -152,7 +152,8 @@ public final class NodeRemoval {
       return Optional.empty();
     }
     NodeInstallation expected = new NodeInstallation(machine, corosync.files());
-    boolean listed = conf.isPresent() && Membership.of(conf.get().content()).node(name).isPresent();
+    boolean listed =
+        conf.isPresent() && CorosyncNodes.of(conf.get().content()).node(name).isPresent();
     if (!online && (!listed || expected.belongsElsewhere())) {
       warnings.add(
           "the machine " + name + " is no longer set up for this cluster, and stays as it is");
@@ -185,14 +186,14 @@ public final class NodeRemoval {
     }
   }
 
-  private List<Machine> others(RunningCorosync corosync, ClusterState cluster, String name)
+  private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster, String name)
       throws AdminException {
-    List<Machine> others = new ArrayList<>(List.of(corosync.local()));
+    List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (NodeName.same(other, name) || other.equals(corosync.local().name())) {
         continue;
       }
-      Machine machine = machines.of(other);
+      NodeMachine machine = machines.of(other);
       try {
         machine.reach();
         others.add(machine);

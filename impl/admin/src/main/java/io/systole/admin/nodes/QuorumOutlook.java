@@ -34,7 +34,8 @@ record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count)
 
   static QuorumOutlook of(NodeConfiguration self) {
     String own = self.node().value();
-    return new QuorumOutlook(self.engine(), () -> RunningCorosync.votes(Machine.from(own).of(own)));
+    return new QuorumOutlook(
+        self.engine(), () -> RunningCorosync.votes(NodeMachine.from(own).of(own)));
   }
 
   /** Describes the loss of quorum, if there is one. Fails if Corosync is needed and silent. */

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The Corosync of this node's cluster, whose list of nodes is about to change. */
-record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
+record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles files) {
 
   /** A reload reaches the other nodes as a message, which has no event for a script. */
   private static final String AWAIT_RELOAD =
@@ -33,7 +33,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
   /** An edit of the list, which changes nothing in a file that has it already. */
   @FunctionalInterface
   interface Edit {
-    Membership apply(Membership before) throws AdminException;
+    CorosyncNodes apply(CorosyncNodes before) throws AdminException;
   }
 
   /** The votes that the running Corosync counts, and those that it needs and expects. */
@@ -44,7 +44,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
    *
    * @param steps the way to do the same with the embedded engine
    */
-  static RunningCorosync of(Session session, Machine.Finder machines, String steps)
+  static RunningCorosync of(Session session, NodeMachine.Finder machines, String steps)
       throws AdminException {
     session.requireOwnCluster();
     NodeConfiguration self = session.configuration();
@@ -56,7 +56,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
           throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
       case COROSYNC -> {}
     }
-    Machine local = machines.of(self.node().value());
+    NodeMachine local = machines.of(self.node().value());
     if (!local.holds("test \"$(id -u)\" = 0")) {
       throw new AdminException(
           Kind.NOT_ALLOWED, "only root can read the keys of the cluster", "Run this as root.");
@@ -64,7 +64,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
     return new RunningCorosync(self, local, NodeFiles.read(local, self.file(), self.cluster()));
   }
 
-  Membership membership() throws AdminException {
+  CorosyncNodes membership() throws AdminException {
     return files.membership().orElseThrow();
   }
 
@@ -72,7 +72,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
     return votes(local);
   }
 
-  static Votes votes(Machine local) throws AdminException {
+  static Votes votes(NodeMachine local) throws AdminException {
     // The status is not 0 without quorum.
     String text = local.must("corosync-quorumtool -s 2>&1 || true");
     return new Votes(
@@ -103,7 +103,7 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
   }
 
   /** Fails if the watchdog, which fences now, could not do so with the new list. */
-  void checkWatchdog(Membership wanted) throws AdminException {
+  void checkWatchdog(CorosyncNodes wanted) throws AdminException {
     Duration timeout = self.supervision().watchdogTimeout();
     if (!timeout.isZero()
         && membership().voting().refusal(timeout).isEmpty()
@@ -122,15 +122,15 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
    *
    * @param nodes this node first: its file decides the new node's id when the command is repeated
    */
-  Procedure.Step change(List<Machine> nodes, Edit edit) throws AdminException {
-    Membership wanted = edit.apply(membership());
+  Procedure.Step change(List<NodeMachine> nodes, Edit edit) throws AdminException {
+    CorosyncNodes wanted = edit.apply(membership());
     MachineFile file = files.corosyncConf().with(wanted.text().bytes());
-    for (Machine node : nodes) {
+    for (NodeMachine node : nodes) {
       Optional<MachineFile> own = node.read(file.path());
       Optional<String> difference =
           own.isEmpty()
               ? Optional.of("all keys")
-              : edit.apply(Membership.of(own.get().content())).firstDifference(wanted);
+              : edit.apply(CorosyncNodes.of(own.get().content())).firstDifference(wanted);
       if (difference.isPresent()) {
         throw new AdminException(
             Kind.CONFIGURATION,
@@ -144,17 +144,17 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
             "Copy the right file to all nodes, and run: corosync-cfgtool -R");
       }
     }
-    String names = String.join(", ", nodes.stream().map(Machine::name).toList());
+    String names = String.join(", ", nodes.stream().map(NodeMachine::name).toList());
     String await = "wanted=" + Shell.quoted(String.join(" ", wanted.names())) + "\n" + AWAIT_RELOAD;
     return new Procedure.Step(
         names + ": write corosync.conf, and reload it",
         ImmutableList.copyOf(membership().difference(wanted)),
         () -> {
-          for (Machine node : nodes) {
+          for (NodeMachine node : nodes) {
             node.write(List.of(file));
           }
           String _ = local.must("corosync-cfgtool -R");
-          for (Machine node : nodes) {
+          for (NodeMachine node : nodes) {
             if (node.holds("corosync-cmapctl -g totem.version")) {
               String _ = node.must(await);
             }

@@ -26,7 +26,7 @@ import java.util.concurrent.CountDownLatch;
  * @param local the machine of the session's node
  * @param limit of each wait
  */
-public record Unblocking(Session session, Machine local, Duration limit) {
+public record Unblocking(Session session, NodeMachine local, Duration limit) {
 
   /**
    * The nodes of the engine's list that are out of reach.

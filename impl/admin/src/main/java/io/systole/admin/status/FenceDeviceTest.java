@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When a fence device has last answered, and whether it did not when it was asked later. The
- * results are node attributes of the node that had asked the device, so that every node shows them.
+ * The last successful and the last failed test of a fence device. The results are node attributes
+ * of the node that had asked the device, so that every node shows them.
  *
  * @param device the id of its resource
  * @param success of the last test that the device has answered, on any node

@@ -157,9 +157,9 @@ final class FolderCluster extends SimulatedCluster {
     return new FolderMachine(node, folder.resolve(node));
   }
 
-  Machine reach(String node) {
+  NodeMachine reach(String node) {
     return unreachable.contains(node)
-        ? new Machine(node, (_, _) -> new Shell.Result(255, "", "no route"), folder.toString())
+        ? new NodeMachine(node, (_, _) -> new Shell.Result(255, "", "no route"), folder.toString())
         : machine(node).machine();
   }
 

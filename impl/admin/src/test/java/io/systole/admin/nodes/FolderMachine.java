@@ -60,10 +60,10 @@ public record FolderMachine(String name, Path root) {
     return machine;
   }
 
-  public Machine machine() {
+  public NodeMachine machine() {
     String path = "PATH=" + root.resolve("bin") + ":/usr/bin:/bin";
     ImmutableList<String> launcher = ImmutableList.of("env", path, "/bin/sh", "-c");
-    return new Machine(name, new NodeShell(name, launcher, NodeShell.BRIEF), root.toString());
+    return new NodeMachine(name, new NodeShell(name, launcher, NodeShell.BRIEF), root.toString());
   }
 
   public NodeFiles files() throws AdminException {

@@ -45,10 +45,10 @@ public final class CibUpgrade {
    * @param number of the generation that it begins in
    * @param to the grammar by which the result is valid
    */
-  private record Generation(int number, GrammarName to, ImmutableList<Supplier<Step>> steps) {
+  private record Generation(int number, GrammarName to, ImmutableList<Supplier<Stylesheet>> steps) {
     XdmNode apply(XdmNode cib, Consumer<Upgraded.Change> changes) {
       XdmNode result = cib;
-      for (Supplier<Step> step : steps) {
+      for (Supplier<Stylesheet> step : steps) {
         result = step.get().apply(result, to, changes);
       }
       return result;
@@ -59,9 +59,9 @@ public final class CibUpgrade {
     ImmutableList.Builder<Generation> generations = ImmutableList.builder();
     try (InputStream in = SchemaFiles.open(SchemaFiles.address("upgrade/steps.xml"))) {
       for (Element upgrade : Xml.parse(in, XmlLimits.MESSAGE).children("upgrade")) {
-        ImmutableList.Builder<Supplier<Step>> steps = ImmutableList.builder();
+        ImmutableList.Builder<Supplier<Stylesheet>> steps = ImmutableList.builder();
         for (Element step : upgrade.children("step")) {
-          steps.add(Suppliers.memoize(() -> Step.compile(step.attribute("file", ""))));
+          steps.add(Suppliers.memoize(() -> Stylesheet.compile(step.attribute("file", ""))));
         }
         generations.add(
             new Generation(
@@ -93,21 +93,21 @@ public final class CibUpgrade {
    */
   public Upgraded upgrade(byte[] document) throws UpgradeRefused, XmlException {
     Element cib = Xml.parse(document, XmlLimits.FILE);
-    return upgrade(cib, Step.read(document), GrammarName.newest());
+    return upgrade(cib, Stylesheet.read(document), GrammarName.newest());
   }
 
   /** Upgrades no further than to {@code newest}, which is the first grammar of its generation. */
   Upgraded upgradeTo(Element cib, GrammarName newest) throws UpgradeRefused {
-    return upgrade(cib, Step.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
+    return upgrade(cib, Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }
 
   /** Does the steps from generation {@code from} to {@code newest}, and judges nothing. */
   Element transform(Element cib, int from, GrammarName newest) {
-    XdmNode result = Step.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8));
+    XdmNode result = Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8));
     for (Generation generation : between(from, newest)) {
       result = generation.apply(result, _ -> {});
     }
-    return Step.write(result);
+    return Stylesheet.write(result);
   }
 
   private List<Generation> between(int from, GrammarName newest) {
@@ -131,7 +131,7 @@ public final class CibUpgrade {
     XdmNode result = document;
     for (Generation generation : between(from, newest)) {
       result = generation.apply(result, changes::add);
-      now = Step.write(result);
+      now = Stylesheet.write(result);
       refuse(
           CibSchemas.shared().judge(now),
           "the CIB can't be made valid by " + generation.to() + " without a person");

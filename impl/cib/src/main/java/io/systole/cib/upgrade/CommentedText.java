@@ -42,7 +42,7 @@ final class CommentedText {
     boolean hasText = has(element, XdmNodeKind.TEXT);
     if (hasText) {
       // White space beside text would become part of it.
-      line(depth, Xml.write(Step.write(element)));
+      line(depth, Xml.write(Stylesheet.write(element)));
     } else if (has(element, XdmNodeKind.ELEMENT) || has(element, XdmNodeKind.COMMENT)) {
       line(depth, empty.substring(0, empty.length() - EMPTY_END.length()) + ">");
       children(element, depth + 1);

@@ -137,7 +137,7 @@ public final class Values {
     return c >= '0' && c <= '9';
   }
 
-  /** A span of time in microseconds, as near as a long comes. */
+  /** A span of time in microseconds, clamped to the range of long. */
   private static OptionalLong micros(String text) {
     int start = afterSpace(text, 0);
     int end = afterNumber(text, start, MAX_SPAN_DIGITS);

@@ -57,7 +57,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private final NodeName self;
   private final ImmutableSet<String> shared;
   private final Duration patience;
-  private final ConcurrentSkipListMap<String, Membership> owners = new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<String, JoinedGroup> owners = new ConcurrentSkipListMap<>();
   private final ConcurrentLinkedQueue<Runnable> letters = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private final SendLimiter room = new SendLimiter();
@@ -69,7 +69,7 @@ public final class CorosyncEngine implements ClusterEngine {
    */
   private final Deque<Runnable> own = new ArrayDeque<>();
 
-  private final TreeMap<String, Membership> memberships = new TreeMap<>();
+  private final TreeMap<String, JoinedGroup> memberships = new TreeMap<>();
   private @Nullable Connection connection;
   private volatile Optional<QuorumHeard> quorum = Optional.empty();
   private volatile @Nullable Poll poll;
@@ -121,7 +121,7 @@ public final class CorosyncEngine implements ClusterEngine {
     for (Class<?> host :
         ImmutableList.of(
             CorosyncEngine.class,
-            Membership.class,
+            JoinedGroup.class,
             Cpg.class,
             Quorum.class,
             WordCallback.class,
@@ -164,7 +164,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   @Override
   public Group join(String group, EngineListener listener) throws EngineException {
-    Membership joining = new Membership(this, group, listener);
+    JoinedGroup joining = new JoinedGroup(this, group, listener);
     if (!running) {
       throw new EngineException(
           "the connection of node " + self + " to Corosync has ended; open a new one");
@@ -212,7 +212,7 @@ public final class CorosyncEngine implements ClusterEngine {
   @Override
   public void close() {
     running = false;
-    owners.values().forEach(Membership::mute);
+    owners.values().forEach(JoinedGroup::mute);
     room.open();
     wakeUp();
     if (!isLoop()) {
@@ -220,7 +220,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  void send(Membership membership, Element message) {
+  void send(JoinedGroup membership, Element message) {
     if (isLoop()) {
       room.enterAtOnce();
     } else {
@@ -232,7 +232,7 @@ public final class CorosyncEngine implements ClusterEngine {
     });
   }
 
-  void leave(Membership membership) {
+  void leave(JoinedGroup membership) {
     if (owners.remove(membership.group(), membership)) {
       post(() -> {
         memberships.remove(membership.group(), membership);
@@ -326,10 +326,10 @@ public final class CorosyncEngine implements ClusterEngine {
     running = false;
     room.open();
     opened.completeExceptionally(new EngineException(reason));
-    for (Membership membership : ImmutableList.copyOf(memberships.values())) {
+    for (JoinedGroup membership : ImmutableList.copyOf(memberships.values())) {
       membership.leave();
     }
-    for (Membership membership : ImmutableList.copyOf(owners.values())) {
+    for (JoinedGroup membership : ImmutableList.copyOf(owners.values())) {
       owners.remove(membership.group(), membership);
       membership.end(reason);
     }
@@ -350,7 +350,7 @@ public final class CorosyncEngine implements ClusterEngine {
       runLetters();
       passTime();
       int held = 0;
-      for (Membership membership : memberships.values()) {
+      for (JoinedGroup membership : memberships.values()) {
         membership.flush();
         held += membership.held();
       }
@@ -414,7 +414,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private void passTime() throws CorosyncException {
     long now = System.nanoTime();
-    for (Membership membership : ImmutableList.copyOf(memberships.values())) {
+    for (JoinedGroup membership : ImmutableList.copyOf(memberships.values())) {
       Optional<Long> wakeAt = membership.wakeAt();
       if (wakeAt.isPresent() && wakeAt.get() - now <= 0) {
         membership.timePassed(now);
@@ -424,7 +424,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private void await(Poll waiting) throws CorosyncException {
     // A membership without a connection has a negative descriptor, which is not waited for.
-    ImmutableList<Membership> all = ImmutableList.copyOf(memberships.values());
+    ImmutableList<JoinedGroup> all = ImmutableList.copyOf(memberships.values());
     int[] fds = new int[all.size() + 1];
     fds[0] = connection().quorum().fd();
     for (int i = 0; i < all.size(); i++) {
@@ -444,7 +444,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private int millisToWait() {
     long now = System.nanoTime();
     long least = Long.MAX_VALUE;
-    for (Membership membership : memberships.values()) {
+    for (JoinedGroup membership : memberships.values()) {
       if (membership.isHeldUp()) {
         least = Math.min(least, BUSY.toNanos());
       }
@@ -467,7 +467,7 @@ public final class CorosyncEngine implements ClusterEngine {
               new RingId(news.sequence(), nodes().name(news.creator())),
               new QuorumState(news.quorate(), connection().quorum().votesNeeded()));
       quorum = Optional.of(heard);
-      for (Membership membership : memberships.values()) {
+      for (JoinedGroup membership : memberships.values()) {
         membership.heard(heard);
       }
     }

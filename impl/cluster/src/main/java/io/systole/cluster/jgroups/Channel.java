@@ -33,7 +33,7 @@ final class Channel {
   private final ExtendedUUID address;
   private final Keys keys;
   private final JChannel channel;
-  private final Outbox outbox = new Outbox();
+  private final SendQueue outbox = new SendQueue();
   private final CountDownLatch entered = new CountDownLatch(1);
   private final Thread sender;
   private volatile String refusal = "no other node answers";
@@ -151,7 +151,7 @@ final class Channel {
   /** Sends to one node, or to all if {@code to} is null, without waiting for the network. */
   void send(@Nullable Address to, byte[] bytes) {
     if (!outbox.add(to, bytes)) {
-      listener.lost("more than " + Outbox.HARD_LIMIT + " messages wait for the network");
+      listener.lost("more than " + SendQueue.HARD_LIMIT + " messages wait for the network");
     }
   }
 
@@ -172,7 +172,7 @@ final class Channel {
   }
 
   private void send() {
-    for (Outbox.Letter letter = outbox.take(); letter != null; letter = outbox.take()) {
+    for (SendQueue.Letter letter = outbox.take(); letter != null; letter = outbox.take()) {
       try {
         channel.send(new BytesMessage(letter.to(), letter.bytes()));
       } catch (Exception e) {

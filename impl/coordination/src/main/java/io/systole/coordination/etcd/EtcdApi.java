@@ -100,7 +100,7 @@ public final class EtcdApi {
   }
 
   /** Begins a call, before its request is read. For the thread of the port. */
-  OpenCall open(EtcdMethod method, Caller caller, Connection connection, Outbox out)
+  OpenCall open(EtcdMethod method, Caller caller, Connection connection, CallAnswers out)
       throws StoreException {
     StoreCalls all =
         new StoreCalls(

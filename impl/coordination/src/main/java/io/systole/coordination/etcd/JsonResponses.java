@@ -24,7 +24,7 @@ import java.nio.charset.StandardCharsets;
  * port.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
-final class JsonResponses implements Outbox.Encoding {
+final class JsonResponses implements CallAnswers.Encoding {
   static final String TYPE = "application/json";
 
   private static final JsonFormat.Printer PRINTER =

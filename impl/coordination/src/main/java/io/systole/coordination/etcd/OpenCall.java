@@ -13,12 +13,12 @@ final class OpenCall {
 
   private final EtcdMethod method;
   private final Executor loop;
-  private final Outbox out;
+  private final CallAnswers out;
   private final Supplier<Conversation> start;
   private Optional<Conversation> conversation = Optional.empty();
 
   /** {@code start} runs on the server's thread, at the first request. */
-  OpenCall(EtcdMethod method, Executor loop, Outbox out, Supplier<Conversation> start) {
+  OpenCall(EtcdMethod method, Executor loop, CallAnswers out, Supplier<Conversation> start) {
     this.method = method;
     this.loop = loop;
     this.out = out;

@@ -33,12 +33,10 @@ final class ActionsBuilder {
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;
 
-  /**
-   * Clones that were looked for somewhere, with their instances, which go by number from then on.
-   */
+  /** The instances of each probed clone, sorted by number. */
   final Map<Resource, List<Resource>> byNumber = new LinkedHashMap<>();
 
-  /** Of each clone the nodes where it is not looked for, since it can only ever be elsewhere. */
+  /** The nodes on which each clone is not probed, because it can never run there. */
   final SetMultimap<Resource, Node> neverOn = LinkedHashMultimap.create();
 
   ActionsBuilder(ClusterState cluster, Preferences preferences, Assignment assignment) {

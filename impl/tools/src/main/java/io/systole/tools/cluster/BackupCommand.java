@@ -7,8 +7,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.backup.Backup;
 import io.systole.admin.backup.BackupArchive;
 import io.systole.admin.backup.StoreBackup;
-import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeFiles;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.store.SavedStore;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Example;
@@ -52,7 +52,7 @@ final class BackupCommand implements Command {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
-    Machine.Finder machines = Machine.from(context.configuration().node().value());
+    NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
     Optional<String> given = Optional.ofNullable(line.getOptionValue("store-snapshot"));
     if (given.isPresent() && line.hasOption("no-store")) {
       throw AdminException.usage("--no-store contradicts --store-snapshot", "Give one of them.");

@@ -4,8 +4,8 @@ import static io.systole.tools.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeAddition;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.nodes.Procedure;
 import io.systole.admin.nodes.Setup;
 import io.systole.tools.ChangeOutput;
@@ -52,7 +52,7 @@ final class NodeAddCommand implements Command {
             line.hasOption("standby"),
             line.hasOption("force"),
             ChangeOutput.limit(context, line));
-    Machine.Finder machines = Machine.from(context.configuration().node().value());
+    NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
     Procedure procedure = new NodeAddition(context, machines, request).plan();
     if (procedure.steps().isEmpty()) {
       context.terminal().line(place.node() + " is a node of the cluster already");

@@ -4,7 +4,7 @@ import static io.systole.tools.LongOptions.flag;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.nodes.NodeRemoval;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
@@ -41,7 +41,7 @@ final class NodeRemoveCommand implements Command {
     NodeRemoval.Request request =
         new NodeRemoval.Request(
             node, line.hasOption("skip-offline"), ChangeOutput.limit(context, line));
-    Machine.Finder machines = Machine.from(context.configuration().node().value());
+    NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
     Procedures.follow(new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
     Procedures.conclude(context.terminal(), line, node + " has left the cluster");
     return ExitCode.OK;

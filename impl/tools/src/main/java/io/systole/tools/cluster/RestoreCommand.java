@@ -5,7 +5,7 @@ import io.systole.admin.backup.Backup;
 import io.systole.admin.backup.BackupArchive;
 import io.systole.admin.backup.ConfigurationRestore;
 import io.systole.admin.backup.NodeRestore;
-import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.nodes.Procedure;
 import io.systole.admin.store.SavedStore;
 import io.systole.admin.store.StoreAdministration;
@@ -144,7 +144,7 @@ final class RestoreCommand implements Command {
             line.hasOption("force"),
             line.hasOption("skip-offline"),
             ChangeOutput.limit(context, line));
-    Procedure procedure = new NodeRestore(context, backup, Machine.from(self)).plan(request);
+    Procedure procedure = new NodeRestore(context, backup, NodeMachine.from(self)).plan(request);
     if (!Procedures.isDryRun(line)) {
       confirm(line, "Set up " + String.join(", ", backup.members()) + ", and start the services?");
     }

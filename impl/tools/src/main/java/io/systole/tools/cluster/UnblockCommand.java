@@ -2,7 +2,7 @@ package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeMachine;
 import io.systole.admin.nodes.Procedure;
 import io.systole.admin.nodes.Unblocking;
 import io.systole.tools.ChangeOutput;
@@ -44,7 +44,7 @@ final class UnblockCommand implements Command {
     context.requireOwnCluster();
     String self = context.configuration().node().value();
     Unblocking unblocking =
-        new Unblocking(context, Machine.from(self).of(self), ChangeOutput.limit(context, line));
+        new Unblocking(context, NodeMachine.from(self).of(self), ChangeOutput.limit(context, line));
     ImmutableList<String> absent = unblocking.absent();
     if (absent.isEmpty()) {
       context.terminal().line("All nodes run. Nothing was changed.");

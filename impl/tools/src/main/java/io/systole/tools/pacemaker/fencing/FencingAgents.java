@@ -12,7 +12,7 @@ import io.systole.agents.FenceDevice;
 import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.pacemaker.fencing.FencingOutput.Kind;
+import io.systole.tools.pacemaker.fencing.StonithResultWriter.Kind;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,15 +26,15 @@ final class FencingAgents {
 
   private final Context context;
   private final FenceAgents agents;
-  private final FencingOutput output;
+  private final StonithResultWriter output;
 
-  private FencingAgents(Context context, FenceAgents agents, FencingOutput output) {
+  private FencingAgents(Context context, FenceAgents agents, StonithResultWriter output) {
     this.context = context;
     this.agents = agents;
     this.output = output;
   }
 
-  static FencingAgents of(Context context, FencingOutput output) throws AdminException {
+  static FencingAgents of(Context context, StonithResultWriter output) throws AdminException {
     return new FencingAgents(context, new FenceAgents(context.agents()), output);
   }
 

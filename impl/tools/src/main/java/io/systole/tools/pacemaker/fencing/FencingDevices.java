@@ -10,7 +10,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.LocalNode;
-import io.systole.tools.pacemaker.fencing.FencingOutput.Kind;
+import io.systole.tools.pacemaker.fencing.StonithResultWriter.Kind;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Comparator;
@@ -33,10 +33,11 @@ final class FencingDevices {
 
   private final Context context;
   private final ClusterClient cluster;
-  private final FencingOutput output;
+  private final StonithResultWriter output;
   private final Duration timeout;
 
-  FencingDevices(Context context, FencingOutput output, Duration timeout) throws AdminException {
+  FencingDevices(Context context, StonithResultWriter output, Duration timeout)
+      throws AdminException {
     this.context = context;
     this.cluster = context.cluster();
     this.output = output;

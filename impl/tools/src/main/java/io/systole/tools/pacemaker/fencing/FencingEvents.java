@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.display.FenceEvent;
-import io.systole.tools.pacemaker.fencing.FencingOutput.Kind;
+import io.systole.tools.pacemaker.fencing.StonithResultWriter.Kind;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -27,14 +27,14 @@ final class FencingEvents {
   private static final DateTimeFormatter LONG_MOMENT =
       DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT);
 
-  private final FencingOutput output;
+  private final StonithResultWriter output;
   private final ImmutableList<Element> operations;
 
   /**
    * @param operations the fencer's {@code <fenced>} elements, oldest first
    * @param target the node that is asked about; {@code *} for all
    */
-  FencingEvents(FencingOutput output, List<Element> operations, String target) {
+  FencingEvents(StonithResultWriter output, List<Element> operations, String target) {
     this.output = output;
     this.operations =
         operations.stream()
@@ -94,7 +94,7 @@ final class FencingEvents {
   private void show(List<Element> shown) {
     if (output.xml()) {
       output.content(
-          FencingOutput.entries(HISTORY, shown.stream().map(FencingEvents::xml).toList()));
+          StonithResultWriter.entries(HISTORY, shown.stream().map(FencingEvents::xml).toList()));
     } else {
       shown.forEach(o -> output.terminal().line(text(o)));
       output.terminal().line(HISTORY.count(shown.size()));

@@ -117,13 +117,13 @@ public final class FencingTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    FencingOutput output =
-        new FencingOutput(
+    StonithResultWriter output =
+        new StonithResultWriter(
             context.terminal(), context.request(), OutputFormat.of(line) == OutputFormat.XML);
     return run(context, line, output);
   }
 
-  private ExitCode run(Context context, CommandLine line, FencingOutput output)
+  private ExitCode run(Context context, CommandLine line, StonithResultWriter output)
       throws AdminException {
     String what = PacemakerOptions.theOne(line, COMMANDS.toArray(String[]::new));
     switch (what) {
@@ -191,7 +191,7 @@ public final class FencingTool implements PacemakerCommand {
     return tag.isEmpty() ? name() : name() + "." + tag;
   }
 
-  private static void history(Context context, CommandLine line, FencingOutput output)
+  private static void history(Context context, CommandLine line, StonithResultWriter output)
       throws AdminException {
     String node = line.getOptionValue("history");
     if (line.hasOption("cleanup")) {
@@ -214,7 +214,7 @@ public final class FencingTool implements PacemakerCommand {
     }
   }
 
-  private static void last(Context context, CommandLine line, FencingOutput output)
+  private static void last(Context context, CommandLine line, StonithResultWriter output)
       throws AdminException {
     String given = line.getOptionValue("last");
     String node = given;
@@ -229,7 +229,7 @@ public final class FencingTool implements PacemakerCommand {
     new FencingEvents(output, context.cluster().fenceHistory().children(), node).showLastOff(node);
   }
 
-  private static ExitCode agents(Context context, CommandLine line, FencingOutput output)
+  private static ExitCode agents(Context context, CommandLine line, StonithResultWriter output)
       throws AdminException {
     FencingAgents agents = FencingAgents.of(context, output);
     if (line.hasOption("list-installed")) {
@@ -247,7 +247,7 @@ public final class FencingTool implements PacemakerCommand {
         line.hasOption("quiet"));
   }
 
-  private static void devices(Context context, CommandLine line, FencingOutput output)
+  private static void devices(Context context, CommandLine line, StonithResultWriter output)
       throws AdminException {
     FencingDevices devices =
         new FencingDevices(context, output, context.seconds(line, "timeout", DEFAULT_TIMEOUT));

@@ -84,7 +84,7 @@ final class FencingEventsTest {
     PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
     Terminal terminal = new Terminal(stream, stream, false);
     return new FencingEvents(
-        new FencingOutput(terminal, "stonith_admin", xml),
+        new StonithResultWriter(terminal, "stonith_admin", xml),
         List.of(REBOOT, FAILED, PENDING),
         target);
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Messages that wait to be sent. The engine's own thread never waits when it adds one, because
  * nothing is sent while that thread stands still. Other threads call {@link #awaitRoom} first.
  */
-final class Outbox {
+final class SendQueue {
 
   /** With more messages than this the node cannot follow its cluster. */
   static final int HARD_LIMIT = 50_000;

@@ -25,15 +25,15 @@ import java.util.Optional;
  *
  * <p>Source: votequorum(5), corosync.conf(5), corosync-qdevice(8).
  */
-record Membership(CorosyncText text) {
+record CorosyncNodes(CorosyncText text) {
 
   /** The limit of the transport knet. */
   private static final int MAX_NODE_ID = 65_535;
 
   private static final String VERSION = "totem.config_version";
 
-  static Membership of(byte[] file) throws AdminException {
-    return new Membership(CorosyncText.of(file));
+  static CorosyncNodes of(byte[] file) throws AdminException {
+    return new CorosyncNodes(CorosyncText.of(file));
   }
 
   Optional<CorosyncConf.Node> node(String name) throws AdminException {
@@ -53,7 +53,7 @@ record Membership(CorosyncText text) {
    *
    * @param highestId the highest id that the CIB has for another node
    */
-  Membership with(Setup.Place place, int highestId) throws AdminException {
+  CorosyncNodes with(Setup.Place place, int highestId) throws AdminException {
     Optional<CorosyncConf.Node> known = node(place.node().value());
     if (known.isPresent()) {
       if (!known.get().addresses().equals(place.addresses())
@@ -77,11 +77,11 @@ record Membership(CorosyncText text) {
           "the next nodeid would be above " + MAX_NODE_ID,
           "Add the node to corosync.conf with a free nodeid, and run this command again.");
     }
-    return new Membership(text.withNode(place, id)).withQuorum(1);
+    return new CorosyncNodes(text.withNode(place, id)).withQuorum(1);
   }
 
   /** The same without a node; unchanged if it lacks that node. */
-  Membership without(String name) throws AdminException {
+  CorosyncNodes without(String name) throws AdminException {
     Optional<CorosyncConf.Node> node = node(name);
     if (node.isEmpty()) {
       return this;
@@ -96,7 +96,7 @@ record Membership(CorosyncText text) {
             "Name another node there on all nodes, and restart one after another.");
       }
     }
-    return new Membership(text.withoutNode(node.get().id())).withQuorum(-votes(name));
+    return new CorosyncNodes(text.withoutNode(node.get().id())).withQuorum(-votes(name));
   }
 
   /** The votes of a node; 0 if there is no such node. */
@@ -146,7 +146,7 @@ record Membership(CorosyncText text) {
   }
 
   /** The values that differ in another file, as lines that begin with - and +. */
-  ImmutableList<String> difference(Membership other) {
+  ImmutableList<String> difference(CorosyncNodes other) {
     Map<String, String> before = text.conf().values();
     Map<String, String> after = other.text.conf().values();
     ImmutableList.Builder<String> lines = ImmutableList.builder();
@@ -160,7 +160,7 @@ record Membership(CorosyncText text) {
   }
 
   /** The first key in which two files differ, apart from their versions. */
-  Optional<String> firstDifference(Membership other) {
+  Optional<String> firstDifference(CorosyncNodes other) {
     var difference = Maps.difference(text.conf().values(), other.text.conf().values());
     return Sets.union(
             difference.entriesDiffering().keySet(),
@@ -204,7 +204,7 @@ record Membership(CorosyncText text) {
   }
 
   /** Adapts the keys that depend on the number of nodes, after a change by so many votes. */
-  private Membership withQuorum(int votes) throws AdminException {
+  private CorosyncNodes withQuorum(int votes) throws AdminException {
     CorosyncText next = text;
     int count = text.nodes().size();
     boolean breaksTies =
@@ -230,7 +230,7 @@ record Membership(CorosyncText text) {
     if (version.isPresent()) {
       next = next.withValue("totem", "config_version", version.map(v -> Long.toString(v + 1)));
     }
-    return new Membership(next);
+    return new CorosyncNodes(next);
   }
 
   private boolean splitsEvenly() {

@@ -17,7 +17,7 @@ import java.util.logging.Logger;
  * The answers of one call. It writes them as fast as the client reads, and charges them to the
  * connection until then. Apart from {@link Responses} it is for the thread of the port.
  */
-final class Outbox implements Responses {
+final class CallAnswers implements Responses {
   private static final int WINDOW_BYTES = 4 * MessagePart.BYTES;
 
   /** The charge for an element of a list that is not encoded yet. Its value is the store's. */
@@ -50,7 +50,7 @@ final class Outbox implements Responses {
 
   private record Queued(PeekingIterator<MessagePart> parts, long charge) {}
 
-  Outbox(Connection connection, Executor thread, Encoding encoding) {
+  CallAnswers(Connection connection, Executor thread, Encoding encoding) {
     this.connection = connection;
     this.thread = thread;
     this.encoding = encoding;
@@ -126,7 +126,7 @@ final class Outbox implements Responses {
         }
       });
     } catch (RejectedExecutionException e) {
-      Logger.getLogger(Outbox.class.getName()).log(Level.FINE, "the port is closed", e);
+      Logger.getLogger(CallAnswers.class.getName()).log(Level.FINE, "the port is closed", e);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * @param request the whole command line
  * @param xml whether a program reads the result
  */
-record FencingOutput(Terminal terminal, String request, boolean xml) {
+record StonithResultWriter(Terminal terminal, String request, boolean xml) {
 
   /** The labels of a list: its title, and the singular and plural for its entries. */
   record Kind(String title, String one, String many) {

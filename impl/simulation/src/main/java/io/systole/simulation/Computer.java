@@ -3,7 +3,7 @@ package io.systole.simulation;
 import io.systole.kernel.NodeName;
 
 /** A computer with a power supply: a cluster node or a remote node. */
-interface Machine {
+interface Computer {
 
   NodeName name();
 

@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process's membership of a group. All but what {@link ClusterEngine.Group} has is the loop's.
  */
-final class Membership implements ClusterEngine.Group {
+final class JoinedGroup implements ClusterEngine.Group {
 
-  private static final Logger LOG = Logger.getLogger(Membership.class.getName());
+  private static final Logger LOG = Logger.getLogger(JoinedGroup.class.getName());
 
   /** How long a former process of this node may take to be gone from the group. */
   private static final Duration PREDECESSOR = Duration.ofSeconds(5);
@@ -64,7 +64,7 @@ final class Membership implements ClusterEngine.Group {
   private long wakeAt = begun;
   private volatile boolean open = true;
 
-  Membership(CorosyncEngine engine, String group, EngineListener listener) {
+  JoinedGroup(CorosyncEngine engine, String group, EngineListener listener) {
     this.engine = engine;
     this.group = group;
     this.listener = listener;

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param root the folder that the machine's absolute paths begin in; empty for {@code /}
  */
-public record Machine(String name, Shell shell, String root) {
+public record NodeMachine(String name, Shell shell, String root) {
 
   /** Keys, certificates and settings are small. */
   public static final int MAX_FILE_BYTES = 4 << 20;
@@ -61,12 +61,12 @@ public record Machine(String name, Shell shell, String root) {
   /** Finds the machine of a node. */
   @FunctionalInterface
   public interface Finder {
-    Machine of(String node) throws AdminException;
+    NodeMachine of(String node) throws AdminException;
   }
 
   /** Reaches the node {@code self} directly, and all others by ssh. */
   public static Finder from(String self) {
-    return node -> new Machine(node, NodeShell.of(node, self, NodeShell.LONG), "");
+    return node -> new NodeMachine(node, NodeShell.of(node, self, NodeShell.LONG), "");
   }
 
   /** Fails unless the machine runs a script. */

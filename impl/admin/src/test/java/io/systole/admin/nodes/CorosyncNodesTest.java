@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class MembershipTest {
+final class CorosyncNodesTest {
 
   private static final String BY_HAND =
       """
@@ -44,10 +44,10 @@ final class MembershipTest {
 
   @Test
   void twoNodeFollowsTheNumberOfNodes() throws Exception {
-    Membership two = add(setUp("a=10.0.0.1"), "b=10.0.0.2");
+    CorosyncNodes two = add(setUp("a=10.0.0.1"), "b=10.0.0.2");
     assertEquals(text(setUp("a=10.0.0.1,b=10.0.0.2")), text(two));
     assertEquals(1, two.quorum());
-    Membership three = add(two, "c=10.0.0.3");
+    CorosyncNodes three = add(two, "c=10.0.0.3");
     assertEquals(text(setUp("a=10.0.0.1,b=10.0.0.2,c=10.0.0.3")), text(three));
     assertEquals(2, three.quorum());
     assertTrue(three.without("a").text().conf().twoNode());
@@ -56,7 +56,7 @@ final class MembershipTest {
 
   @Test
   void noIdIsUsedTwice() throws Exception {
-    Membership left = setUp("a=10.0.0.1,b=10.0.0.2,c=10.0.0.3").without("c").without("b");
+    CorosyncNodes left = setUp("a=10.0.0.1,b=10.0.0.2,c=10.0.0.3").without("c").without("b");
     assertEquals(4, add(left, "c=10.0.0.3").node("c").orElseThrow().id());
     assertEquals(1, text(left).lines().filter(line -> line.contains("Highest")).count());
     Setup.Place place = Setup.places("d=10.0.0.4").getFirst();
@@ -65,14 +65,14 @@ final class MembershipTest {
 
   @Test
   void aRepeatedChangeChangesNothing() throws Exception {
-    Membership three = add(byHand(""), "c=10.0.0.3");
+    CorosyncNodes three = add(byHand(""), "c=10.0.0.3");
     assertEquals(text(three), text(add(three, "c=10.0.0.3")));
     assertEquals(text(three.without("b")), text(three.without("b").without("b")));
   }
 
   @Test
   void otherLinesKeepTheirBytesAndCountersFollow() throws Exception {
-    Membership two = byHand("\texpected_votes: 2\n\ttwo_node: 1\n");
+    CorosyncNodes two = byHand("\texpected_votes: 2\n\ttwo_node: 1\n");
     String expected =
         BY_HAND
             .formatted("\texpected_votes: 3\n")
@@ -86,13 +86,13 @@ final class MembershipTest {
   @Test
   void aNewNodeHasTheLinkNumbersOfTheOthers() throws Exception {
     String file = BY_HAND.formatted("").replace("ring0_addr", "ring3_addr");
-    Membership two = Membership.of(file.getBytes(StandardCharsets.ISO_8859_1));
+    CorosyncNodes two = CorosyncNodes.of(file.getBytes(StandardCharsets.ISO_8859_1));
     assertTrue(text(add(two, "c=10.0.0.3")).contains("ring3_addr: 10.0.0.3"));
   }
 
   @Test
   void aDeviceThatSplitsEvenlyKeepsOneVote() throws Exception {
-    Membership three = add(byHand(device("", "ffsplit")), "c=10.0.0.3");
+    CorosyncNodes three = add(byHand(device("", "ffsplit")), "c=10.0.0.3");
     assertEquals(1, three.deviceVotes());
     assertEquals(3, three.quorum());
     assertTrue(three.warnings().getFirst().contains("even number"));
@@ -102,15 +102,15 @@ final class MembershipTest {
 
   @Test
   void aDeviceForTheLastNodeHasTheVotesOfAllOthers() throws Exception {
-    Membership two = byHand("expected_votes: 3\n" + device("votes: 1\n", "lms"));
-    Membership three = add(two, "c=10.0.0.3");
+    CorosyncNodes two = byHand("expected_votes: 3\n" + device("votes: 1\n", "lms"));
+    CorosyncNodes three = add(two, "c=10.0.0.3");
     assertEquals(2, three.deviceVotes());
     assertEquals(Optional.of("5"), three.text().value("quorum.expected_votes"));
   }
 
   @Test
   void theNodeThatBreaksTiesStays() throws Exception {
-    Membership two = byHand("auto_tie_breaker: 1\nauto_tie_breaker_node: 2\n");
+    CorosyncNodes two = byHand("auto_tie_breaker: 1\nauto_tie_breaker_node: 2\n");
     assertEquals(Kind.UNSAFE, assertThrows(AdminException.class, () -> two.without("b")).kind());
     assertEquals(
         Optional.empty(), add(two, "c=10.0.0.3").without("a").text().value("quorum.two_node"));
@@ -131,7 +131,7 @@ final class MembershipTest {
 
   @Test
   void differencesAreNamed() throws Exception {
-    Membership two = byHand("two_node: 1\n");
+    CorosyncNodes two = byHand("two_node: 1\n");
     assertEquals(
         List.of(
             "+ nodelist.node3.name: c",
@@ -171,8 +171,8 @@ final class MembershipTest {
           """)
   void aValueFollowsAChange(String quorum, String change, String key, String value)
       throws Exception {
-    Membership before = byHand(quorum.replace(';', '\n') + "\n");
-    Membership after = change.contains("=") ? add(before, change) : before.without(change);
+    CorosyncNodes before = byHand(quorum.replace(';', '\n') + "\n");
+    CorosyncNodes after = change.contains("=") ? add(before, change) : before.without(change);
     assertEquals(value, after.text().value(key).orElse(""));
   }
 
@@ -183,28 +183,28 @@ final class MembershipTest {
     "auto_tie_breaker: 0, true"
   })
   void twoNodeYieldsToOtherWaysToBreakATie(String option, boolean twoNode) throws Exception {
-    Membership two = add(byHand(option + "\n"), "c=10.0.0.3").without("c");
+    CorosyncNodes two = add(byHand(option + "\n"), "c=10.0.0.3").without("c");
     assertEquals(twoNode, two.text().conf().twoNode());
     assertEquals(twoNode, two.warnings().toString().contains("fence each other"));
   }
 
   @Test
   void aVersionOfZeroIsNoCounter() throws Exception {
-    Membership two = of(text(byHand("")).replace("version: 7", "version: 0"));
+    CorosyncNodes two = of(text(byHand("")).replace("version: 7", "version: 0"));
     assertEquals(Optional.of("0"), two.without("a").text().value("totem.config_version"));
     assertEquals(Optional.empty(), two.firstDifference(byHand("")));
   }
 
   @Test
   void aNodeHasItsOwnVotes() throws Exception {
-    Membership two = of(text(byHand("")).replace("name: a", "name: a\nquorum_votes: 3"));
+    CorosyncNodes two = of(text(byHand("")).replace("name: a", "name: a\nquorum_votes: 3"));
     assertEquals(
         List.of(3, 1, 0, 3), List.of(two.votes("a"), two.votes("b"), two.votes("c"), two.quorum()));
   }
 
   @Test
   void eachLinkHasItsOwnVersionOfIp() throws Exception {
-    Membership one = setUp("a=10.0.0.1+fd00::1");
+    CorosyncNodes one = setUp("a=10.0.0.1+fd00::1");
     assertEquals(
         text(setUp("a=10.0.0.1+fd00::1,b=10.0.0.2+fd00::2")), text(add(one, "b=10.0.0.2+fd00::2")));
     assertThrows(AdminException.class, () -> add(one, "b=10.0.0.2+10.1.0.2"));
@@ -239,7 +239,8 @@ final class MembershipTest {
   void aKeyIsWrittenInItsPlace(String before, String after) throws Exception {
     CorosyncText text = of(before.replace(';', '\n')).text();
     assertEquals(
-        after.replace(';', '\n'), text(new Membership(text.withValue("q", "k", Optional.of("2")))));
+        after.replace(';', '\n'),
+        text(new CorosyncNodes(text.withValue("q", "k", Optional.of("2")))));
   }
 
   @Test
@@ -248,28 +249,28 @@ final class MembershipTest {
     FolderCluster.refused("no section nodelist.node", () -> add(of(""), "a=10.0.0.1"));
   }
 
-  private static Membership of(String text) throws AdminException {
-    return Membership.of(text.getBytes(ISO_8859_1));
+  private static CorosyncNodes of(String text) throws AdminException {
+    return CorosyncNodes.of(text.getBytes(ISO_8859_1));
   }
 
   private static String device(String votes, String algorithm) {
     return "device {\nmodel: net\n" + votes + "net {\nalgorithm: " + algorithm + "\n}\n}\n";
   }
 
-  private static Membership byHand(String quorum) throws AdminException {
+  private static CorosyncNodes byHand(String quorum) throws AdminException {
     return of(BY_HAND.formatted(quorum));
   }
 
-  private static Membership setUp(String nodes) throws AdminException {
+  private static CorosyncNodes setUp(String nodes) throws AdminException {
     Setup setup = new Setup("shop", new NodeName("a"), Setup.places(nodes), 1000);
-    return Membership.of(setup.corosyncConf().getBytes(ISO_8859_1));
+    return CorosyncNodes.of(setup.corosyncConf().getBytes(ISO_8859_1));
   }
 
-  private static Membership add(Membership membership, String place) throws AdminException {
+  private static CorosyncNodes add(CorosyncNodes membership, String place) throws AdminException {
     return membership.with(Setup.places(place).getFirst(), 0);
   }
 
-  private static String text(Membership membership) {
+  private static String text(CorosyncNodes membership) {
     return new String(membership.text().bytes(), ISO_8859_1);
   }
 }

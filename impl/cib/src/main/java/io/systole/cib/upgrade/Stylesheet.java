@@ -29,7 +29,7 @@ import net.sf.saxon.s9api.XsltExecutable;
 import net.sf.saxon.trans.XPathException;
 
 /** One stylesheet, compiled; safe to use from any thread. */
-final class Step {
+final class Stylesheet {
 
   private static final Processor PROCESSOR = new Processor(false);
 
@@ -39,7 +39,7 @@ final class Step {
   private final String file;
   private final XsltExecutable stylesheet;
 
-  private Step(String file, XsltExecutable stylesheet) {
+  private Stylesheet(String file, XsltExecutable stylesheet) {
     this.file = file;
     this.stylesheet = stylesheet;
   }
@@ -49,11 +49,11 @@ final class Step {
    *
    * @throws IllegalStateException if its file is not there or is wrong: a defect of this build
    */
-  static Step compile(String file) {
+  static Stylesheet compile(String file) {
     XsltCompiler compiler = PROCESSOR.newXsltCompiler();
     compiler.setResourceResolver(request -> source(request.uri));
     try {
-      return new Step(file, compiler.compile(source(SchemaFiles.address("upgrade/" + file))));
+      return new Stylesheet(file, compiler.compile(source(SchemaFiles.address("upgrade/" + file))));
     } catch (SaxonApiException | XPathException e) {
       throw new IllegalStateException("the step " + file + " of the upgrade is wrong", e);
     }
