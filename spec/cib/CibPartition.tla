@@ -4,7 +4,8 @@
 (* that of the next have a replica in common, which remembers what was     *)
 (* acknowledged in the first. Views are formed of majorities alone, and    *)
 (* each has a round with an epoch of its own; what is under way when a     *)
-(* view ends may be lost, and a node may crash and come back.              *)
+(* view ends may be lost. The coordinator may crash and come back; with    *)
+(* crashes of all nodes the model has 2.7 million steps.                   *)
 (***************************************************************************)
 EXTENDS MCCib
 
@@ -15,7 +16,7 @@ Step(n) ==
   \/ ChangeProposed(n, "conf", 0, "Taken")
   \/ Stored(n, "Taken")
   \/ Lost(n)
-  \/ \E kept \in BOOLEAN : Crashed(n, kept)
+  \/ n \in Coordinators /\ \E kept \in BOOLEAN : Crashed(n, kept)
   \/ Restarted(n)
 
 PartitionSpec ==

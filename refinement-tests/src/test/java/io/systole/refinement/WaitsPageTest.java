@@ -72,7 +72,7 @@ class WaitsPageTest {
       AgentDescriptions.FRESH CibRole.REJOIN CorosyncEngine.BUSY CorosyncEngine.RETRY
       DeviceParameters.LONGEST EpochGroup.RETRY FencerMessages.LONGEST_TIMEOUT
       LoginRules.FIRST_DELAY LoginRules.FORGOTTEN LoginRules.LONGEST_DELAY Logins.TOKEN_LIFE
-      LoopWatchdog.LIMIT Membership.RETRY Memberships.KEPT MessagingClient.RETRY
+      LoopWatchdog.LIMIT JoinedGroup.RETRY Memberships.KEPT MessagingClient.RETRY
       NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL CurrentConfiguration.INTERVAL
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS

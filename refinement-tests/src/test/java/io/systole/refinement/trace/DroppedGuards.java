@@ -102,10 +102,15 @@ final class DroppedGuards implements AutoCloseable {
   private void writeRoot() throws IOException {
     Path root = Specs.FOLDER.resolve("traces");
     Files.copy(root.resolve("Traces.cfg"), folder.resolve("Traces.cfg"));
+    String text = Files.readString(root.resolve("Traces.tla"));
+    for (Protocol protocol : Protocol.values()) {
+      if (!Protocol.IN_SUITE.contains(protocol)) {
+        text = text.replaceAll("(?m)^.*\\b" + protocol.machine() + "(Node|Step)\\b.*$", "");
+      }
+    }
     Files.writeString(
         folder.resolve("Traces.tla"),
-        Files.readString(root.resolve("Traces.tla"))
-            .replaceAll("(?m)^(\\w+)\\((.*)\\) == INSTANCE", "$1(dropped, $2) == INSTANCE")
+        text.replaceAll("(?m)^(\\w+)\\((.*)\\) == INSTANCE", "$1(dropped, $2) == INSTANCE")
             .replaceAll("(?m)^(\\w+) == INSTANCE", "$1(dropped) == INSTANCE")
             .replaceAll("(INSTANCE \\w+) WITH", "$1 WITH Dropped <- dropped,")
             .replaceAll("(?m)INSTANCE \\w+$", "$0 WITH Dropped <- dropped")

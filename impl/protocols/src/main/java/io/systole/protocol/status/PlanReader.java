@@ -104,11 +104,13 @@ public record PlanReader(StatusView view) {
     if (action.kind() == ActionKind.RESOURCE) {
       return new PlanTask.ForPlanner(operation(action));
     }
+    if (action.operation().equals(LedgerMarks.AWAIT)) {
+      return new PlanTask.ForPlanner(await(action));
+    }
     // The cluster's own actions are about the node, whoever could reach it.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
     return switch (action.operation()) {
-      case LedgerMarks.AWAIT -> new PlanTask.ForPlanner(await(action));
       case "stonith" ->
           new PlanTask.Fence(node, fencing(action), RemoteFencing.isEmpty(view, node));
       case "do_shutdown" -> new PlanTask.Shutdown(node);
