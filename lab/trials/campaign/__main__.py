@@ -52,7 +52,7 @@ class Campaign:
         self.client.end = True
         self.client.join()
         if self.options.traced:
-            guarantees.check_traces(self.nodes)
+            guarantees.check_traces()
 
     def inject(self) -> None:
         planned = draw_faults(self.options, self.kinds, self.number)

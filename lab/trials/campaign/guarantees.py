@@ -90,10 +90,9 @@ def histories_are_alike(nodes: Namespaces) -> bool:
     return len(histories) == 1
 
 
-def check_traces(nodes: Namespaces) -> None:
+def check_traces() -> None:
     """Checks the traces of all nodes as one, and against the specifications."""
-    folders = [f"{LAB}/nodes/{node}/var/lib/pacemaker/systole/trace" for node in nodes.names]
-    record = ["record", "-o", f"{WITNESS}/trace.ndjson", *folders]
+    record = ["record", "-o", f"{WITNESS}/trace.ndjson", f"{LAB}/stack/trace"]
     for words in (record, ["validate", "--spec", f"{WITNESS}/trace.ndjson"]):
         out = run(f"{LAB}/stack/systole/bin/systole", "trace", *words, timeout=1800)
         print(f"    {out.stdout.strip()}", flush=True)
