@@ -27,7 +27,7 @@ final class Repetitions {
   static final String DRAWN = "chosen by the seed";
 
   /** TLC needs about 20 s for so many steps. Only {@code ci/test all} repeats larger models. */
-  private static final long MOST_STEPS = 150_000;
+  private static final long MOST_STEPS = 160_000;
 
   private Repetitions() {}
 
