@@ -22,8 +22,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The values of a specification that has the same fields as the machine's records. A record of a
- * sealed interface also has the field {@code type}. Texts for people and XML are left out.
+ * Converts the records of a machine into TLA+ records with the same fields.
+ *
+ * <p>It adds the field {@code type} to each record of a sealed interface.
+ *
+ * <p>It omits XML and the fields {@code reason}, {@code remedy} and {@code label}.
  */
 public record RecordValues(Names names) {
 

@@ -96,7 +96,7 @@ final class VoteHandover {
     if (ledger.leaving()) {
       return;
     }
-    // A node of an older version would count the votes of all others where they no longer are.
+    // Votes move only if all nodes report their votes: an older version ignores a move.
     boolean allCount = ledger.known().entries().keySet().containsAll(rules.all());
     Optional<Votes> after =
         term(ledger, ordered.offer())

@@ -99,7 +99,7 @@ final class FencingResults {
       return;
     }
     record(draft, target, asOf.get(), fenced.remote());
-    // The DC's own request may take much longer, and is no longer needed.
+    // The target is off, so the DC does not wait for the answer to its own request.
     succeed(draft, target, task);
   }
 
