@@ -3,7 +3,6 @@ package io.systole.refinement;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
@@ -25,9 +24,8 @@ class TiesTest {
   private static final Pattern LEFT_OUT =
       Pattern.compile("package-info|.*(Event|Effect|Refusal|Invariants)");
 
-  /** Lower these when further classes are tied. New rules belong in a machine with a graph. */
-  private static final ImmutableMap<String, Integer> MOST_UNTIED_OF_CONTROLLER =
-      ImmutableMap.of("none", 400, "xml", 3700);
+  /** Lower this when further classes are tied. New rules belong in a machine with a graph. */
+  private static final int MOST_UNTIED_LINES_OF_CONTROLLER = 400;
 
   private record Row(String part, String within, String tie, List<String> classes) {
 
@@ -56,10 +54,8 @@ class TiesTest {
     List<Source> sources = sources();
     Files.writeString(Path.of("target", "ties.md"), table(sources));
 
-    MOST_UNTIED_OF_CONTROLLER.forEach((kind, most) -> {
-      int lines = lines(sources, "controller", row -> row.tie().equals(kind));
-      assertTrue(lines <= most, () -> lines + " lines of the controller are of the kind " + kind);
-    });
+    int untied = lines(sources, "controller", row -> row.tie().equals("none"));
+    assertTrue(untied <= MOST_UNTIED_LINES_OF_CONTROLLER, () -> untied + " lines are not tied");
   }
 
   private static List<Row> rows() throws IOException {
@@ -111,11 +107,10 @@ class TiesTest {
 
   private static String table(List<Source> sources) {
     StringBuilder page =
-        new StringBuilder(
-            "| part | tied lines | none | xml | moves |\n| --- | --- | --- | --- | --- |\n");
+        new StringBuilder("| part | tied lines | none | moves |\n| --- | --- | --- | --- |\n");
     for (String part : sources.stream().map(source -> source.row().part()).distinct().toList()) {
       page.append("| " + part + " | " + lines(sources, part, Row::isTied));
-      Stream.of("none", "xml", "moves")
+      Stream.of("none", "moves")
           .forEach(
               kind -> page.append(" | " + lines(sources, part, row -> row.tie().equals(kind))));
       page.append(" |\n");

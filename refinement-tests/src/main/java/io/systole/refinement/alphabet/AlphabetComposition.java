@@ -6,7 +6,6 @@ import io.systole.conformance.binding.Names;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
@@ -45,10 +44,16 @@ public final class AlphabetComposition implements Composition<AlphabetCompositio
   /** A machine with its first state. */
   public record Subject<S, E, F>(Machine<S, E, F> machine, S initial, Class<E> events) {}
 
+  /** The operators of a model. */
+  @FunctionalInterface
+  public interface Operators {
+    Tla evaluate(String operator, Tla... arguments) throws TlcException;
+  }
+
   private record Move(Map<String, Tla> label, World next) {}
 
   /** Takes all steps at once, while TLC is open for questions about the bounds. */
-  public <S, E, F> AlphabetComposition(Subject<S, E, F> subject, TlcSpec.Evaluator spec)
+  public <S, E, F> AlphabetComposition(Subject<S, E, F> subject, Operators spec)
       throws TlcException {
     Map<Tla.Function, E> alphabet = new LinkedHashMap<>();
     for (Tla event : ((Tla.Elements) spec.evaluate("Events")).elements()) {

@@ -29,11 +29,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes a machine's records from a specification's values: the reverse of {@link RecordValues}. */
-record RecordReader(Names names) {
+public record RecordReader(Names names) {
 
   private static final TransitionKey KEY = key(1);
 
-  <T> T read(Tla value, Class<T> type) {
+  public <T> T read(Tla value, Class<T> type) {
     return type.cast(read(value, (Type) type));
   }
 
@@ -126,7 +126,7 @@ record RecordReader(Names names) {
   }
 
   /** The records of a sealed interface, at any depth. */
-  static Stream<Class<?>> variants(Class<?> type) {
+  public static Stream<Class<?>> variants(Class<?> type) {
     return type.isRecord()
         ? Stream.of(type)
         : Stream.of(type.getPermittedSubclasses()).flatMap(RecordReader::variants);

@@ -2,13 +2,9 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.alphabet.AlphabetComposition;
 import io.systole.refinement.alphabet.AlphabetComposition.Subject;
 import io.systole.refinement.graph.Bounds;
-import io.systole.refinement.manifest.Manifest;
-import io.systole.refinement.manifest.ModelRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -23,19 +19,15 @@ public final class AlphabetCheck {
   /** The tests of {@link GraphCheck}, and one that each kind of event and effect occurs. */
   public static Stream<DynamicTest> sameGraphs(
       String protocol, Function<Bounds, Subject<?, ?, ?>> code, Class<?>... kinds) {
-    Manifest manifest = Specs.manifest(protocol);
     List<AlphabetComposition> models = new ArrayList<>();
     Stream<DynamicTest> graphs =
         GraphCheck.sameGraphs(
             protocol,
             (model, bounds) -> {
-              try (TlcSpec.Evaluator spec =
-                  ModelRun.spec(manifest, manifest.model(model)).evaluator()) {
-                models.add(new AlphabetComposition(code.apply(bounds), spec));
-                return models.getLast();
-              } catch (TlcException e) {
-                throw new AssertionError("could not read the alphabet of " + model, e);
-              }
+              models.add(
+                  SpecValues.read(
+                      protocol, model, spec -> new AlphabetComposition(code.apply(bounds), spec)));
+              return models.getLast();
             });
     DynamicTest used =
         DynamicTest.dynamicTest(
@@ -45,6 +37,8 @@ public final class AlphabetCheck {
                 assertEquals(List.of(), AlphabetComposition.unused(sealed, models));
               }
             });
-    return Specs.wantsAll() ? Stream.concat(graphs, Stream.of(used)) : graphs;
+    return Specs.wantsAll() && GraphCheck.KEPT.isEmpty()
+        ? Stream.concat(graphs, Stream.of(used))
+        : graphs;
   }
 }

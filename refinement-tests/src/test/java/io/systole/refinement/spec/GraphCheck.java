@@ -97,7 +97,8 @@ public final class GraphCheck implements Check.Graphs {
     Bounds bounds = new Bounds(Configuration.constants(config));
     StateGraph ours = Explorer.explore(code.apply(model, bounds));
     String ourDigest = GraphDigest.of(ours);
-    if (walks.containsKey(model) || !ourDigest.equals(digest)) {
+    // A test of changed code needs only the verdict, not the way to the difference.
+    if (walks.containsKey(model) || (!ourDigest.equals(digest) && KEPT.isEmpty())) {
       StateGraph spec = walk(check.model()).graph();
       walks.remove(model);
       assertEquals(

@@ -3,6 +3,7 @@ package io.systole.protocol.status;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
@@ -93,18 +94,23 @@ final class TransientAttributesWriter {
       Optional<Element> state,
       ImmutableSortedMap<String, String> wanted) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    TreeMap<String, String> missing = new TreeMap<>(wanted);
+    Set<String> right = new TreeSet<>();
+    Set<String> wrong = new TreeSet<>();
     for (Element set : sets(state)) {
       for (Element pair : set.children("nvpair")) {
         String name = UtilizationAttributes.inSet(set.name(), pair.attribute("name", ""));
-        String value = wanted.get(name);
-        if (value == null) {
+        if (pair.attribute("value", "").equals(wanted.get(name))) {
+          right.add(name);
+        } else if (wanted.containsKey(name) && pair.id().equals(pairId(id, name))) {
+          wrong.add(name);
+        } else {
+          // A pair that a command has written has another id, so no merge would replace it.
           edits.add(new CibEdit.Delete("status", Element.of("nvpair", "id", pair.id())));
-        } else if (value.equals(pair.attribute("value", ""))) {
-          missing.remove(name);
         }
       }
     }
+    Map<String, String> missing =
+        Maps.filterKeys(wanted, name -> wrong.contains(name) || !right.contains(name));
     if (!missing.isEmpty()) {
       edits.add(new CibEdit.Modify("status", state(id, node, missing), true));
     }
@@ -123,15 +129,18 @@ final class TransientAttributesWriter {
     values.forEach((attribute, value) -> {
       String setId = UtilizationAttributes.setId(id, attribute);
       String name = UtilizationAttributes.nameInSet(attribute);
-      String pairId = "status-" + id + "-" + inId(attribute);
       sets.computeIfAbsent(
               UtilizationAttributes.set(attribute),
               set -> Element.builder(set).attribute("id", setId))
-          .child(Element.of("nvpair", "id", pairId, "name", name, "value", value));
+          .child(Element.of("nvpair", "id", pairId(id, attribute), "name", name, "value", value));
     });
     Element.Builder all = Element.builder("transient_attributes").attribute("id", id);
     sets.values().forEach(set -> all.child(set.build()));
     return Element.of("node_state", "id", id, "uname", node.value()).plus(all.build());
+  }
+
+  private static String pairId(String id, String attribute) {
+    return "status-" + id + "-" + inId(attribute);
   }
 
   /** The name with all that may not stand in an id as hexadecimal digits between points. */

@@ -1,0 +1,103 @@
+package io.systole.refinement.status;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The events of {@code StatusNode.tla} that have other fields than the code's. */
+public sealed interface SpecEvent {
+
+  record CibChanged(SpecCib cib, long at) implements SpecEvent {}
+
+  record ChangesHeld(Optional<SpecCib> held) implements SpecEvent {}
+
+  record PlanStarted(int batch, int migrations, long at) implements SpecEvent {}
+
+  record ResultSeen(NodeName node, String resource) implements SpecEvent {}
+
+  /** The CIB with all proposed edits arrives. */
+  record EditsMade() implements SpecEvent {}
+
+  record ScopeChanged(SpecScope scope) implements SpecEvent {}
+
+  /** A change of a history. */
+  sealed interface Write extends SpecEvent {}
+
+  record WritePending(SpecAction action) implements Write {}
+
+  record RemovePending(TransitionKey key) implements Write {}
+
+  record WriteResult(
+      TransitionKey key,
+      NodeName node,
+      String resource,
+      SpecCib.Resource result,
+      Optional<SpecAction> order,
+      boolean shown,
+      boolean gathered)
+      implements Write {}
+
+  record WriteNotification(TransitionKey key, String resource) implements Write {}
+
+  record WriteRefusal(SpecAction action) implements Write {}
+
+  record RemoveMonitor(SpecAction action) implements Write {}
+
+  record RemoveResource(Optional<SpecAction> order, String resource) implements Write {}
+
+  record WriteHistory(Told told, boolean forRound, ImmutableSortedSet<TransitionKey> keys)
+      implements Write {}
+
+  /** A call of a reader. */
+  sealed interface Question extends SpecEvent {}
+
+  record NodeAsked(NodeName node) implements Question {}
+
+  record QuestionAsked() implements Question {}
+
+  record LimitsAsked() implements Question {}
+
+  record EvidenceAsked(Intent intent) implements Question {}
+
+  record AbsenteesAsked() implements Question {}
+
+  record PlanArrived(Map<String, String> attributes, long at) implements Question {}
+
+  record ActionAsked(TransitionKey key) implements Question {}
+
+  /** It concerns the first action of the plan. */
+  record TaskAsked() implements Question {}
+
+  record OrderArrived(SpecAction action) implements Question {}
+
+  record OrderRecorded(Intent intent) implements Question {}
+
+  record Executed(TransitionKey key, NodeName node, String resource, SpecCib.Resource result)
+      implements Question {}
+
+  record HistoryTold(Told told, List<SpecAction> outstanding) implements Question {}
+
+  /** An executor's whole history. */
+  record Told(Map<String, SpecCib.Resource> resources, Optional<OfRemote> remote) {
+
+    Element element() {
+      Element own = CibWriter.history("lrm_resources", SpecCib.SELF, resources);
+      return remote.map(OfRemote::element).map(own::plus).orElse(own);
+    }
+  }
+
+  /** The history of the remote node in that of its host. */
+  record OfRemote(boolean connected, Map<String, SpecCib.Resource> resources) {
+
+    Element element() {
+      return CibWriter.history("remote-node", SpecCib.REMOTE, resources)
+          .with("id", SpecCib.REMOTE.value())
+          .with("connected", Boolean.toString(connected));
+    }
+  }
+}

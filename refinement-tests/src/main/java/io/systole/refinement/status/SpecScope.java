@@ -1,0 +1,240 @@
+package io.systole.refinement.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import io.systole.cib.graph.GraphException;
+import io.systole.cib.graph.GraphReader;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.join.JoinRound;
+import io.systole.protocol.join.JoinStage;
+import io.systole.protocol.join.JoinState;
+import io.systole.protocol.join.MemberPhase;
+import io.systole.protocol.leadership.LeadershipState;
+import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.nodes.Admission;
+import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.NodeTracker;
+import io.systole.protocol.nodes.NodesState;
+import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.ParticipationState;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.planning.PlanLinks;
+import io.systole.protocol.planning.PlanStage;
+import io.systole.protocol.planning.PlannerState;
+import io.systole.protocol.status.NodePlaces;
+import io.systole.protocol.status.NodeSettings;
+import io.systole.protocol.status.ProposalQueue;
+import io.systole.protocol.status.Scope;
+import io.systole.protocol.transition.ActionStatus;
+import io.systole.protocol.transition.TransitionRun;
+import io.systole.protocol.transition.TransitionState;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/** The facts of the other machines, as {@code StatusScope.tla} has them. */
+public record SpecScope(
+    ImmutableSortedMap<NodeName, String> engine,
+    Map<String, String> facts,
+    int watchdog,
+    Duration resetMillis,
+    String uuid,
+    int ownLimit,
+    long seen,
+    Optional<View> view,
+    boolean confirmed,
+    boolean leading,
+    Optional<Dc> office,
+    ImmutableSortedSet<NodeName> awaited,
+    ImmutableSortedSet<NodeName> givenUp,
+    ImmutableSortedSet<NodeName> fenced,
+    ImmutableSortedSet<NodeName> barred,
+    ImmutableSortedSet<Service> daemons,
+    boolean overdue,
+    boolean quorateOnce,
+    boolean obstacle,
+    boolean settled,
+    List<Waiting> queue,
+    ImmutableList<Intent> ledger,
+    long transition,
+    Optional<Plan> plan,
+    Map<TransitionKey, Integer> links) {
+
+  static final FencingTask REBOOT =
+      new FencingTask(1, 1, "reboot", Duration.ZERO, Duration.ZERO, ImmutableSortedMap.of());
+
+  /** The round of a DC. */
+  public record Dc(
+      boolean quorate,
+      ImmutableSortedSet<NodeName> members,
+      ImmutableSortedSet<NodeName> fenced,
+      ImmutableSortedSet<NodeName> fencing,
+      boolean held) {}
+
+  /** A batch in the queue of proposals. */
+  public record Waiting(ProposalQueue.Purpose purpose, String subject, long round) {}
+
+  /** A plan whose actions have all begun. */
+  public record Plan(List<SpecAction> actions, Map<String, String> attributes) {
+
+    Element element() {
+      Element.Builder graph = Element.builder("transition_graph").attributes(attributes);
+      for (SpecAction action : actions) {
+        graph.child(
+            Element.of("synapse", "id", Integer.toString(action.id()))
+                .plus(Element.of("action_set").plus(action.element())));
+      }
+      return graph.build();
+    }
+
+    TransitionRun run() {
+      SortedMap<Integer, ActionStatus> status = new TreeMap<>();
+      actions.forEach(action -> status.put(action.id(), action.status()));
+      try {
+        return TransitionRun.at(GraphReader.read(element()), status, Optional.empty());
+      } catch (GraphException e) {
+        throw new IllegalArgumentException(this + " is no plan", e);
+      }
+    }
+  }
+
+  Scope real() {
+    Epoch epoch = new Epoch(seen, SpecCib.SELF);
+    return new Scope(
+        settings(),
+        join(epoch),
+        nodes(epoch),
+        participation(),
+        leadership(epoch),
+        planner(),
+        new TransitionState(transition, plan.map(Plan::run)),
+        new LedgerState(
+            true,
+            TreePMap.from(Maps.uniqueIndex(ledger, Intent::key)),
+            LedgerState.CLOSED.waiting(),
+            new LedgerState.Writes(ledger, false, ImmutableSet.of()),
+            Optional.empty()),
+        proposals());
+  }
+
+  private NodeSettings settings() {
+    Map<ClusterOption, String> own = new TreeMap<>();
+    for (ClusterOption option : ClusterOption.values()) {
+      Optional.ofNullable(facts.get(option.word())).ifPresent(value -> own.put(option, value));
+    }
+    return new NodeSettings(
+        SpecCib.SELF,
+        engine,
+        uuid,
+        Duration.ofSeconds(watchdog),
+        resetMillis,
+        ImmutableSortedMap.copyOf(own),
+        NodePlaces.of(ownLimit, 2));
+  }
+
+  private JoinState join(Epoch epoch) {
+    JoinRound round =
+        new JoinRound(
+            epoch,
+            JoinStage.COMPLETE,
+            ImmutableSortedMap.of(),
+            ImmutableSortedMap.of(),
+            Optional.empty());
+    return new JoinState(
+        epoch,
+        view,
+        Optional.empty(),
+        confirmed ? MemberPhase.CONFIRMED : MemberPhase.OFFERED,
+        Optional.of(epoch),
+        Optional.empty(),
+        Optional.of(round).filter(_ -> leading));
+  }
+
+  private NodesState nodes(Epoch epoch) {
+    NodeTracker tracker =
+        new NodeTracker(
+            0,
+            ImmutableSortedMap.of(),
+            ImmutableSortedMap.copyOf(Maps.toMap(fenced, _ -> seen)),
+            awaited,
+            givenUp,
+            ImmutableSortedMap.of(),
+            ImmutableSortedMap.of(),
+            new Admission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), barred));
+    Optional<Office> own =
+        office.map(dc ->
+            new Office(
+                epoch,
+                dc.quorate(),
+                dc.members(),
+                dc.fenced(),
+                ImmutableSortedMap.copyOf(Maps.toMap(dc.fencing(), _ -> REBOOT)),
+                dc.held()));
+    return new NodesState(tracker, own, NodesState.INITIAL.early());
+  }
+
+  private ParticipationState participation() {
+    ImmutableSortedSet<Service> late =
+        overdue ? ImmutableSortedSet.of(Service.EXECUTOR) : ImmutableSortedSet.of();
+    return new ParticipationState(
+        true,
+        new ParticipationState.Daemons(daemons, ImmutableSortedSet.of(), late),
+        false,
+        Optional.empty(),
+        false);
+  }
+
+  private LeadershipState leadership(Epoch epoch) {
+    Mandate mandate =
+        obstacle
+            ? Mandate.none(new Obstacle("why", "how", Obstacle.Awaits.NOTHING))
+            : Mandate.OF_QUORUM;
+    return new LeadershipState(
+        LeadershipState.NONE.part(),
+        Optional.of(new LeadershipState.Order(epoch, mandate)),
+        quorateOnce,
+        LeadershipState.NONE.ledger(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private PlannerState planner() {
+    return new PlannerState(
+        settled ? PlanStage.IDLE : PlanStage.SETTLING,
+        PlannerState.INITIAL.demand(),
+        0,
+        ImmutableSortedSet.of(),
+        new PlanLinks(TreePMap.from(links), TreePSet.from(links.values()), TreePSet.empty()));
+  }
+
+  private ProposalQueue proposals() {
+    ImmutableList<ProposalQueue.Batch> waiting =
+        queue.stream()
+            .map(one ->
+                new ProposalQueue.Batch(
+                    one.purpose(),
+                    new Epoch(one.round(), SpecCib.SELF),
+                    one.subject(),
+                    ImmutableList.of()))
+            .collect(toImmutableList());
+    return new ProposalQueue(0, Optional.empty(), waiting, false, ProposalQueue.NONE.reached());
+  }
+}
