@@ -32,7 +32,7 @@ public final class Action {
   int neededBefore;
   int priority;
   Resource.Requires needs = Resource.Requires.NOTHING;
-  String reason = "";
+  ActionReason reason = ActionReason.Simple.NONE;
   String configuredTask = "";
   private ImmutableMap<String, String> meta = ImmutableMap.of();
 
@@ -182,8 +182,8 @@ public final class Action {
     return priority;
   }
 
-  /** Why it is done, in plain words, or the empty string. */
-  public String reason() {
+  /** Why it is done, as far as that is known before the actions are ordered. */
+  public ActionReason reason() {
     return reason;
   }
 

@@ -167,14 +167,14 @@ final class ActionsBuilder {
     } else if (!action.onCoordinator && node.pending()) {
       action.runnable = false;
     } else if (action.needs == Resource.Requires.NOTHING) {
-      action.reason = "";
+      action.reason = ActionReason.Simple.NONE;
       // An action on a guest node is runnable only if the guest can be fenced.
       action.runnable = !node.isGuest() || cluster.canFence(node);
     } else {
       action.runnable = quorumAllows(resource);
       if (!action.runnable) {
         boolean frozen = cluster.noQuorumPolicy() == Options.NoQuorumPolicy.FREEZE;
-        action.reason = frozen ? "quorum freeze" : "no quorum";
+        action.reason = frozen ? ActionReason.Simple.QUORUM_FREEZE : ActionReason.Simple.NO_QUORUM;
       }
     }
   }

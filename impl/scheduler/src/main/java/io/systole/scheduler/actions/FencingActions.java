@@ -101,7 +101,7 @@ final class FencingActions {
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
-    fencing.reason = reason == null ? "node is unclean" : reason.text();
+    fencing.reason = new ActionReason.Described(reason == null ? "node is unclean" : reason.text());
     addDelay(node, fencing);
     orders.add(node, fencing);
     return fencing;

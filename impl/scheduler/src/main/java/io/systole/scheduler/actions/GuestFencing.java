@@ -28,7 +28,7 @@ final class GuestFencing {
     boolean returns = container != null && actions.table.first(container, "start", 0, null) != null;
     Action fencing = new Unfencing(actions).fence(guest, returns ? "reboot" : "off");
     fencing.optional = false;
-    fencing.reason = "guest is unclean";
+    fencing.reason = new ActionReason.Described("guest is unclean");
     fencing.pseudo = true;
     fencing.runnable = true;
     Action stop = container == null ? null : actions.table.first(container, "stop", 0, null);

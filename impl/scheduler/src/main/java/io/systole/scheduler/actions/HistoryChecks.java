@@ -134,7 +134,7 @@ final class HistoryChecks {
   private void clearFailCount(Resource resource, Node node, String reason) {
     Action clear = actions.action(resource, "clear_failcount", node, false);
     clear.addMeta("op_no_wait", "true");
-    clear.reason = reason;
+    clear.reason = new ActionReason.Described(reason);
   }
 
   private void check(Resource resource, Node node, ResourceStatus.History history) {
@@ -220,7 +220,8 @@ final class HistoryChecks {
         reload(resource, node);
       }
       case RESTART -> {
-        actions.action(name(resource, entry), null, false).reason = "resource definition change";
+        actions.action(name(resource, entry), null, false).reason =
+            ActionReason.Simple.DEFINITION_CHANGED;
         unfencing.deviceChanged(resource, node, Unfencing.PARAMETERS_CHANGED);
       }
     }
@@ -246,7 +247,7 @@ final class HistoryChecks {
       return;
     }
     Action reload = actions.action(resource, "reload-agent", node, false);
-    reload.reason = "resource definition change";
+    reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
     for (String task : new String[] {"stop_0", "demote_0"}) {
       actions.order(
           Order.End.only(reload), Order.End.of(resource, task), ORDERED, THEN_CANCELS_FIRST);

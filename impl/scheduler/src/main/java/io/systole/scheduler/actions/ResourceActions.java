@@ -333,11 +333,11 @@ final class ResourceActions {
     }
   }
 
-  private static String whyStop(Way way) {
+  private static ActionReason whyStop(Way way) {
     if (way.next == null) {
-      return "node availability";
+      return ActionReason.Simple.NO_NODE;
     }
-    return way.spares ? "being multiply active" : "";
+    return way.spares ? ActionReason.Simple.MULTIPLY_ACTIVE : ActionReason.Simple.NONE;
   }
 
   private void promote(Resource resource, Way way, boolean optional) {

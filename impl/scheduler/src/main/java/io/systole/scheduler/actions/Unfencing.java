@@ -96,7 +96,9 @@ final class Unfencing {
   private void require(Action unfence, Node node, String reason) {
     if (actions.cluster.canFence(node)) {
       unfence.optional = false;
-      unfence.reason = unfence.reason.isEmpty() ? reason : unfence.reason;
+      if (unfence.reason == ActionReason.Simple.NONE) {
+        unfence.reason = new ActionReason.Described(reason);
+      }
     }
   }
 

@@ -1,7 +1,8 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.actions.ActionReason;
+import io.systole.scheduler.actions.ActionReason.Consequence;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,7 +12,7 @@ final class ActionReasons {
   private static final int[] EXPLAINED = {Flags.OPTIONAL, Flags.RUNNABLE, Flags.MIGRATABLE};
 
   private final Flags flags;
-  private final List<String> reasons = new ArrayList<>();
+  private final List<ActionReason> reasons = new ArrayList<>();
 
   ActionReasons(Flags flags) {
     this.flags = flags;
@@ -21,7 +22,7 @@ final class ActionReasons {
     reasons.add(action.reason());
   }
 
-  String of(Action action) {
+  ActionReason of(Action action) {
     return reasons.get(action.index());
   }
 
@@ -43,32 +44,30 @@ final class ActionReasons {
 
   private void note(Action action, int flag, Action cause) {
     // Every move is required, so "cannot migrate" is the more useful reason.
-    boolean tellsMore = flag == Flags.MIGRATABLE || reasons.get(action.index()).isEmpty();
+    boolean tellsMore = flag == Flags.MIGRATABLE || of(action) == ActionReason.Simple.NONE;
     // That a resource's own start asks for its stop is no news.
     boolean ownDoing = cause.resource() != null && cause.resource() == action.resource();
     if (tellsMore && !ownDoing) {
-      reasons.set(action.index(), words(flag, cause));
+      reasons.set(
+          action.index(),
+          new ActionReason.Ordered(consequence(flag), cause.resource(), cause.task()));
     }
   }
 
   /** Takes the possibility away for a reason that is no action; true if it was there. */
-  boolean block(Action action, String reason) {
+  boolean block(Action action, ActionReason reason) {
     boolean had = flags.clear(action, Flags.RUNNABLE);
-    if (had && reasons.get(action.index()).isEmpty()) {
+    if (had && of(action) == ActionReason.Simple.NONE) {
       reasons.set(action.index(), reason);
     }
     return had;
   }
 
-  private static String words(int flag, Action cause) {
-    String change =
-        switch (flag) {
-          case Flags.RUNNABLE -> "unrunnable";
-          case Flags.MIGRATABLE -> "unmigrateable";
-          default -> "required";
-        };
-    Resource resource = cause.resource();
-    String subject = resource == null ? "" : resource.id() + " ";
-    return change + " " + subject + cause.task();
+  private static Consequence consequence(int flag) {
+    return switch (flag) {
+      case Flags.RUNNABLE -> Consequence.UNRUNNABLE;
+      case Flags.MIGRATABLE -> Consequence.UNMIGRATABLE;
+      default -> Consequence.REQUIRED;
+    };
   }
 }

@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import io.systole.cib.values.Score;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -70,7 +71,7 @@ final class Blocking {
 
   private void block(Resource resource, String task, Resource primary) {
     for (Action action : graph.of(resource)) {
-      if (action.is(task) && graph.reasons.block(action, "colocation with " + primary.id())) {
+      if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
         // At once, so that what this withdraws from its parts is not blocked a second time.
         propagation.visit(action);

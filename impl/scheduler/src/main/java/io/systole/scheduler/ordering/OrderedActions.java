@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.state.Resource;
@@ -107,11 +108,8 @@ public final class OrderedActions {
     return graph.flags.has(action, Flags.SHOWN);
   }
 
-  /**
-   * Why it is needed or cannot be done, in Pacemaker's words (such as {@code required rsc1 start}),
-   * or the empty string.
-   */
-  public String reason(Action action) {
+  /** Why it is needed or cannot be done. */
+  public ActionReason reason(Action action) {
     return graph.reasons.of(action);
   }
 

@@ -2,6 +2,7 @@ package io.systole.scheduler.simulate;
 
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
@@ -47,7 +48,7 @@ public final class Changes {
       Resource connection = node.connection();
       Resource container = connection == null ? null : connection.container();
       String guest = node.isGuest() && container != null ? container.id() : "";
-      changes.add(new Change.OfNode(how, node.name(), guest, ordered.reason(action)));
+      changes.add(new Change.OfNode(how, node.name(), guest, ordered.reason(action).text()));
     }
   }
 
@@ -146,7 +147,7 @@ public final class Changes {
           add("Re-promote", current, next, promote, demote);
         }
       } else if (!ordered.runnable(start)) {
-        boolean told = stop != null && !ordered.reason(stop).isEmpty();
+        boolean told = stop != null && ordered.reason(stop) != ActionReason.Simple.NONE;
         add("Stop", current, null, stop, told ? stop : start);
       } else if (moving()) {
         add(status.failed() ? "Recover" : "Move", current, next, stop);
@@ -162,7 +163,7 @@ public final class Changes {
       if (stop != null && ends) {
         for (Node node : status.running()) {
           Action here = find("stop", node);
-          boolean silent = here == null || ordered.reason(here).isEmpty();
+          boolean silent = here == null || ordered.reason(here) == ActionReason.Simple.NONE;
           Action source = silent && start != null ? start : here;
           add("Stop", node, null, here, source);
         }
@@ -202,7 +203,7 @@ public final class Changes {
               to == null ? "" : to.name(),
               role,
               nextRole,
-              source == null ? "" : ordered.reason(source),
+              source == null ? "" : ordered.reason(source).text(),
               action == null || !ordered.runnable(action)));
     }
   }

@@ -1,40 +1,42 @@
 package io.systole.scheduler.why;
 
-import com.google.common.base.Splitter;
+import io.systole.scheduler.actions.ActionReason;
+import io.systole.scheduler.actions.ActionReason.Simple;
+import io.systole.scheduler.state.Resource;
 import java.util.List;
 
-/** Translates Pacemaker's short reasons into plain sentences. */
+/** Puts the reasons of actions into plain sentences. */
 final class ReasonText {
 
   private ReasonText() {}
 
   /** A reason of an action as a part of a sentence. */
-  static String plain(String reason) {
-    List<String> parts = Splitter.on(' ').splitToList(reason);
-    String about = parts.size() > 2 ? parts.get(1) : "";
-    String task = parts.getLast();
-    return switch (parts.getFirst()) {
-      case "required" -> about.isEmpty() ? reason : before(about, task);
-      case "unrunnable" -> (about.isEmpty() ? task : about) + " cannot be " + done(task);
-      case "unmigrateable" -> about + " cannot be moved without being " + done(task);
-      case "colocation" -> "it must be together with " + task + ", which cannot be started";
-      default -> known(reason);
+  static String plain(ActionReason reason) {
+    return switch (reason) {
+      case Simple.NO_NODE -> "no node can run it";
+      case Simple.NO_QUORUM ->
+          "this part of the cluster has no quorum, and no-quorum-policy forbids it";
+      case Simple.QUORUM_FREEZE ->
+          "this part of the cluster has no quorum, and no-quorum-policy freezes what is";
+      case Simple.DEFINITION_CHANGED -> "its parameters have changed since it was started";
+      case Simple.MULTIPLY_ACTIVE -> "it is active on more nodes than one";
+      case Simple.NONE -> "";
+      case ActionReason.Ordered ordered -> ordered(ordered);
+      case ActionReason.Colocated(Resource primary) ->
+          "it must be together with " + primary.id() + ", which cannot be started";
+      case ActionReason.Described(String text) -> text;
     };
   }
 
-  private static String before(String about, String task) {
-    return about + " is " + done(task) + ", and it depends on that";
-  }
-
-  private static String known(String reason) {
-    return switch (reason) {
-      case "node availability" -> "no node can run it";
-      case "no quorum" -> "this part of the cluster has no quorum, and no-quorum-policy forbids it";
-      case "quorum freeze" ->
-          "this part of the cluster has no quorum, and no-quorum-policy freezes what is";
-      case "resource definition change" -> "its parameters have changed since it was started";
-      case "being multiply active" -> "it is active on more nodes than one";
-      default -> reason;
+  private static String ordered(ActionReason.Ordered reason) {
+    Resource resource = reason.resource();
+    String about = resource == null ? reason.task() : resource.id();
+    String done = done(reason.task());
+    return switch (reason.consequence()) {
+      case REQUIRED ->
+          resource == null ? reason.text() : about + " is " + done + ", and it depends on that";
+      case UNRUNNABLE -> about + " cannot be " + done;
+      case UNMIGRATABLE -> about + " cannot be moved without being " + done;
     };
   }
 

@@ -3,6 +3,8 @@ package io.systole.scheduler.why;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.ActionReason;
+import io.systole.scheduler.actions.ActionReason.Simple;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -143,8 +145,8 @@ final class Verdict {
   private void actions() {
     for (String task : TASKS) {
       for (Action action : ordered.actions().table().of(resource, task, 0)) {
-        String reason = ordered.reason(action);
-        if (ordered.optional(action) || reason.isEmpty() || reason.equals("node availability")) {
+        ActionReason reason = ordered.reason(action);
+        if (ordered.optional(action) || reason == Simple.NONE || reason == Simple.NO_NODE) {
           continue;
         }
         String plain = ReasonText.plain(reason);
@@ -153,7 +155,7 @@ final class Verdict {
             ordered.runnable(action)
                 ? "It has to " + verb(task) + on + ": " + plain + "."
                 : "It cannot " + verb(task) + on + ": " + plain + ".");
-        if (reason.startsWith("no quorum") || reason.startsWith("quorum")) {
+        if (reason == Simple.NO_QUORUM || reason == Simple.QUORUM_FREEZE) {
           evidence.addOption("no-quorum-policy");
         }
       }

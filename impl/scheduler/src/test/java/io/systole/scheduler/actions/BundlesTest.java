@@ -165,7 +165,7 @@ class BundlesTest {
         List.of("unrunnable b-0 start"),
         plan.ordered().all().stream()
             .filter(action -> action.key().equals("a:0_start_0"))
-            .map(plan.ordered()::reason)
+            .map(action -> plan.ordered().reason(action).text())
             .toList());
   }
 }

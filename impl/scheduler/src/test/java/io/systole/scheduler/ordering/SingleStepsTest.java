@@ -51,7 +51,7 @@ class SingleStepsTest {
     new Propagation(plan.graph()).run();
 
     assertEquals(!reason.isEmpty(), plan.needed("p n"));
-    assertEquals(reason, plan.graph().reasons.of(point));
+    assertEquals(reason, plan.graph().reasons.of(point).text());
   }
 
   @Test
@@ -166,10 +166,10 @@ class SingleStepsTest {
     ActionReasons reasons = plan.graph().reasons;
 
     reasons.clearFlag(probe, Flags.OPTIONAL, cause);
-    assertEquals("", reasons.of(probe));
+    assertEquals("", reasons.of(probe).text());
 
     reasons.clearFlag(probe, Flags.RUNNABLE, cause);
-    assertEquals("unrunnable a start", reasons.of(probe));
+    assertEquals("unrunnable a start", reasons.of(probe).text());
   }
 
   @ParameterizedTest

@@ -1,0 +1,42 @@
+package io.systole.scheduler.why;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.actions.ActionReason;
+import io.systole.scheduler.actions.ActionReason.Consequence;
+import io.systole.scheduler.state.Resource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each reason has Pacemaker's words and a plain form. */
+class ReasonTextTest {
+
+  private final Resource db =
+      requireNonNull(
+          Why.find(TinyCib.nodes("n").resources(TinyCib.primitive("db")).explained(), "db"));
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          REQUIRED     | running | required db running   | db is started, and it depends on that
+          UNRUNNABLE   | promote | unrunnable db promote | db cannot be promoted
+          UNMIGRATABLE | stop    | unmigrateable db stop | db cannot be moved without being stopped
+          """)
+  void anotherActionIsNamed(Consequence consequence, String task, String text, String plain) {
+    ActionReason reason = new ActionReason.Ordered(consequence, db, task);
+    assertEquals(text, reason.text());
+    assertEquals(plain, ReasonText.plain(reason));
+  }
+
+  @Test
+  void aColocationNamesThePrimary() {
+    ActionReason reason = new ActionReason.Colocated(db);
+    assertEquals("colocation with db", reason.text());
+    assertEquals("it must be together with db, which cannot be started", ReasonText.plain(reason));
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of the explanations. */
+@NullMarked
+package io.systole.scheduler.why;
+
+import org.jspecify.annotations.NullMarked;
