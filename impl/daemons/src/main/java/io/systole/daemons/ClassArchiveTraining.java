@@ -10,7 +10,6 @@ import io.systole.daemons.supervisor.ProcessLayout;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.fencing.FencingRefusal;
-import io.systole.protocol.status.LossTraining;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;

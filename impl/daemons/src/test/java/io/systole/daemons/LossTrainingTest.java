@@ -1,4 +1,4 @@
-package io.systole.protocol.status;
+package io.systole.daemons;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,9 +1,17 @@
-package io.systole.protocol.fencing;
+package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import io.systole.protocol.fencing.Aim;
+import io.systole.protocol.fencing.FenceDevice;
+import io.systole.protocol.fencing.FenceRequest;
+import io.systole.protocol.fencing.FencingAction;
+import io.systole.protocol.fencing.FencingConfiguration;
+import io.systole.protocol.fencing.FencingEvent;
+import io.systole.protocol.fencing.FencingMachine;
+import io.systole.protocol.fencing.FencingState;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -11,11 +19,11 @@ import java.util.Optional;
  * Begins the fencing of a lost node in memory, for a class archive: the node that makes the archive
  * loses no peer. Without it, the first fencing of a process waits for its code to be linked.
  */
-public final class FencingTraining {
+final class FencingTraining {
   private FencingTraining() {}
 
   /** Whether the fencing has begun in {@code view}, which {@code lost} is not in. */
-  public static boolean begins(View view, NodeName lost) {
+  static boolean begins(View view, NodeName lost) {
     NodeName self = view.members().first();
     Epoch epoch = new Epoch(1, self);
     Aim aim = new Aim(lost, FencingAction.REBOOT);
