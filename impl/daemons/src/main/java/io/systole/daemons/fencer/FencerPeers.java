@@ -63,7 +63,7 @@ final class FencerPeers implements EngineListener {
     NodeName node = question.attribute("node").map(NodeName::new).orElse(context.node());
     String number = context.incarnation() + "." + ++asked;
     clients.put(number, reply);
-    step(new QuestionMachine.Asked(number, node), question);
+    step(new QuestionMachine.Asked(number, node), Optional.of(question));
   }
 
   /** The first other node that can be asked. */
@@ -84,7 +84,7 @@ final class FencerPeers implements EngineListener {
 
   @Override
   public void viewChanged(View view) {
-    step(new QuestionMachine.MembersChanged(view.members()), Element.of("nothing"));
+    step(new QuestionMachine.MembersChanged(view.members()), Optional.empty());
     if (!cleared.cleared().isEmpty()) {
       multicast.accept(ClearedHistory.write(cleared.cleared().asList()));
     }
@@ -103,7 +103,7 @@ final class FencerPeers implements EngineListener {
         if (message.attribute("node", "").equals(context.node().value())) {
           step(
               new QuestionMachine.AnswerDelivered(message.attribute("number", ""), sender),
-              message);
+              Optional.of(message));
         }
       }
       default ->
@@ -144,18 +144,21 @@ final class FencerPeers implements EngineListener {
   }
 
   /**
-   * @param payload the question or the message that the event is about
+   * @param payload the question or the message that the event is about; a change of members has
+   *     none
    */
-  private void step(QuestionMachine.Event event, Element payload) {
+  private void step(QuestionMachine.Event event, Optional<Element> payload) {
     Step<QuestionMachine.State, QuestionMachine.Effect> step = machine.step(state, event);
     state = step.state();
     for (QuestionMachine.Effect effect : step.effects()) {
       switch (effect) {
-        case QuestionMachine.AnswerHere(String number) -> questions.accept(payload, take(number));
+        case QuestionMachine.AnswerHere(String number) ->
+            questions.accept(payload.orElseThrow(), take(number));
         case QuestionMachine.Send(String number, NodeName node) ->
-            multicast.accept(envelope("question", number, node).child(payload).build());
+            multicast.accept(
+                envelope("question", number, node).child(payload.orElseThrow()).build());
         case QuestionMachine.PassAnswer(String number, NodeName node) ->
-            pass(node, payload, take(number));
+            pass(node, payload.orElseThrow(), take(number));
         case QuestionMachine.FailAbsent(String number, NodeName node) ->
             take(number).fail(gone(node));
         case QuestionMachine.FailBusy(String number) -> take(number).fail(TOO_MANY);
