@@ -4,6 +4,7 @@ import com.google.common.io.ByteStreams;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
+import io.systole.admin.TarWriter;
 import io.systole.admin.store.SavedStore;
 import io.systole.coordination.SnapshotFile;
 import io.systole.posix.PrivateFiles;
@@ -14,7 +15,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -25,7 +25,6 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
@@ -43,7 +42,7 @@ final class TarFile {
 
   private static final long MAX_STORE_BYTES = 3L << 30;
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int PRIVATE_FILE = 0100600;
+  private static final int PRIVATE = 0600;
 
   private TarFile() {}
 
@@ -58,20 +57,14 @@ final class TarFile {
     Path fresh = Files.createTempFile(target.getParent(), ".", ".new");
     try {
       try (OutputStream out = PrivateFiles.stream(fresh);
-          TarArchiveOutputStream tar =
-              new TarArchiveOutputStream(new GZIPOutputStream(out, BUFFER_BYTES), "UTF-8")) {
-        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+          TarWriter tar = new TarWriter(new GZIPOutputStream(out, BUFFER_BYTES), PRIVATE, time)) {
         for (Map.Entry<String, byte[]> one : entries.entrySet()) {
-          tar.putArchiveEntry(entry(one.getKey(), one.getValue().length, time));
-          tar.write(one.getValue());
-          tar.closeArchiveEntry();
+          tar.add(one.getKey(), one.getValue());
         }
         if (store.isPresent()) {
-          tar.putArchiveEntry(entry(STORE, store.get().summary().fileBytes(), time));
           try (InputStream snapshot = store.get().source().open()) {
-            snapshot.transferTo(tar);
+            tar.add(STORE, store.get().summary().fileBytes(), snapshot);
           }
-          tar.closeArchiveEntry();
         }
       }
       PrivateFiles.synchronise(fresh);
@@ -161,14 +154,6 @@ final class TarFile {
       in.close();
       throw e;
     }
-  }
-
-  private static TarArchiveEntry entry(String name, long size, Instant time) {
-    TarArchiveEntry entry = new TarArchiveEntry(name);
-    entry.setSize(size);
-    entry.setMode(PRIVATE_FILE);
-    entry.setLastModifiedTime(FileTime.from(time));
-    return entry;
   }
 
   private static AdminException tooLarge(Path file) {

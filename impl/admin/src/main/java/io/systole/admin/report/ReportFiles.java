@@ -1,5 +1,6 @@
 package io.systole.admin.report;
 
+import io.systole.admin.TarWriter;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import java.io.BufferedOutputStream;
@@ -11,17 +12,19 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /** Writes a report as a folder or an archive that only its owner can read. */
 public final class ReportFiles {
 
   public static final String SUFFIX = ".tar.bz2";
+
+  /** The permissions of the entries; the archive itself is private. */
+  private static final int READABLE = 0644;
 
   private ReportFiles() {}
 
@@ -40,12 +43,13 @@ public final class ReportFiles {
     String top = plain(String.valueOf(file.getFileName()).replace(SUFFIX, "")) + "/";
     try (OutputStream out =
             PrivateFiles.stream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        TarArchiveOutputStream tar =
-            new TarArchiveOutputStream(
-                new BZip2CompressorOutputStream(new BufferedOutputStream(out)))) {
-      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        TarWriter tar =
+            new TarWriter(
+                new BZip2CompressorOutputStream(new BufferedOutputStream(out)),
+                READABLE,
+                Instant.now())) {
       for (Map.Entry<String, String> part : files(report).entrySet()) {
-        add(tar, top + part.getKey(), part.getValue());
+        tar.add(top + part.getKey(), part.getValue().getBytes(StandardCharsets.UTF_8));
       }
     }
   }
@@ -65,14 +69,5 @@ public final class ReportFiles {
   /** No name from another node leads out of the archive's folder. */
   private static String plain(String name) {
     return name.replaceAll("^\\.|^$|[^\\w.-]", "_");
-  }
-
-  private static void add(TarArchiveOutputStream tar, String name, String text) throws IOException {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    TarArchiveEntry entry = new TarArchiveEntry(name);
-    entry.setSize(bytes.length);
-    tar.putArchiveEntry(entry);
-    tar.write(bytes);
-    tar.closeArchiveEntry();
   }
 }
