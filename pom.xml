@@ -70,6 +70,7 @@
     <version.jgroups>5.5.7.Final</version.jgroups>
     <version.jnr-posix>3.2.8</version.jnr-posix>
     <version.jqwik>1.9.3</version.jqwik>
+    <version.json-schema-validator>3.0.9</version.json-schema-validator>
     <version.jspecify>1.0.1</version.jspecify>
     <version.junit>6.1.3</version.junit>
     <version.nullaway>0.14.3</version.nullaway>
@@ -177,6 +178,22 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${version.gson}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${version.json-schema-validator}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+          <exclusion>
+            <!-- The tests run with the product's version. -->
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>jaxen</groupId>

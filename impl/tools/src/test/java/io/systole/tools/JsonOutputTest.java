@@ -112,6 +112,7 @@ final class JsonOutputTest {
         List.of(
             good.replace("STANDBY", "ASLEEP"),
             good.replace("true", "1"),
+            good.replace("\"fault\"", "\"extra\":1,\"fault\""),
             good.replace("\"fault\"", "\"flaw\""))) {
       assertFalse(JsonSchemaCheck.problems("node list", bad).isEmpty(), bad);
     }

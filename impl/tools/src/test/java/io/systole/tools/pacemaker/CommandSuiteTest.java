@@ -2,6 +2,9 @@ package io.systole.tools.pacemaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.ToNumberPolicy;
 import io.systole.testing.Suites;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
@@ -33,6 +36,9 @@ final class CommandSuiteTest {
   private static final Set<String> VOLATILE =
       Set.of("api-version", "version", "last-rc-change", "time", "user", "client", "origin");
 
+  private static final Gson GSON =
+      new GsonBuilder().setObjectToNumberStrategy(ToNumberPolicy.LAZILY_PARSED_NUMBER).create();
+
   @TempDir Path work;
 
   @Test
@@ -40,7 +46,7 @@ final class CommandSuiteTest {
     Path file = Suites.require("cts-cli").resolve("crm_mon.jsonl");
     List<String> failed = new ArrayList<>();
     for (String line : Files.readAllLines(file)) {
-      Map<?, ?> entry = Json.object(line);
+      Map<?, ?> entry = GSON.fromJson(line, Map.class);
       if (!expected(entry).equals(lines(output(entry)))) {
         failed.add(of(entry, "number") + " " + of(entry, "name"));
       }
@@ -67,7 +73,7 @@ final class CommandSuiteTest {
     }
     InputStream before = System.in;
     try {
-      if (of(entry, "stdin") instanceof Map<?, ?> given) {
+      if (entry.get("stdin") instanceof Map<?, ?> given) {
         byte[] text = Files.readAllBytes(Path.of(filled(of(given, "file"))));
         System.setIn(new ByteArrayInputStream(text));
       }
