@@ -60,7 +60,14 @@ public final class Requests {
   }
 
   public static UpdateResource meta(String id, String pairs) throws AdminException {
-    return new UpdateResource(id, ResourceSettings.ofMeta(pairs(pairs)), false);
+    return new UpdateResource(
+        id,
+        new ResourceSettings(
+            ImmutableMap.of(),
+            ImmutableMap.copyOf(pairs(pairs)),
+            ImmutableMap.of(),
+            ImmutableList.of()),
+        false);
   }
 
   public static CreateResource creation(

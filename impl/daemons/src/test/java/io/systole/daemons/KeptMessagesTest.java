@@ -98,7 +98,7 @@ final class KeptMessagesTest {
   @Test
   void everyRoleIsWrittenDownAndKept() {
     for (String role : RoleRegistry.systole().roles().keySet()) {
-      assertTrue(MessageGrammars.shared().knowsRole(role), role);
+      assertTrue(MessageGrammars.shared().ofRole(role).isPresent(), role);
       assertTrue(Files.exists(KEPT.resolve("1").resolve(role + ".xml")), role);
     }
   }

@@ -39,25 +39,23 @@ public final class Signals {
   }
 
   /**
-   * Sends a signal to all processes of a group.
-   *
-   * @param leader the process that leads the group, which may have ended
-   * @return whether the group has a process
-   * @throws PosixException if this user may not send signals to any of its processes
-   */
-  public static boolean sendToGroup(long leader, Signal signal) throws PosixException {
-    return send(-groupOf(leader), signal, "process group " + leader);
-  }
-
-  /**
    * Sends a signal to one process, but not to a later one that was given the same number.
    *
    * @return whether that process is there
    * @throws PosixException if this user may not send signals to it
    */
   public static boolean send(ProcessIdentity process, Signal signal) throws PosixException {
-    return process.isPresent()
-        && send(Math.toIntExact(process.pid()), signal, "process " + process.pid());
+    if (!process.isPresent()) {
+      return false;
+    }
+    int pid = Math.toIntExact(process.pid());
+    int error = Native.errorOf(posix -> posix.kill(pid, signal.number()));
+    if (error == 0 || error == Errno.ESRCH.intValue()) {
+      return error == 0;
+    }
+    throw new PosixException(
+        "can't send SIG" + signal + " to process " + pid + ": " + Native.posix().strerror(error),
+        "run this as root or as the user of that process");
   }
 
   /** Numbers below 2 would mean this process's own group, or all processes of the machine. */
@@ -66,15 +64,5 @@ public final class Signals {
       throw new IllegalArgumentException("no process " + leader + " leads a group of its own");
     }
     return (int) leader;
-  }
-
-  private static boolean send(int receiver, Signal signal, String name) throws PosixException {
-    int error = Native.errorOf(posix -> posix.kill(receiver, signal.number()));
-    if (error == 0 || error == Errno.ESRCH.intValue()) {
-      return error == 0;
-    }
-    throw new PosixException(
-        "can't send SIG" + signal + " to " + name + ": " + Native.posix().strerror(error),
-        "run this as root or as the user of that process");
   }
 }

@@ -26,16 +26,6 @@ final class SignalsTest {
   }
 
   @Test
-  @DisplayName("each process of a group receives the signal")
-  void sendToGroup() throws Exception {
-    Group group = Group.start("sleep 600 & trap 'exit 7' TERM; echo $!; wait");
-    assertTrue(Signals.sendToGroup(group.leader().pid(), Signal.TERM));
-    assertEquals(7, group.leader().waitFor());
-    group.child().onExit().join();
-    assertFalse(Signals.sendToGroup(group.leader().pid(), Signal.TERM));
-  }
-
-  @Test
   @DisplayName("a process is sent a signal, and another one with its number is not")
   void send() throws Exception {
     Process process = new ProcessBuilder("sleep", "600").start();
@@ -54,7 +44,6 @@ final class SignalsTest {
   @ValueSource(longs = {1, 0, -7, 1L << 32})
   void all(long leader) {
     assertThrows(IllegalArgumentException.class, () -> Signals.killGroup(leader));
-    assertThrows(IllegalArgumentException.class, () -> Signals.sendToGroup(leader, Signal.TERM));
   }
 
   @ParameterizedTest

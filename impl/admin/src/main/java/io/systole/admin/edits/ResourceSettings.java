@@ -23,12 +23,6 @@ public record ResourceSettings(
     ImmutableMap<String, String> utilization,
     ImmutableList<OperationSettings> operations) {
 
-  /** Meta-attributes alone. */
-  public static ResourceSettings ofMeta(Map<String, String> meta) {
-    return new ResourceSettings(
-        ImmutableMap.of(), ImmutableMap.copyOf(meta), ImmutableMap.of(), ImmutableList.of());
-  }
-
   /** The settings that a resource has without a condition. */
   public static ResourceSettings of(Element resource) {
     return new ResourceSettings(

@@ -106,10 +106,6 @@ record CorosyncNodes(CorosyncText text) {
         .orElse(0);
   }
 
-  int deviceVotes() throws AdminException {
-    return voting().device().map(Voting.QuorumDevice::votes).orElse(0);
-  }
-
   /** The votes that give quorum whichever nodes have them. */
   int quorum() throws AdminException {
     return Math.toIntExact(voting().quorum());

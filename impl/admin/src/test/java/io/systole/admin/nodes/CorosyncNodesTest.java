@@ -93,7 +93,7 @@ final class CorosyncNodesTest {
   @Test
   void aDeviceThatSplitsEvenlyKeepsOneVote() throws Exception {
     CorosyncNodes three = add(byHand(device("", "ffsplit")), "c=10.0.0.3");
-    assertEquals(1, three.deviceVotes());
+    assertEquals(1, three.voting().device().orElseThrow().votes());
     assertEquals(3, three.quorum());
     assertTrue(three.warnings().getFirst().contains("even number"));
     assertEquals(Optional.empty(), three.without("c").text().value("quorum.two_node"));
@@ -104,7 +104,7 @@ final class CorosyncNodesTest {
   void aDeviceForTheLastNodeHasTheVotesOfAllOthers() throws Exception {
     CorosyncNodes two = byHand("expected_votes: 3\n" + device("votes: 1\n", "lms"));
     CorosyncNodes three = add(two, "c=10.0.0.3");
-    assertEquals(2, three.deviceVotes());
+    assertEquals(2, three.voting().device().orElseThrow().votes());
     assertEquals(Optional.of("5"), three.text().value("quorum.expected_votes"));
   }
 

@@ -20,18 +20,13 @@ public final class MessageGrammars {
     return SHARED;
   }
 
-  /** Whether the messages of such a role are written down. */
-  public boolean knowsRole(String role) {
-    return SchemaFiles.exists(ofRoleFile(role));
-  }
-
   /**
    * The grammar of a daemon's messages: hello, requests, replies and events.
    *
    * @return empty if nothing is written down of such a role
    */
   public Optional<Grammar> ofRole(String role) {
-    return of(ofRoleFile(role));
+    return of("ipc/" + role + ".rnc");
   }
 
   /**
@@ -47,10 +42,6 @@ public final class MessageGrammars {
   /** The grammar of {@code systole.xml}, the configuration of a node. */
   public Grammar ofNode() {
     return of("systole.rnc").orElseThrow();
-  }
-
-  private static String ofRoleFile(String role) {
-    return "ipc/" + role + ".rnc";
   }
 
   private Optional<Grammar> of(String file) {

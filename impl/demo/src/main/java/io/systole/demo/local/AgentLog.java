@@ -2,7 +2,6 @@ package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableSortedSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,23 +85,6 @@ public record AgentLog(ImmutableList<Entry> entries) {
       }
     }
     return ImmutableList.copyOf(faults);
-  }
-
-  /** The nodes on which each resource is active at the end. */
-  public ImmutableSortedSet<String> activeAtEnd(String resource) {
-    TreeSet<String> nodes = new TreeSet<>();
-    for (Entry entry : inOrder()) {
-      if (entry.event().equals("power-off")) {
-        nodes.remove(entry.node());
-      } else if (entry.resource().equals(resource)) {
-        if (entry.event().equals("start") || entry.event().equals("started")) {
-          nodes.add(entry.node());
-        } else if (entry.event().equals("stop")) {
-          nodes.remove(entry.node());
-        }
-      }
-    }
-    return ImmutableSortedSet.copyOfSorted(nodes);
   }
 
   private ImmutableList<Entry> inOrder() {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +25,6 @@ final class AgentLogTest {
   void aMoveInOrderIsNoDoubleRun() throws IOException {
     AgentLog log = log("1 a web start", "5 a web stop", "6 b web start");
     assertEquals(List.of(), log.doubleRuns(ImmutableSet.of()));
-    assertEquals(Set.of("b"), log.activeAtEnd("web"));
   }
 
   @Test
@@ -46,7 +44,6 @@ final class AgentLogTest {
   void nothingRunsWithoutPower() throws IOException {
     AgentLog log = log("1 a web start", AgentLog.powerOffLine("a", 3).strip(), "4 b web start");
     assertEquals(List.of(), log.doubleRuns(ImmutableSet.of()));
-    assertEquals(Set.of("b"), log.activeAtEnd("web"));
   }
 
   @Test
@@ -59,6 +56,5 @@ final class AgentLogTest {
   void aStartThatEndsAfterItsStopIsADoubleRun() throws IOException {
     AgentLog log = log("1 a web start", "2 a web stop", "3 b web start", "4 a web started");
     assertEquals(List.of("web ran on [a, b] at 4"), log.doubleRuns(ImmutableSet.of()));
-    assertEquals(Set.of("a", "b"), log.activeAtEnd("web"));
   }
 }
