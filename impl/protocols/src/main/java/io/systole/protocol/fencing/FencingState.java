@@ -99,17 +99,7 @@ public record FencingState(
   }
 
   FencingState with(Surroundings newSurroundings) {
-    return new FencingState(
-        self,
-        incarnation,
-        newSurroundings,
-        configuration,
-        counter,
-        rounds,
-        calls,
-        inquiries,
-        leading,
-        history);
+    return withKnowledge(newSurroundings, configuration, counter, history);
   }
 
   FencingState withView(View view) {
@@ -129,108 +119,48 @@ public record FencingState(
   }
 
   FencingState with(FencingConfiguration newConfiguration) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        newConfiguration,
-        counter,
-        rounds,
-        calls,
-        inquiries,
-        leading,
-        history);
+    return withKnowledge(surroundings, newConfiguration, counter, history);
   }
 
   FencingState with(Round round) {
-    return withRounds(SortedCollections.with(rounds, round.id(), round));
+    return withWork(SortedCollections.with(rounds, round.id(), round), calls, inquiries, leading);
   }
 
   FencingState withoutRound(OperationId id) {
-    return withRounds(SortedCollections.without(rounds, id));
+    return withWork(SortedCollections.without(rounds, id), calls, inquiries, leading);
   }
 
   FencingState with(DeviceCall call) {
-    return withCalls(SortedCollections.with(calls, call.id(), call));
+    return withWork(rounds, SortedCollections.with(calls, call.id(), call), inquiries, leading);
   }
 
   FencingState withoutCall(CallId id) {
-    return withCalls(SortedCollections.without(calls, id));
+    return withWork(rounds, SortedCollections.without(calls, id), inquiries, leading);
   }
 
   FencingState withInquiries(ImmutableSortedMap<OperationId, PendingDeviceQuery> newInquiries) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        counter,
-        rounds,
-        calls,
-        newInquiries,
-        leading,
-        history);
+    return withWork(rounds, calls, newInquiries, leading);
   }
 
   FencingState withLeading(ImmutableSortedMap<Aim, OperationId> newLeading) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        counter,
-        rounds,
-        calls,
-        inquiries,
-        newLeading,
-        history);
+    return withWork(rounds, calls, inquiries, newLeading);
   }
 
   /** This state with a history, and aware of the counters in it. */
   FencingState with(FencingHistory newHistory) {
     long seen = newHistory.records().isEmpty() ? 0 : newHistory.records().lastKey().counter();
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        Math.max(counter, seen),
-        rounds,
-        calls,
-        inquiries,
-        leading,
-        newHistory);
+    return withKnowledge(surroundings, configuration, Math.max(counter, seen), newHistory);
   }
 
   FencingState withCounter(long newCounter) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        newCounter,
-        rounds,
-        calls,
-        inquiries,
-        leading,
-        history);
+    return withKnowledge(surroundings, configuration, newCounter, history);
   }
 
-  private FencingState withRounds(ImmutableSortedMap<OperationId, Round> newRounds) {
-    return new FencingState(
-        self,
-        incarnation,
-        surroundings,
-        configuration,
-        counter,
-        newRounds,
-        calls,
-        inquiries,
-        leading,
-        history);
-  }
-
-  private FencingState withCalls(ImmutableSortedMap<CallId, DeviceCall> newCalls) {
+  private FencingState withKnowledge(
+      Surroundings surroundings,
+      FencingConfiguration configuration,
+      long counter,
+      FencingHistory history) {
     return new FencingState(
         self,
         incarnation,
@@ -238,7 +168,25 @@ public record FencingState(
         configuration,
         counter,
         rounds,
-        newCalls,
+        calls,
+        inquiries,
+        leading,
+        history);
+  }
+
+  private FencingState withWork(
+      ImmutableSortedMap<OperationId, Round> rounds,
+      ImmutableSortedMap<CallId, DeviceCall> calls,
+      ImmutableSortedMap<OperationId, PendingDeviceQuery> inquiries,
+      ImmutableSortedMap<Aim, OperationId> leading) {
+    return new FencingState(
+        self,
+        incarnation,
+        surroundings,
+        configuration,
+        counter,
+        rounds,
+        calls,
         inquiries,
         leading,
         history);
