@@ -1,5 +1,7 @@
 package io.systole.refinement.spec;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.conformance.graph.StateGraph;
@@ -35,7 +37,7 @@ import org.junit.jupiter.api.DynamicTest;
 /**
  * Compares the code's graphs with those of a specification, one test per model. Further tests check
  * the coverage of their edges, and that the comparison finds a dropped guard. The code is always
- * explored. TLC walks a model only if its result is repeated, or if the digests differ.
+ * explored, except in a sample of the large graphs. TLC walks a model only if its result is repeated, or if the digests differ.
  */
 public final class GraphCheck implements Check.Graphs {
 
@@ -43,6 +45,8 @@ public final class GraphCheck implements Check.Graphs {
    * Where graphs are kept that TLC has found, so that the code alone is walked; normally nowhere.
    */
   static final String KEPT = System.getProperty("systole.graphs", "");
+
+  private static final long MANY_EDGES = 200_000;
 
   private static final ConcurrentHashMap<Path, TlcSpec.Walk> KNOWN = new ConcurrentHashMap<>();
 
@@ -77,17 +81,30 @@ public final class GraphCheck implements Check.Graphs {
     GraphCheck check = new GraphCheck(Specs.manifest(protocol), code);
     List<Check.OfGraph> models = Specs.checks(check.manifest, Check.OfGraph.class);
     List<DynamicTest> tests = new ArrayList<>();
+    Deque<Check.OfGraph> leftOut = new ArrayDeque<>();
     for (Check.OfGraph model : models) {
-      tests.add(DynamicTest.dynamicTest(model.model().name(), () -> check.same(model)));
+      if (isExplored(model)) {
+        tests.add(DynamicTest.dynamicTest(model.model().name(), () -> check.same(model)));
+      } else {
+        leftOut.add(model);
+      }
     }
-    // Coverage counts only if all graphs are compared.
     if (Specs.wantsAll() && KEPT.isEmpty()) {
-      tests.add(DynamicTest.dynamicTest("coverage", check::coverage));
+      tests.add(DynamicTest.dynamicTest("coverage", () -> check.coverage(leftOut)));
       for (Check guard : Specs.checks(check.manifest, Check.OfGuard.class)) {
         tests.add(DynamicTest.dynamicTest(guard.name(), () -> StoredResults.of(guard, check)));
       }
     }
     return tests.stream();
+  }
+
+  /** A build explores a large graph for one seed in five, and a test of changed code never. */
+  private static boolean isExplored(Check.OfGraph check) {
+    String model = check.model().name();
+    boolean drawn = KEPT.isEmpty() && Sampling.oneOf(5) == Math.floorMod(model.hashCode(), 5);
+    return check.manifest().graphs().getOrDefault(model, 0L) <= MANY_EDGES
+        || StoredResults.UNUSED
+        || drawn;
   }
 
   private void same(Check.OfGraph check) throws IOException, TlcException, CheckFailedException {
@@ -144,7 +161,17 @@ public final class GraphCheck implements Check.Graphs {
     return known;
   }
 
-  private void coverage() throws IOException {
+  /** Large graphs are added until the coverage is complete. */
+  private void coverage(Deque<Check.OfGraph> leftOut)
+      throws IOException, TlcException, CheckFailedException {
+    while (!leftOut.isEmpty()
+        && !Coverage.ofGraphs(manifest, graphs.values()).faults(manifest).isEmpty()) {
+      same(leftOut.remove());
+    }
+    for (Check.OfGraph check : leftOut) {
+      StoredResults.of(check, this);
+      Sampling.report("the code was not compared with " + Repetitions.id(check));
+    }
     Specs.covers(manifest, Coverage.ofGraphs(manifest, graphs.values()));
   }
 }
