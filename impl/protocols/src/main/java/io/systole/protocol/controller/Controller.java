@@ -25,7 +25,7 @@ public final class Controller
     if (state.participation().left()) {
       return Step.refuse(state, ControllerRefusal.LEFT);
     }
-    Router router = new Router(machines, state, parts);
+    Router router = new Router(machines, state, new TracedParts(parts));
     router.run(() -> EventRoutes.route(router, event));
     Optional<Refusal> refusal = router.firstRefusal();
     router.run(() -> Observations.after(router, event, state));

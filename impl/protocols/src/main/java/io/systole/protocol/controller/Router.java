@@ -1,7 +1,6 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.kernel.ComposedMachine;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
@@ -69,16 +68,21 @@ final class Router {
   final Port<ProposalQueue, ProposalsEvent, ProposalsEffect> proposals;
 
   private final Machines machines;
-  private final ComposedMachine.Parts parts;
+  private final Delivery delivery;
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final List<Runnable> added = new ArrayList<>();
   private final Deque<TransitionEffect> actions = new ArrayDeque<>();
   private final ImmutableList.Builder<ControllerEffect> effects = ImmutableList.builder();
   private Optional<Refusal> refusal = Optional.empty();
 
-  Router(Machines machines, ControllerState state, ComposedMachine.Parts parts) {
+  /** Lets a machine take a step. */
+  interface Delivery {
+    <S, E, F> Step<S, F> step(Machine<S, E, F> machine, S state, E event);
+  }
+
+  Router(Machines machines, ControllerState state, Delivery delivery) {
     this.machines = machines;
-    this.parts = parts;
+    this.delivery = delivery;
     election = new Port<>(machines.election(), state.election(), each(RoundRoutes::ofElection));
     join = new Port<>(machines.join(), state.join(), each(RoundRoutes::ofJoin));
     participation =
@@ -127,8 +131,7 @@ final class Router {
     }
 
     private void deliver(E event) {
-      Step<S, F> step = machine.step(state, event);
-      TracedParts.report(parts, machine, event, state, step);
+      Step<S, F> step = delivery.step(machine, state, event);
       refusal = refusal.or(step::refusal);
       state = step.state();
       route.accept(step.effects());

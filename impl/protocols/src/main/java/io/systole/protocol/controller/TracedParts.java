@@ -10,12 +10,11 @@ import io.systole.protocol.operations.Ledger;
 import io.systole.protocol.transition.Transition;
 
 /** Reports the steps of those machines whose traces are compared with a specification. */
-final class TracedParts {
+record TracedParts(ComposedMachine.Parts parts) implements Router.Delivery {
 
-  private TracedParts() {}
-
-  static <S> void report(
-      ComposedMachine.Parts parts, Machine<S, ?, ?> machine, Object event, S pre, Step<S, ?> step) {
+  @Override
+  public <S, E, F> Step<S, F> step(Machine<S, E, F> machine, S pre, E event) {
+    Step<S, F> step = machine.step(pre, event);
     boolean always =
         machine instanceof Election || machine instanceof Join || machine instanceof Transition;
     // These two are asked after each event. Their idle steps would double the length of a trace.
@@ -24,5 +23,6 @@ final class TracedParts {
         && (always || (ifActive && (!step.effects().isEmpty() || !step.state().equals(pre))))) {
       parts.stepped(machine.getClass().getSimpleName(), event, pre, step);
     }
+    return step;
   }
 }

@@ -1,0 +1,217 @@
+package io.systole.protocol.controller;
+
+import static io.systole.protocol.controller.TestCluster.node;
+import static io.systole.protocol.controller.TestGraphs.event;
+import static io.systole.protocol.controller.TestGraphs.operation;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.io.Resources;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.GraphException;
+import io.systole.cib.graph.GraphReader;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionGraph;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import io.systole.protocol.election.ElectionEffect;
+import io.systole.protocol.join.HeldCib;
+import io.systole.protocol.join.JoinEffect;
+import io.systole.protocol.leadership.LeadershipEffect;
+import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.ParticipationEffect;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.Order;
+import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.planning.PlannerEffect;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.status.ProposalsEffect;
+import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.status.StatusEffect;
+import io.systole.protocol.transition.TransitionEffect;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The files in {@code routes} list the receivers of each event and effect in a DC that runs a plan.
+ * The machines do not act here. {@code -Dsystole.routes.write=true} writes the files anew.
+ */
+class RoutesTest {
+  private static final Path FOLDER =
+      Path.of("src/test/resources/io/systole/protocol/controller/routes");
+
+  private final TestCluster cluster = new TestCluster(3);
+  private final ControllerState state;
+  private final Samples samples;
+
+  RoutesTest() throws GraphException {
+    cluster.executorsAnswer = false;
+    cluster.scheduler = _ -> TestGraphs.graph(operation(1, "db", "start", 1));
+    state = cluster.start(1, 2, 3).dc().state();
+    Intent intent = state.ledger().underWay().getFirst();
+    Order order = state.orders().outstanding().values().iterator().next();
+    Element web = Element.of("primitive", "id", "web");
+    Element plan =
+        TestGraphs.unordered(
+            operation(1, "db", "start", 1),
+            event(2, "stonith", 2),
+            event(3, "do_shutdown", 2),
+            event(4, "lrm_delete", 2).plus(web),
+            event(5, "clear_failcount", 2).plus(web),
+            Element.of("pseudo_event", "id", "6", "operation", LedgerMarks.RELEASE)
+                .plus(Element.of(LedgerMarks.ENTRY, LedgerMarks.ACTION, "1")));
+    Map<Class<?>, List<?>> given = new HashMap<>();
+    given.put(boolean.class, List.of(true, false));
+    given.put(int.class, List.of(1));
+    given.put(long.class, List.of(1L));
+    given.put(Long.class, List.of(1L));
+    given.put(String.class, List.of("n2"));
+    given.put(Duration.class, List.of(Duration.ofSeconds(7)));
+    given.put(NodeName.class, List.of(node(2)));
+    given.put(Epoch.class, List.of(state.seen()));
+    given.put(View.class, List.of(state.join().view().orElseThrow()));
+    given.put(Cib.class, List.of(cluster.cib));
+    given.put(CibEdit.class, List.of(new CibEdit.Bump()));
+    given.put(Element.class, List.of(order.operation()));
+    given.put(TransitionKey.class, List.of(intent.key()));
+    given.put(Intent.class, List.of(intent));
+    given.put(Order.class, List.of(order));
+    given.put(HeldCib.class, List.of(state.join().held().orElseThrow()));
+    given.put(Votes.class, List.of(Votes.NONE));
+    given.put(Mandate.class, List.of(Mandate.OF_QUORUM));
+    given.put(TransitionGraph.class, List.of(GraphReader.read(plan)));
+    given.put(GraphAction.class, GraphReader.read(plan).actions().values().asList());
+    given.put(
+        Timer.class, Stream.of(Timer.Kind.values()).map(k -> timer(k, intent.key())).toList());
+    given.put(PlannerEvent.class, List.of(new PlannerEvent.OrderSent()));
+    given.put(LedgerEvent.class, List.of(new LedgerEvent.PlanDropped()));
+    given.put(ProposalsEvent.class, List.of(new ProposalsEvent.Rested()));
+    samples = new Samples(given);
+  }
+
+  private static Timer timer(Timer.Kind kind, TransitionKey key) {
+    return switch (kind) {
+      case OPERATION, PENDING_ENTRY -> Timer.of(kind, key);
+      case FENCING, RETURN_LIMIT, DEVICE_RETRY -> Timer.of(kind, node(2));
+      case DAEMON_LIMIT -> Timer.of(Service.CIB);
+      default -> Timer.of(kind);
+    };
+  }
+
+  @Test
+  void eventsOfTheShell() throws IOException {
+    check("events", routes(ControllerEvent.class, EventRoutes::route));
+  }
+
+  @Test
+  void effectsOfRounds() throws IOException {
+    check(
+        "rounds",
+        routes(ElectionEffect.class, RoundRoutes::ofElection)
+            + routes(JoinEffect.class, RoundRoutes::ofJoin)
+            + routes(LeadershipEffect.class, RoundRoutes::ofLeadership));
+  }
+
+  @Test
+  void effectsOfNodes() throws IOException {
+    check(
+        "nodes",
+        routes(ParticipationEffect.class, NodeRoutes::ofSelf)
+            + routes(NodesEffect.class, NodeRoutes::ofPeers));
+  }
+
+  @Test
+  void effectsOfPlans() throws IOException {
+    check(
+        "plans",
+        routes(PlannerEffect.class, PlanRoutes::ofPlanner)
+            + routes(TransitionEffect.class, PlanRoutes::ofTransition));
+  }
+
+  @Test
+  void effectsOfOrders() throws IOException {
+    check(
+        "orders",
+        routes(LedgerEffect.class, OrderRoutes::ofLedger)
+            + routes(OrdersEffect.class, OrderRoutes::ofOrders));
+  }
+
+  @Test
+  void effectsOfTheStatus() throws IOException {
+    check(
+        "status",
+        routes(StatusEffect.class, StatusRoutes::ofStatus)
+            + routes(ProposalsEffect.class, StatusRoutes::ofProposals));
+  }
+
+  @Test
+  void observations() throws IOException {
+    check(
+        "observations",
+        Stream.of(
+                new ControllerEvent.VotesNotStored(),
+                samples.of(ControllerEvent.Executed.class).getFirst())
+            .map(event -> route(event, (to, one) -> Observations.after(to, one, state)))
+            .collect(Collectors.joining()));
+  }
+
+  private <T> String routes(Class<T> type, BiConsumer<Router, T> route) {
+    return samples.of(type).stream()
+        .map(one -> route(one, route))
+        .distinct()
+        .collect(Collectors.joining());
+  }
+
+  private <T> String route(T input, BiConsumer<Router, T> route) {
+    List<String> lines = new ArrayList<>(List.of(Samples.text(input)));
+    Router.Delivery noted =
+        new Router.Delivery() {
+          @Override
+          public <S, E, F> Step<S, F> step(Machine<S, E, F> machine, S before, E event) {
+            String receiver = event.getClass().getEnclosingClass().getSimpleName();
+            lines.add("  " + receiver.replace("Event", ": ") + Samples.text(event));
+            return Step.to(before, List.of());
+          }
+        };
+    ControllerConstants constants =
+        new ControllerConstants(node(1), ImmutableSortedMap.of(node(1), "1"), "run-n1-1");
+    Router router = new Router(Machines.of(constants), state, noted);
+    router.run(() -> route.accept(router, input));
+    router.effects().forEach(effect -> lines.add("  shell: " + Samples.text(effect)));
+    return String.join("\n", lines) + "\n";
+  }
+
+  private static void check(String name, String routes) throws IOException {
+    if (Boolean.getBoolean("systole.routes.write")) {
+      Files.writeString(FOLDER.resolve(name + ".txt"), routes);
+      return;
+    }
+    assertEquals(
+        Resources.toString(
+            Resources.getResource(RoutesTest.class, "routes/" + name + ".txt"), UTF_8),
+        routes);
+  }
+}
