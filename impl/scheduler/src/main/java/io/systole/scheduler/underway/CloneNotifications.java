@@ -90,6 +90,21 @@ final class CloneNotifications {
             : report(lost);
     witnesses.forEach(release -> announcing.forEach(release::waitFor));
     planned.stream().filter(one -> !one.isProbe()).forEach(one -> earlier.forEach(one::waitFor));
+    awaitDecidingProbes();
+  }
+
+  /**
+   * A node that has returned from a fencing looks like one that was cleaned up. If its instance was
+   * lost, the others must learn of that stop first. So the clone is planned again after the probe.
+   */
+  private void awaitDecidingProbes() {
+    List<Vertex> probes =
+        NotificationRound.TASKS.stream()
+            .flatMap(task -> round(task).decidingProbes(graph))
+            .distinct()
+            .toList();
+    probes.forEach(probe -> probe.mark(LedgerMarks.REPLANS));
+    planned.stream().filter(one -> !one.isProbe()).forEach(one -> probes.forEach(one::waitFor));
   }
 
   private NotificationRound round(String task) {

@@ -72,6 +72,16 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     return active;
   }
 
+  /** The probes that decide whether instances that were active in this round are {@link #lost}. */
+  Stream<Vertex> decidingProbes(GraphDraft graph) {
+    return listed("active").keySet().stream()
+        .flatMap(place ->
+            Stream.ofNullable(graph.plan().cluster().node(place.node))
+                .filter(node -> !graph.subjects().runs(place.name, node))
+                .flatMap(node -> graph.of(place.name, node).stream()))
+        .filter(Vertex::isFirstProbe);
+  }
+
   private boolean hasFailed(Place place) {
     return entries.stream()
         .anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));

@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.Constraints.ban;
 import static io.systole.scheduler.Constraints.order;
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
+import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
@@ -208,6 +210,28 @@ class LivePlanTest {
             Element.of(
                 "node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down"));
     assertEquals("[db post-promote n1*, db post-stop n1*, db pre-stop n1*]", calls());
+  }
+
+  /** A fencing and a clean-up both erase the history of n2. Only the probe shows which it was. */
+  @Test
+  void aRoundGoesOnOnlyAfterTheProbeOfAnInstanceThatMayBeLost() {
+    TinyCib three = TinyCib.nodes("n1", "n2", "n3");
+    three.resources(cloned("dbs", primitive("db"), "notify=true", "clone-max=2")).running();
+    Element before =
+        new InterruptedPlan(three.change("value='2'", "value='3'").build())
+            .during("db pre-start n1");
+    Element known = before.child("status").orElseThrow();
+    Element erased = known.withChild(1, known.children().get(1).withoutChildren(_ -> true));
+    InterruptedPlan plan =
+        new InterruptedPlan(before.withoutChildren(part -> part.is("status")).plus(erased));
+
+    Synapse probe =
+        plan.graph().synapses().stream()
+            .filter(one -> one.action().attribute("operation", "").equals("monitor"))
+            .collect(onlyElement());
+    assertTrue(plan.follows(requireNonNull(plan.calls().get("db pre-start n1")), probe));
+    assertTrue(probe.action().has(LedgerMarks.REPLANS));
+    assertTrue(plan.canEnd());
   }
 
   @Test
