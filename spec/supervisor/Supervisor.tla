@@ -16,7 +16,7 @@ VARIABLES
   open,       \* requests without an answer, and signals to processes that still live
   host,       \* begun: the supervisor has started; updated: another build is installed
   done,       \* the effects that last: on the watchdog, on the disk, and the end
-  resource,   \* "none", "started", or "reported" to the supervisor
+  resource,   \* "none", "started", or "barred": none, and the executor will begin no start
   incidents   \* how many there were
 
 vars == <<node, process, foreign, open, host, done, resource, incidents>>
@@ -24,7 +24,8 @@ vars == <<node, process, foreign, open, host, done, resource, incidents>>
 N == INSTANCE SupervisorNode
 
 Outcomes == {"Taken", "OTHER_PROCESS", "OUT_OF_PHASE"}
-Requests == {"Find", "Launch", "Ping", "DumpStacks", "Finish", "Terminate", "Kill", "AskLeave"}
+Requests == {"Find", "Launch", "Ping", "DumpStacks", "Finish", "Terminate", "Kill", "AskLeave",
+             "CloseExecutor"}
 Endings == {"STOP", "NEW_BUILD", "GIVE_UP", "MISCONFIGURED", "FENCED"}
 Strays == {"GaveUpBefore", "Found", "Launched", "Ponged", "Exited", "StoodStill", "Finished"}
 
@@ -118,8 +119,9 @@ Exited(r, how, o) ==
   /\ IF how = "signal" THEN Lives /\ Obeys(r) ELSE MayFail(r, how)
   /\ Spend(how # "signal")
   /\ process' = [process EXCEPT ![r] = "none"] /\ foreign' = foreign \ {r}
+  /\ resource' = IF r = "executor" /\ resource = "barred" THEN "none" ELSE resource
   /\ Act(N!Exited(node, r, TRUE, how = "misconfiguration", host.updated), o, Orphaned(r))
-  /\ UNCHANGED <<host, resource>>
+  /\ UNCHANGED host
 
 Hangs(r, how) ==
   /\ MayFail(r, how) /\ Spend(TRUE)
@@ -143,7 +145,7 @@ IsBusy ==
   \/ Asked("Broken", "")
   \/ \E r \in Roles :
        \/ Asked("Find", r) \/ Asked("Launch", r) \/ OwesItsFirstAnswer(r) \/ Obeys(r)
-       \/ process[r] = "well" /\ (Asked("Finish", r) \/ Asked("Question", r))
+       \/ process[r] = "well" /\ \E type \in {"Finish", "Question", "CloseExecutor"} : Asked(type, r)
 
 Answer(s, r) ==
   IF process[r] = "well" /\ N!Is(s, r, "RUNNING") THEN N!Ponged(s, r, TRUE, r \in foreign)
@@ -167,7 +169,7 @@ StopAsked(how, o) ==
 (* The cluster may never let the node leave. *)
 Left(o) ==
   /\ Asked("AskLeave", "controller") /\ process["controller"] = "well"
-  /\ resource' = "none"
+  /\ resource' = "barred"
   /\ Act(N!LeaveEnded(node, TRUE), o, Without("AskLeave", "controller"))
   /\ UNCHANGED <<process, foreign, host, incidents>>
 
@@ -198,12 +200,18 @@ QuorumTold ==
 
 HoldingTold ==
   /\ Asked("Question", "executor") /\ process["executor"] = "well"
-  /\ resource' = IF resource = "none" THEN "none" ELSE "reported"
-  /\ Take(N!HoldingTold(node, resource # "none"), Without("Question", "executor"))
+  /\ Take(N!HoldingTold(node, resource = "started"), Without("Question", "executor"))
+  /\ UNCHANGED <<process, foreign, host, resource, incidents>>
+
+ExecutorClosed ==
+  /\ Asked("CloseExecutor", "executor") /\ process["executor"] = "well"
+  /\ resource' = IF resource = "none" THEN "barred" ELSE resource
+  /\ Take(N!ExecutorClosed(node, resource = "started"), Without("CloseExecutor", "executor"))
   /\ UNCHANGED <<process, foreign, host, incidents>>
 
+(* It needs no quorum, and the executor may read the order after the controller's end. *)
 ResourceStarts ==
-  /\ Counts /\ node.quorate /\ Serves("controller") /\ Serves("executor") /\ resource = "none"
+  /\ Counts /\ process["executor"] = "well" /\ resource = "none"
   /\ resource' = "started"
   /\ UNCHANGED <<node, process, foreign, open, host, done, incidents>>
 
@@ -223,6 +231,7 @@ Stray(kind, r, own, o) ==
 
 Next ==
   \/ SupervisorBegan \/ Updated \/ MinutePassed \/ QuorumTold \/ HoldingTold \/ ResourceStarts
+  \/ ExecutorClosed
   \/ \E r \in Roles, how \in {"hung", "frozen"} : Hangs(r, how)
   \/ \E o \in Outcomes :
        \/ \E ago \in {0, 3, 4} : GaveUpBefore(ago, o)
@@ -262,7 +271,8 @@ EveryProcessIsWatched ==
 OnlyTheSickAreKilled ==
   \A r \in Roles : Asked("Kill", r) /\ process[r] = "well" => node.phase = "ABANDONED"
 
-GivingUpKillsAll == node.phase = "ABANDONED" => \A r \in Roles : IsGone(r) \/ Asked("Kill", r)
+GivingUpKillsAll ==
+  node.phase = "ABANDONED" => \A r \in Roles : IsGone(r) \/ Asked("Kill", r) \/ N!AwaitsClosing(node, r)
 
 RolesStopInOrder ==
   \A r \in Roles : process[r] = "well" /\ (Asked("Terminate", r) \/ Asked("Finish", r))
@@ -274,12 +284,11 @@ BuildsAreNotMixed ==
   node.phase = "UP" => \A r \in foreign \ {"messaging"} : ~N!Is(node, r, "RUNNING")
 
 (* Promise 2: the peers count on the watchdog of a node that has ended. *)
-ReportedResourcesKeepTheWatchdog == Ended /\ resource = "reported" => Counts
+ResourcesKeepTheWatchdog == resource = "started" => Counts
 
-GivingUpKeepsTheWatchdog == EndedBy("GIVE_UP") /\ resource # "none" => Counts
-
-(* This does not hold: a resource may start after the executor's last answer. *)
-AllResourcesKeepTheWatchdog == Ended /\ resource # "none" => Counts
+(* This must not hold: an empty node is not reset after a misconfiguration. *)
+MisconfigurationKeepsTheWatchdog ==
+  EndedBy("MISCONFIGURED") => <<"DisarmWatchdog", "">> \notin done
 
 Begins(r) == N!Is(node, r, "DOWN") /\ N!Is(node', r, "SOUGHT")
 

@@ -24,7 +24,7 @@ Down ==
 Initial ==
   [phase |-> "UP", roles |-> [r \in Roles |-> Down], restarts |-> 0, ending |-> "NONE",
    stopIn |-> 0, leaveAsked |-> FALSE, updated |-> FALSE,
-   armed |-> FALSE, quorate |-> FALSE, holding |-> FALSE, left |-> FALSE]
+   armed |-> FALSE, quorate |-> FALSE, holding |-> FALSE, settled |-> FALSE]
 
 Least(a, b) == IF a < b THEN a ELSE b
 Earlier(minutes) == IF minutes = 0 THEN 0 ELSE minutes - 1
@@ -52,7 +52,8 @@ Rest(s, r, minutes) == Quiet([Enter(s, r, "RESTING") EXCEPT !.roles[r].rest = mi
 Forgiven(s, r) ==
   IF s.roles[r].proven THEN [s EXCEPT !.roles[r].failures = 0, !.roles[r].hung = FALSE] ELSE s
 
-InDoubt(s) == [s EXCEPT !.holding = TRUE, !.left = FALSE]
+(* settled: no start can have begun since holding was learned. *)
+InDoubt(s) == [s EXCEPT !.holding = TRUE, !.settled = FALSE]
 
 -----------------------------------------------------------------------------
 (* The ways down *)
@@ -99,14 +100,20 @@ AskLeave(s) ==
   IF s.leaveAsked \/ ~ControllerRuns(s) THEN Quiet(s)
   ELSE Taken([s EXCEPT !.leaveAsked = TRUE], << <<"AskLeave", "controller">> >>)
 
-(* The executor of a node that gives up may have begun a start since its last answer. *)
+(* Only a closed executor begins no start after its answer. *)
+AwaitsClosing(s, r) == r = "executor" /\ s.armed /\ ~s.holding /\ ~s.settled /\ Is(s, r, "RUNNING")
+
+Close(s) ==
+  IF Is(s, "controller", "DOWN") THEN Taken(s, << <<"CloseExecutor", "executor">> >>) ELSE Quiet(s)
+
+DoubtedIfLost(s) == IF s.armed /\ ~s.settled /\ ~Is(s, "executor", "RUNNING") THEN InDoubt(s) ELSE s
+
 End(s) ==
   LET ended == [s EXCEPT !.phase = "ENDED"]
-      known == IF s.ending = "GIVE_UP" /\ s.quorate THEN InDoubt(ended) ELSE ended
       end == <<"End", s.ending>>
   IN IF ~s.armed THEN Taken(ended, <<end>>)
-     ELSE IF known.holding THEN Taken(known, <<end>>)
-     ELSE Taken([known EXCEPT !.armed = FALSE], << <<"DisarmWatchdog", "">>, end >>)
+     ELSE IF ended.holding THEN Taken(ended, <<end>>)
+     ELSE Taken([ended EXCEPT !.armed = FALSE], << <<"DisarmWatchdog", "">>, end >>)
 
 WithoutRest(s) ==
   [s EXCEPT !.roles = [r \in Roles |-> IF Is(s, r, "RESTING") THEN Enter(s, r, "DOWN").roles[r]
@@ -115,12 +122,14 @@ WithoutRest(s) ==
 Stays(s, r) == r = "messaging" /\ Is(s, r, "RUNNING") /\ IsRenewing(s)
 
 Stopped(s) ==
-  IF IsRenewing(s) /\ ~s.updated THEN StartNext(GoDown(s, "UP", "NONE", 0)) ELSE End(s)
+  IF IsRenewing(s) /\ ~s.updated
+  THEN StartNext([GoDown(s, "UP", "NONE", 0) EXCEPT !.settled = FALSE]) ELSE End(s)
 
 StopNext(s) ==
   LET rest == SelectSeq(Order, LAMBDA q : ~Is(s, q, "DOWN") /\ ~Stays(s, q))
       r == rest[Len(rest)]
   IN IF rest = <<>> THEN Stopped(s)
+     ELSE IF AwaitsClosing(s, r) THEN Close(s)
      ELSE IF r = "executor" /\ Is(s, r, "RUNNING") /\ IsRenewing(s)
        THEN Ask(s, r, "FINISHING", "Finish")
      ELSE IF Is(s, r, "STARTING") \/ Is(s, r, "RUNNING") THEN Terminate(s, r)
@@ -128,14 +137,15 @@ StopNext(s) ==
 
 KillAll(s) ==
   IF s.stopIn = 0 /\ \A r \in Roles : Is(s, r, "DOWN") THEN End(s)
-  ELSE ForEach(LAMBDA t, r : IF HasProcess(t, r) /\ ~Is(t, r, "KILLED") THEN Kill(t, r)
+  ELSE ForEach(LAMBDA t, r : IF AwaitsClosing(t, r) THEN Close(t)
+                             ELSE IF HasProcess(t, r) /\ ~Is(t, r, "KILLED") THEN Kill(t, r)
                              ELSE Quiet(t), s)
 
 Proceed(step) ==
   Also(step, CASE step.to.phase = "UP" -> StartNext(step.to)
                [] step.to.phase = "LEAVING" -> AskLeave(step.to)
-               [] step.to.phase = "STOPPING" -> StopNext(WithoutRest(step.to))
-               [] step.to.phase = "ABANDONED" -> KillAll(WithoutRest(step.to)))
+               [] step.to.phase = "STOPPING" -> StopNext(DoubtedIfLost(WithoutRest(step.to)))
+               [] step.to.phase = "ABANDONED" -> KillAll(DoubtedIfLost(WithoutRest(step.to))))
 
 -----------------------------------------------------------------------------
 (* The start. own: the event has the id of the role's present process. *)
@@ -274,7 +284,7 @@ LeaveEndedOutcome(s) ==
 (* A request that has failed is repeated with the next event. *)
 LeaveEnded(s, left) ==
   Guarded(LeaveEndedOutcome(s), s,
-          IF left THEN Proceed(Quiet([Stop(s, s.ending) EXCEPT !.holding = FALSE, !.left = TRUE]))
+          IF left THEN Proceed(Quiet([Stop(s, s.ending) EXCEPT !.holding = FALSE, !.settled = TRUE]))
           ELSE Quiet([s EXCEPT !.leaveAsked = FALSE]))
 
 FinishedOutcome(s, r, own) ==
@@ -299,11 +309,13 @@ FencedAlive(s, panic) ==
 QuorumTold(s) == Proceed(Quiet([s EXCEPT !.quorate = TRUE]))
 
 HoldingTold(s, holding) ==
-  LET t == [s EXCEPT !.holding = holding, !.left = FALSE]
-  IN Proceed(IF s.left /\ s.phase # "UP" THEN Quiet(s)
+  LET t == [s EXCEPT !.holding = holding, !.settled = FALSE]
+  IN Proceed(IF s.settled /\ s.phase # "UP" THEN Quiet(s)
              ELSE IF HasWatchdog /\ ~s.armed /\ s.phase = "UP"
                THEN Taken([t EXCEPT !.armed = TRUE], << <<"ArmWatchdog", "">> >>)
              ELSE Quiet(t))
+
+ExecutorClosed(s, holding) == Proceed(Quiet([s EXCEPT !.holding = holding, !.settled = TRUE]))
 
 -----------------------------------------------------------------------------
 (* An event that nothing has asked for, or that is about an earlier process *)

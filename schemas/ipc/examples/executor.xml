@@ -8,7 +8,7 @@
   <request id="5"><subscribe/></request>
   <reply id="4" status="ok"><lrm_resources><lrm_resource id="ip" class="ocf" provider="heartbeat" type="IPaddr2"><lrm_rsc_op id="ip_last_0" operation="start" operation_key="ip_start_0" rc-code="0"/></lrm_resource></lrm_resources></reply>
   <request id="6"><executor-state/></request>
-  <reply id="6" status="ok"><executor-state running="1" waiting="0" limit="4" resources="3" active="1" epoch="4" coordinator="node1"/></reply>
+  <reply id="6" status="ok"><executor-state running="1" waiting="0" limit="4" resources="3" active="1" due="0" epoch="4" coordinator="node1"/></reply>
   <request id="7"><finish/></request>
   <reply id="7" status="ok"><finished/></reply>
   <request id="8"><forget-failure rsc="ip" call-id="11" last-rc-change="1767225540"/></request>

@@ -49,6 +49,7 @@ final class SupervisorBinding {
           case SupervisorEffect.Terminate(String role, long pid) -> receiver(role, pid);
           case SupervisorEffect.Kill(String role, long pid) -> receiver(role, pid);
           case SupervisorEffect.AskLeave _ -> Optional.of(SupervisorMachine.CONTROLLER);
+          case SupervisorEffect.CloseExecutor _ -> Optional.of("executor");
           case SupervisorEffect.End end -> Optional.of(end.ending().name());
           case SupervisorEffect.RememberGivingUp _,
               SupervisorEffect.RestartMachine _,
@@ -95,7 +96,7 @@ final class SupervisorBinding {
             watchdog.timeout(),
             watchdog.device(),
             watchdog.quorate(),
-            new NodeWatchdog.Load(watchdog.holding(), NOW, watchdog.load().left()),
+            new NodeWatchdog.Load(watchdog.holding(), NOW, watchdog.load().settled()),
             watchdog.lease(),
             Optional.empty(),
             ImmutableSortedMap.of()));
@@ -134,7 +135,7 @@ final class SupervisorBinding {
         "armed", Tla.of(watchdog.armed()),
         "quorate", Tla.of(watchdog.quorate()),
         "holding", Tla.of(watchdog.holding()),
-        "left", Tla.of(watchdog.load().left()));
+        "settled", Tla.of(watchdog.load().settled()));
   }
 
   private static Tla value(SupervisedRole role) {

@@ -120,10 +120,11 @@ record SupervisorMoves(
 
   private void exit(String role, String how, SupervisorWorld next) {
     RoleEnd end = new RoleEnd(how, how.equals("misconfiguration"));
+    boolean unbars = role.equals(EXECUTOR) && next.host().resource().equals("barred");
     act(
         "Exited",
         arguments("r", Tla.of(role), "how", Tla.of(how)),
-        next.orphaned(role),
+        (unbars ? next.withResource("none") : next).orphaned(role),
         new SupervisorEvent.Exited(role, pid(role), build(world.host().updated()), end, NOW));
   }
 
@@ -152,7 +153,7 @@ record SupervisorMoves(
         incident("FencedAlive", how, new SupervisorEvent.FencedAlive(how.equals("panic"), "", NOW));
       }
       if (world.asked("AskLeave", CONTROLLER)) {
-        SupervisorWorld moved = world.without("AskLeave", CONTROLLER).withResource("none");
+        SupervisorWorld moved = world.without("AskLeave", CONTROLLER).withResource("barred");
         act("Left", arguments(), moved, new SupervisorEvent.LeaveEnded(true, "", NOW));
       }
     }
@@ -170,7 +171,7 @@ record SupervisorMoves(
 
   private void resource() {
     boolean quorate = world.node().watchdog().quorate();
-    boolean runs = !world.host().resource().equals("none");
+    boolean runs = world.host().resource().equals("started");
     if (world.hasWatchdog() && world.serves(CONTROLLER) && !quorate) {
       moves.may("QuorumTold", arguments(), world.take(new SupervisorEvent.QuorumTold(true, NOW)));
     }
@@ -180,13 +181,21 @@ record SupervisorMoves(
           arguments(),
           world
               .without("Question", EXECUTOR)
-              .withResource(runs ? "reported" : "none")
               .take(new SupervisorEvent.HoldingTold(runs, NOW, NOW)));
+    }
+    if (world.asked("CloseExecutor", EXECUTOR) && world.has(EXECUTOR, "well")) {
+      moves.may(
+          "ExecutorClosed",
+          arguments(),
+          world
+              .without("CloseExecutor", EXECUTOR)
+              .withResource(runs ? "started" : "barred")
+              .take(new SupervisorEvent.ExecutorClosed(runs, NOW)));
     }
     boolean counts =
         world.done().contains(new Deed("ArmWatchdog", ""))
             && !world.done().contains(new Deed("DisarmWatchdog", ""));
-    if (counts && quorate && world.serves(CONTROLLER) && world.serves(EXECUTOR) && !runs) {
+    if (counts && world.has(EXECUTOR, "well") && world.host().resource().equals("none")) {
       moves.may("ResourceStarts", arguments(), world.withResource("started"));
     }
   }
@@ -248,7 +257,8 @@ record SupervisorMoves(
         || owesItsFirstAnswer(role)
         || obeys(role)
         || (world.has(role, "well")
-            && (world.asked("Finish", role) || world.asked("Question", role)));
+            && Stream.of("Finish", "Question", "CloseExecutor")
+                .anyMatch(type -> world.asked(type, role)));
   }
 
   private boolean owesItsFirstAnswer(String role) {

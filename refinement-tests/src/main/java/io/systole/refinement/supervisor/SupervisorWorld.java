@@ -27,7 +27,15 @@ public record SupervisorWorld(
   private static final SupervisorMachine MACHINE = new SupervisorMachine();
   private static final ImmutableSet<String> REQUESTS =
       ImmutableSet.of(
-          "Find", "Launch", "Ping", "DumpStacks", "Finish", "Terminate", "Kill", "AskLeave");
+          "Find",
+          "Launch",
+          "Ping",
+          "DumpStacks",
+          "Finish",
+          "Terminate",
+          "Kill",
+          "AskLeave",
+          "CloseExecutor");
 
   /** The variables that no effect changes. */
   record Host(

@@ -140,7 +140,8 @@ final class ExecutorMessages {
             .attribute("waiting", waiting)
             .attribute("limit", state.limit())
             .attribute("resources", state.resources().size())
-            .attribute("active", state.held());
+            .attribute("active", state.held())
+            .attribute("due", state.due());
     if (forgotten) {
       told.attribute("forgotten", "true");
     }

@@ -52,6 +52,9 @@ public final class ExecutorRole implements Role {
   /** Requests for the history that wait for the reprobes, so that the DC sees nothing outdated. */
   private final List<IpcRequest> awaitingHistory = new ArrayList<>();
 
+  /** Whether orders are refused, because the supervisor relies on its last answer. */
+  private boolean closed;
+
   private boolean controllerSeen;
   private boolean historyOverdue;
   private Optional<Parts> parts = Optional.empty();
@@ -139,14 +142,17 @@ public final class ExecutorRole implements Role {
           answerHistory();
         }
         case "subscribe" -> {
+          closed = false; // Another supervisor has adopted this process, and started a controller.
           controllerSeen();
           subscribers.add(request.peer());
           request.reply(history(body));
         }
-        case "executor-state" ->
-            request.reply(
-                ExecutorMessages.state(
-                    parts().local().state(), parts().local().store().hasForgotten()));
+        case "executor-state" -> {
+          closed |= body.attribute("close", "").equals("true");
+          request.reply(
+              ExecutorMessages.state(
+                  parts().local().state(), parts().local().store().hasForgotten()));
+        }
         case TimeoutPauses.REQUEST -> pauses.requested(request);
         case "finish" -> {
           finishing.add(request);
@@ -214,6 +220,10 @@ public final class ExecutorRole implements Role {
   }
 
   private void execute(IpcRequest request) throws XmlException {
+    if (closed) {
+      request.fail(new IpcError("closed", "this node is stopping", "start the node again"));
+      return;
+    }
     controllerSeen();
     Element operation =
         request

@@ -153,8 +153,8 @@ final class NodeLifecycle {
         switch (state.phase()) {
           case UP -> startNext(state);
           case LEAVING -> askLeave(state);
-          case STOPPING -> stopNext(state);
-          case ABANDONED -> killAll(state);
+          case STOPPING -> stopNext(WatchdogRules.doubtedIfLost(state));
+          case ABANDONED -> killAll(WatchdogRules.doubtedIfLost(state));
           case ENDED -> Step.to(state);
         };
     return Step.to(
@@ -215,6 +215,9 @@ final class NodeLifecycle {
       return stopped(state);
     }
     SupervisedRole role = last.get();
+    if (WatchdogRules.awaitsClosing(state, role)) {
+      return Step.to(state, WatchdogRules.close(state));
+    }
     return switch (role.phase()) {
       case STARTING, RUNNING ->
           finishes(state, role) ? finish(state, role) : terminate(state, role);
@@ -271,7 +274,9 @@ final class NodeLifecycle {
     SupervisorState state = withoutRest(before);
     ImmutableList.Builder<SupervisorEffect> kills = ImmutableList.builder();
     for (SupervisedRole role : state.roles()) {
-      if (role.phase().hasProcess() && role.phase() != RolePhase.KILLED) {
+      if (WatchdogRules.awaitsClosing(state, role)) {
+        kills.addAll(WatchdogRules.close(state));
+      } else if (role.phase().hasProcess() && role.phase() != RolePhase.KILLED) {
         state = state.with(role.in(RolePhase.KILLED, state.awake()));
         kills.add(new SupervisorEffect.Kill(role.name(), role.pid()));
       }

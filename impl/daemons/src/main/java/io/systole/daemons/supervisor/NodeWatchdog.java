@@ -39,9 +39,10 @@ public record NodeWatchdog(
    *
    * @param holding whether any may be active
    * @param asked when the executor was asked for that
-   * @param left whether the cluster has let the node leave; unmanaged resources then do not count
+   * @param settled whether no start can have begun since: the executor is closed, or the cluster
+   *     has let the node leave. After a leave, unmanaged resources do not count
    */
-  public record Load(boolean holding, long asked, boolean left) {}
+  public record Load(boolean holding, long asked, boolean settled) {}
 
   /**
    * The fencer's permission to feed.
@@ -98,9 +99,14 @@ public record NodeWatchdog(
     return with(new Load(true, load.asked(), false));
   }
 
-  /** The cluster has let the node leave. */
-  NodeWatchdog left() {
-    return with(new Load(false, load.asked(), true));
+  /** No further start can begin. */
+  NodeWatchdog settled(boolean holding) {
+    return with(new Load(holding, load.asked(), true));
+  }
+
+  /** Starts are possible again. */
+  NodeWatchdog unsettled() {
+    return with(new Load(load.holding(), load.asked(), false));
   }
 
   NodeWatchdog with(Lease newLease) {

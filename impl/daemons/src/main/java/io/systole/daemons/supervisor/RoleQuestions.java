@@ -34,6 +34,10 @@ record RoleQuestions(Told told, LongSupplier now, boolean condition) {
     }
   }
 
+  void closeExecutor(RoleLink link) {
+    link.request(Element.of("executor-state", "close", "true"), new Answer(this::executorClosed));
+  }
+
   private void ponged(String role, Element answer) {
     long pid = Long.parseLong(answer.attribute("pid", "0"));
     String build = answer.attribute("build", "");
@@ -46,8 +50,18 @@ record RoleQuestions(Told told, LongSupplier now, boolean condition) {
   }
 
   private void holdingTold(Element state, long asked) {
-    boolean holding = !state.attribute("active", "").equals("0") || state.has("forgotten");
-    told.step(new SupervisorEvent.HoldingTold(holding, asked, now.getAsLong()), "resources");
+    told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
+  }
+
+  /** An executor of an older build reports only how many operations of all kinds wait. */
+  private void executorClosed(Element state) {
+    String due = state.attribute("due", state.attribute("waiting", "0"));
+    boolean holding = holds(state) || !due.equals("0");
+    told.step(new SupervisorEvent.ExecutorClosed(holding, now.getAsLong()), "executor closed");
+  }
+
+  private static boolean holds(Element state) {
+    return !state.attribute("active", "").equals("0") || state.has("forgotten");
   }
 
   /** Passes an answer on. Silence is what counts otherwise, and the machine counts it. */

@@ -21,6 +21,12 @@ public sealed interface SupervisorEffect {
   /** Ask the executor to end what it runs, and nothing more; ends in {@code Finished}. */
   record Finish(String role, long pid) implements SupervisorEffect {}
 
+  /**
+   * Ask the executor to take no further orders; may end in {@code ExecutorClosed}. Each step
+   * repeats it until then.
+   */
+  record CloseExecutor() implements SupervisorEffect {}
+
   /** Ask the process to end in order. */
   record Terminate(String role, long pid) implements SupervisorEffect {}
 

@@ -79,6 +79,13 @@ public sealed interface SupervisorEvent {
    */
   record HoldingTold(boolean holding, long asked, long now) implements SupervisorEvent {}
 
+  /**
+   * The executor takes no further orders.
+   *
+   * @param holding whether any resource may be active here, or waits for its start
+   */
+  record ExecutorClosed(boolean holding, long now) implements SupervisorEvent {}
+
   /** The fencer has granted or revoked the lease that allows feeding. */
   record LeaseTold(NodeWatchdog.Lease lease, long now) implements SupervisorEvent {}
 

@@ -69,6 +69,8 @@ public final class SupervisorMachine
           case SupervisorEvent.QuorumTold told ->
               Step.to(state.with(state.watchdog().quorate(told.quorate())));
           case SupervisorEvent.HoldingTold told -> WatchdogRules.holdingTold(state, told);
+          case SupervisorEvent.ExecutorClosed closed ->
+              Step.to(state.with(state.watchdog().settled(closed.holding())));
           case SupervisorEvent.LeaseTold told -> WatchdogRules.leaseTold(state, told);
           case SupervisorEvent.WatchdogInherited _ -> WatchdogRules.inherited(state);
           case SupervisorEvent.WatchdogFailed failed -> WatchdogRules.failed(state, failed);
@@ -246,7 +248,10 @@ public final class SupervisorMachine
     }
     if (ended.left()) {
       return Step.to(
-          state.withLeaveAsked(false).withPhase(NodePhase.STOPPING).with(state.watchdog().left()),
+          state
+              .withLeaveAsked(false)
+              .withPhase(NodePhase.STOPPING)
+              .with(state.watchdog().settled(false)),
           report("nothing runs on this node any more"));
     }
     return Step.to(

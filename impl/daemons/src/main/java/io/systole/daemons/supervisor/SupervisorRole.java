@@ -193,6 +193,8 @@ public final class SupervisorRole implements Role {
       case SupervisorEffect.DumpStacks(String role, long pid) ->
           signal(role, pid, this::dumpStacks);
       case SupervisorEffect.Finish(String role, long pid) -> finish(role, pid);
+      case SupervisorEffect.CloseExecutor() ->
+          connected(SupervisorMachine.EXECUTOR).ifPresent(questions()::closeExecutor);
       case SupervisorEffect.Terminate(String role, long pid) ->
           signal(role, pid, Supervised::terminate);
       case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, Supervised::kill);
@@ -266,10 +268,11 @@ public final class SupervisorRole implements Role {
   }
 
   private void ping(String role) {
-    RoleLink link = links.get(role);
-    if (link != null && link.isConnected()) {
-      questions().ask(role, link);
-    }
+    connected(role).ifPresent(link -> questions().ask(role, link));
+  }
+
+  private Optional<RoleLink> connected(String role) {
+    return Optional.ofNullable(links.get(role)).filter(RoleLink::isConnected);
   }
 
   private RoleQuestions questions() {

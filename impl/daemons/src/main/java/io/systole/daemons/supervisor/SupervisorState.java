@@ -199,6 +199,6 @@ public record SupervisorState(
         Optional.empty(),
         0,
         false,
-        watchdog);
+        watchdog.unsettled());
   }
 }

@@ -23,6 +23,8 @@ import java.util.Optional;
  *   <li>An executor that is silent or has crashed counts as holding resources.
  *   <li>The device is disarmed when the supervisor ends and the node holds no resource. Otherwise
  *       the node is reset: nobody would look after its resources.
+ *   <li>Only two things show that it holds none: the cluster has let it leave, or the executor has
+ *       reported that after it was closed. A start may follow any other answer.
  * </ol>
  */
 final class WatchdogRules {
@@ -37,7 +39,7 @@ final class WatchdogRules {
   /** The executor has reported whether the node holds resources. */
   static Step<SupervisorState, SupervisorEffect> holdingTold(
       SupervisorState state, SupervisorEvent.HoldingTold told) {
-    if (state.watchdog().load().left() && state.phase() != NodePhase.UP) {
+    if (state.watchdog().load().settled() && state.phase() != NodePhase.UP) {
       return Step.to(state);
     }
     return armedIfStopped(
@@ -141,28 +143,60 @@ final class WatchdogRules {
             .isPresent();
   }
 
-  /** An executor that ends in order, or that has not begun, starts nothing. */
+  /** An executor that is closed, or that has not begun, starts nothing. */
   private static boolean executorIsSilent(SupervisorState state) {
     NodeWatchdog watchdog = state.watchdog();
-    return !watchdog.isRecent(watchdog.load().asked(), state.clock())
+    return !watchdog.load().settled()
+        && !watchdog.isRecent(watchdog.load().asked(), state.clock())
         && state
             .role(SupervisorMachine.EXECUTOR)
             .filter(role ->
                 switch (role.phase()) {
-                  case RUNNING, STUCK, KILLED -> state.phase() != NodePhase.STOPPING;
+                  case RUNNING, STUCK, KILLED -> true;
                   case DOWN, SOUGHT, LAUNCHING, STARTING, FINISHING, STOPPING, RESTING -> false;
                 })
             .isPresent();
   }
 
+  /**
+   * Whether the role is an executor whose last answer can spare the node a reset. The wait ends
+   * when it counts as silent. Spec: {@code SupervisorNode!AwaitsClosing}.
+   */
+  static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
+    NodeWatchdog watchdog = state.watchdog();
+    return role.name().equals(SupervisorMachine.EXECUTOR)
+        && role.phase() == RolePhase.RUNNING
+        && isUnsettled(watchdog)
+        && !watchdog.holding();
+  }
+
+  /** Waits for the controller's end: it would report refused orders, or open the executor again. */
+  static ImmutableList<SupervisorEffect> close(SupervisorState state) {
+    return state.role(SupervisorMachine.CONTROLLER).stream()
+            .allMatch(role -> role.phase() == RolePhase.DOWN)
+        ? ImmutableList.of(new SupervisorEffect.CloseExecutor())
+        : ImmutableList.of();
+  }
+
+  /** A node on its way down counts as holding resources if it has no executor to close. */
+  static SupervisorState doubtedIfLost(SupervisorState state) {
+    boolean lost =
+        state.role(SupervisorMachine.EXECUTOR).stream()
+            .anyMatch(role -> role.phase() != RolePhase.RUNNING);
+    return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
+  }
+
+  /** Whether the device counts, and the executor's answer decides on its stop. */
+  private static boolean isUnsettled(NodeWatchdog watchdog) {
+    return watchdog.device() != Device.STOPPED
+        && !watchdog.load().settled()
+        && !watchdog.lease().revoked();
+  }
+
   /** All processes have ended, and so does the supervisor. Spec: {@code WatchdogNode!Stopped}. */
   static Step<SupervisorState, SupervisorEffect> end(SupervisorState state, Ending why) {
     SupervisorState ended = state.withPhase(NodePhase.ENDED);
-    // A node that gives up kills its executor, which may have begun a start since its last answer.
-    NodeWatchdog watchdog =
-        why == Ending.GIVE_UP && state.watchdog().quorate()
-            ? state.watchdog().inDoubt()
-            : state.watchdog();
+    NodeWatchdog watchdog = state.watchdog();
     SupervisorEffect end = new SupervisorEffect.End(why);
     if (watchdog.device() == Device.STOPPED) {
       return Step.to(ended, end);
@@ -171,7 +205,7 @@ final class WatchdogRules {
       String reason =
           watchdog.holding() ? "resources may still run here" : Starvation.FENCED.reason();
       return Step.to(
-          ended.with(watchdog),
+          ended,
           SupervisorMachine.alarm(reason + ", so the watchdog is left to reset this node"),
           end);
     }

@@ -50,6 +50,21 @@ final class ExecutorRoleTest {
     }
   }
 
+  @Test
+  void aClosedExecutorTakesNoOrderUntilAControllerSubscribes() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      Element last = node.ask(Element.of("executor-state", "close", "true"));
+      assertEquals("0 0", last.attribute("active", "") + " " + last.attribute("due", ""));
+      Element start = node.order("a", "start", 0);
+      assertEquals(
+          "closed", assertThrows(IpcException.class, () -> node.order(start)).error().code());
+
+      Element _ = node.ask(Element.of("subscribe"));
+      node.order(start);
+      assertEquals("a_start_0 0:0", node.next());
+    }
+  }
+
   private static Stream<Element> operations(ExecutorNode node) throws IpcException {
     return node.ask(Element.of("history"))
         .descendants()

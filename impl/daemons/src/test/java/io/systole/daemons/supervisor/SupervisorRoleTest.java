@@ -340,6 +340,32 @@ class SupervisorRoleTest {
     assertEquals(feeds(feeds), host.done());
   }
 
+  /** The executor's periodic answers have shown an empty node. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, due, 0, true",
+    "1, due, 0, false",
+    "0, due, 1, false",
+    "0, waiting, 0, true",
+    "0, waiting, 1, false"
+  })
+  void theAnswerOfTheClosedExecutorDecidesOnTheWatchdog(
+      String active, String queue, String queued, boolean disarms) throws Exception {
+    startWithWatchdog();
+    node.played("executor").answers("executor-state", Element.of("state", "active", "0"));
+    pass(2);
+    node.played("executor")
+        .answers("executor-state", Element.of("state", "active", active, queue, queued));
+
+    host.installed = "next";
+    node.played("executor").answers("finish", Element.of("finished"));
+    host.daemon("controller").end();
+    node.driver().settle();
+
+    assertEquals("NEW_BUILD", owner.getLast());
+    assertEquals(disarms, host.done().endsWith("disarm"));
+  }
+
   /** To open the device would feed it. */
   @Test
   void anInheritedWatchdogIsNotOpenedWithoutQuorum() throws Exception {

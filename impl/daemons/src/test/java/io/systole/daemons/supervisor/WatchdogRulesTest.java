@@ -65,7 +65,10 @@ class WatchdogRulesTest {
           inherited idle revoke 0                         | FENCED
           busy quorate lease stop 0                       | open feed
           busy stop left busy 6000                        | open feed
-          idle force 6000                                 | open feed
+          idle force 5000 1                               | open feed NO_QUORUM
+          idle force end-controller closed-idle 6000      | open close feed
+          idle force end-controller 0 6000 0              | open close feed close NO_QUORUM NO_QUORUM
+          idle wrong-executor 0                           | open NO_QUORUM
           stop idle 0                                     | -
           idle fails 0                                    | open -
           """)
@@ -82,18 +85,28 @@ class WatchdogRulesTest {
           force exits                                     | STOP
           busy stop left exits                            | open disarm STOP
           busy quorate stop left busy exits               | open disarm STOP
-          idle force exits                                | open disarm STOP
+          idle force exits                                | open close STOP
+          idle force end-controller closed-idle exits     | open close disarm STOP
+          idle force end-controller closed-busy exits     | open close STOP
+          idle force end-controller idle exits            | open close close STOP
+          idle force end-controller 6000 idle exits       | open close NO_QUORUM STOP
+          idle wrong-controller closed-idle exits         | open close disarm MISCONFIGURED
+          idle wrong-controller closed-busy exits         | open close MISCONFIGURED
+          idle wrong-executor exits                       | open MISCONFIGURED
+          idle fenced end-controller closed-idle exits    | open close disarm FENCED
+          busy fenced exits                               | open FENCED
           idle force busy exits                           | open STOP
           busy force exits                                | open STOP
           idle revoke stop left exits                     | open STOP
           inherited force exits                           | STOP
-          inherited idle force exits                      | open disarm STOP
+          inherited idle force end-controller closed-idle exits | close open disarm STOP
           idle fails exits                                | open MISCONFIGURED
           idle force fails exits                          | open STOP
           idle stop fails exits                           | open MISCONFIGURED
-          idle crash-controller crash-messaging exits     | open disarm GIVE_UP
-          idle quorate crash-controller crash-messaging exits | open GIVE_UP
-          idle update exits                               | open disarm NEW_BUILD
+          idle crash-controller crash-messaging exits     | open close GIVE_UP
+          idle crash-controller crash-messaging end-controller closed-idle exits | open close disarm GIVE_UP
+          idle update end-controller closed-idle exits    | open close disarm NEW_BUILD
+          idle update end-controller closed-busy exits    | open close NEW_BUILD
           busy update left exits                          | open leave disarm NEW_BUILD
           inherited update left exits                     | leave open disarm NEW_BUILD
           """)
@@ -169,6 +182,11 @@ class WatchdogRulesTest {
       case "messaging", "executor", "controller" ->
           step(new SupervisorEvent.Ponged(word, pid(word), "b1", now));
       case "crash-messaging", "crash-executor", "crash-controller" -> exit(word.substring(6), "b1");
+      case "end-controller" -> exit("controller", state.installed());
+      case "wrong-controller", "wrong-executor" -> misconfigured(word.substring(6));
+      case "fenced" -> step(new SupervisorEvent.FencedAlive(false, "it was fenced", now));
+      case "closed-idle", "closed-busy" ->
+          step(new SupervisorEvent.ExecutorClosed(word.equals("closed-busy"), now));
       case "update" -> exit("messaging", "b2");
       case "exits" -> ROLES.reverse().forEach(role -> exit(role, state.installed()));
       default -> tick(Long.parseLong(word));
@@ -182,6 +200,10 @@ class WatchdogRulesTest {
     } else if (watched.phase().hasProcess()) {
       step(new SupervisorEvent.Exited(role, pid(role), installed, RoleEnd.of("it ended"), now));
     }
+  }
+
+  private void misconfigured(String role) {
+    step(new SupervisorEvent.Exited(role, pid(role), "b1", new RoleEnd("it ended", true), now));
   }
 
   private void tick(long millis) {
@@ -204,6 +226,7 @@ class WatchdogRulesTest {
       switch (effect) {
         case SupervisorEffect.ArmWatchdog _ -> done.add("open");
         case SupervisorEffect.FeedWatchdog _ -> done.add("feed");
+        case SupervisorEffect.CloseExecutor _ -> done.add("close");
         case SupervisorEffect.DisarmWatchdog _ -> done.add("disarm");
         case SupervisorEffect.AskLeave _ when NodeLifecycle.isRenewing(state) -> done.add("leave");
         case SupervisorEffect.End(Ending why) -> done.add(why.name());

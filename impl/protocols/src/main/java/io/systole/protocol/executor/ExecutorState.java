@@ -42,6 +42,11 @@ public record ExecutorState(
     return resources.values().stream().filter(ManagedResource::isHeld).count();
   }
 
+  /** How many resources may become active without a further order. */
+  public long due() {
+    return resources.values().stream().filter(ManagedResource::isDue).count();
+  }
+
   /** Whether operations run or wait that are done once, and whose end somebody waits for. */
   public boolean isBusy() {
     return resources.values().stream()

@@ -97,12 +97,17 @@ public record ManagedResource(
     if (agent.isFenceDevice()) {
       return false;
     }
-    boolean changing =
-        running
-            .map(Call::operation)
-            .filter(o -> !o.name().equals("monitor") && !o.isNotification())
-            .isPresent();
-    return changing || history.last().filter(entry -> !entry.showsStopped()).isPresent();
+    return running.filter(ManagedResource::changes).isPresent()
+        || history.last().filter(entry -> !entry.showsStopped()).isPresent();
+  }
+
+  /** Whether a call waits that makes the resource count as {@link #isHeld held} when it begins. */
+  boolean isDue() {
+    return !agent.isFenceDevice() && waiting.stream().anyMatch(ManagedResource::changes);
+  }
+
+  private static boolean changes(Call call) {
+    return !call.operation().name().equals("monitor") && !call.operation().isNotification();
   }
 
   /** Returns the order whose agent and parameters identify the resource that the node holds. */

@@ -107,6 +107,7 @@ class ManagedResourceTest {
   void aResourceIsHeldWhileACallChangesIt(String operation, boolean held) {
     assertEquals(held, NEW.queue(call(1, operation)).run().isHeld());
     assertFalse(NEW.queue(call(1, operation)).isHeld());
+    assertEquals(held, NEW.queue(call(1, operation)).isDue());
   }
 
   @Test
