@@ -314,7 +314,8 @@ public final class ExecutorMachine
     for (Call call : superseded) {
       draft.act(withoutResult(call, Outcome.SUPERSEDED));
       if (call.operation().isRecurring()) {
-        left = left.cease(call.operation());
+        // The result of an earlier order would show it as recurring, so no DC would order it again.
+        left = left.cease(call.operation()).with(left.history().without(call.operation()));
       }
     }
     return left.withWaiting(

@@ -387,6 +387,25 @@ final class ExecutorMachineTest {
     assertTrue(runner.state().resources().values().stream().allMatch(r -> r.waiting().isEmpty()));
   }
 
+  /** The next DC would take the earlier result for a monitor that recurs. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMonitorThatIsOrderedAgainAndGivenUpLeavesTheHistory(boolean restarts) {
+    step(recurring(1, "a", 10_000));
+    step(ended(1, OK));
+    step(ordered(2, "a", "monitor"));
+    step(recurring(3, "a", 10_000));
+    if (restarts) {
+      step(ended(2, OK));
+    }
+    step(new EpochSeen(SECOND));
+    if (restarts) {
+      runner = Samples.runner(runner.state());
+      step(new Restarted(900));
+    }
+    assertEquals(List.of(), List.copyOf(history("a").recurring().keySet()));
+  }
+
   @Test
   void afterARestartMonitorsGoOn() {
     step(recurring(1, "a", 10_000));
