@@ -23,10 +23,24 @@ record ReasonCheck(Chronicle run) {
                 .flatMap(kind ->
                     run.spans(service.id(), kind)
                         .filter(span ->
-                            span.widened(-Chronicle.PROPAGATION_MILLIS, 0).contains(call.begin()))
+                            span.widened(-Chronicle.PROPAGATION_MILLIS, 0)
+                                .contains(received(service, call)))
                         .map(span ->
                             Rule.REASON_HOLDS.broken(
                                 call, "begins despite " + kind + " " + span))));
+  }
+
+  /**
+   * The earliest moment at which the node may have had the order. A remote node runs a call on when
+   * its host's executor has ended, and queues the next order behind it. A DC is never that quick.
+   */
+  private long received(Service service, Call call) {
+    return run.operations(service)
+        .filter(other -> call.isRemote() && other.node().equals(call.node()))
+        .filter(other -> other.changesState() && other.end() == call.begin())
+        .mapToLong(Call::begin)
+        .min()
+        .orElse(call.begin());
   }
 
   private List<Kind> obstacles(Service service, Call call) {

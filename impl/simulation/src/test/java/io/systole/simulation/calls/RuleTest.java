@@ -112,6 +112,13 @@ class RuleTest {
   }
 
   @Test
+  void aRemoteNodeBeginsAnOrderThatItHasQueued() {
+    Run run = run(A).incident(Kind.MAINTENANCE, "", 10, 100).call("start a r n1", 1, 20);
+    run.call("stop a r n1", 20, 21).keeps(Rule.REASON_HOLDS);
+    run.call("stop a r n1", 21, 22).breaks(Rule.REASON_HOLDS);
+  }
+
+  @Test
   void aMonitorRecursOnAFullNode() {
     Run run = fullNode().call("monitor a n1", 2, 3);
     run.call("stop a n1", 100, 101).breaks(Rule.MONITOR_INTERVAL);
@@ -198,7 +205,7 @@ class RuleTest {
       Call call =
           new Call(
               words.get(2),
-              words.get(2),
+              words.getLast(),
               words.get(1),
               words.get(0),
               ImmutableMap.of(
