@@ -33,7 +33,7 @@ class OptionsTest(unittest.TestCase):
 
     def test_the_command_repeats_the_options(self) -> None:
         arguments = ["--seed", "7", "--kinds", "cut,power", "--pairs", "0.5",
-                     "--links", "2", "--clock", "--traced"]
+                     "--links", "2", "--clock", "--no-traced"]
         options = parse(arguments)
         self.assertEqual(options, parse(options.command().split()[1:]))
 

@@ -4,6 +4,7 @@ import random
 import signal
 import sys
 import time
+from pathlib import Path
 
 from campaign import cluster, evidence, guarantees, options, results
 from campaign.actions import Actions
@@ -12,13 +13,14 @@ from campaign.client import Client
 from campaign.equipment import EQUIPMENT_LOG, Equipment
 from campaign.lasting_faults import LASTING
 from campaign.options import Options
-from campaign.plan import PAIRS, Planned, draw_faults, kinds_for
+from campaign.plan import PAIRS, Planned, draw_faults, is_traced, kinds_for
 from campaign.registry import FAULTS
 from campaign.results import Results
 from campaign.sick_node import await_named, sick_node, time_to_serve
 from campaign.switchboard import Switchboard, power_switch
+from campaign.traces import Traces
 from campaign.wiring import wire
-from harness.namespaces import POWER_LOG, Namespaces
+from harness.namespaces import LAB, POWER_LOG, WITNESS, Namespaces
 from harness.waiting import Failure, wait_until
 from harness.witness import current_spans
 
@@ -36,6 +38,7 @@ class Campaign:
         self.actions = Actions(self.nodes, self.switchboard, chosen.bound)
         self.client = Client(self.nodes, random.Random(f"{chosen.seed} client"))
         self.results = Results(chosen.seed)
+        self.traces = Traces(Path(LAB, "stack"), Path(WITNESS)) if is_traced(chosen) else None
         self.number = 0  # of the fault under way; 0 is the start of the cluster
 
     def switch(self, verb: str, node: str) -> None:
@@ -45,14 +48,20 @@ class Campaign:
     def run(self) -> None:
         for disk in self.actions.disks.values():
             disk.create()
+        if self.traces:
+            self.traces.switch_on()
+        else:
+            print("this campaign writes and checks no traces", flush=True)
         cluster.start(self.nodes, self.switchboard, self.options)
         self.client.start()
         for self.number in self.options.numbers():
             self.inject()
+            if self.traces:
+                self.traces.after_fault()
         self.client.end = True
         self.client.join()
-        if self.options.traced:
-            guarantees.check_traces()
+        if self.traces:
+            self.traces.finish()
 
     def inject(self) -> None:
         planned = draw_faults(self.options, self.kinds, self.number)

@@ -15,8 +15,7 @@ import xml.etree.ElementTree as ET
 from campaign.client import Client
 from campaign.equipment import Equipment
 from campaign.options import Options
-from harness.commands import run
-from harness.namespaces import LAB, WITNESS, Namespaces
+from harness.namespaces import Namespaces
 from harness.promises import Fencing, check_ended, check_fenced, check_kept, successes
 from harness.waiting import Failure, wait_until
 from harness.witness import RESOURCES, check_witnesses, current_spans
@@ -88,13 +87,3 @@ def histories_are_alike(nodes: Namespaces) -> bool:
                  if entry.get("target") and entry.get("status") in ("ok", "failed")]
         histories.add(tuple(sorted(ended)))
     return len(histories) == 1
-
-
-def check_traces() -> None:
-    """Checks the traces of all nodes as one, and against the specifications."""
-    record = ["record", "-o", f"{WITNESS}/trace.ndjson", f"{LAB}/stack/trace"]
-    for words in (record, ["validate", "--spec", f"{WITNESS}/trace.ndjson"]):
-        out = run(f"{LAB}/stack/systole/bin/systole", "trace", *words, timeout=1800)
-        print(f"    {out.stdout.strip()}", flush=True)
-        if out.returncode != 0:
-            raise Failure(f"traces: {out.stdout.strip()}")

@@ -19,7 +19,7 @@ class Options:
     bound: float = 90
     mode: str = "node"
     clock: bool = False
-    traced: bool = False
+    traced: bool = True
     out: str = "target/faults"
     lane: tuple[int, int] = (1, 1)
     share: str | None = None
@@ -41,7 +41,7 @@ class Options:
         words += [f"--lasting {self.lasting}"] if self.lasting != Options.lasting else []
         words += ["--watchdog"] if self.watchdog else []
         words += ["--clock"] if self.clock else []
-        words += ["--traced"] if self.traced else []
+        words += [] if self.traced else ["--no-traced"]
         return " ".join(words)
 
 
@@ -78,7 +78,8 @@ def parse(arguments: list[str]) -> Options:
     add("--bound", type=float, help="seconds within which the cluster has to recover (90)")
     add("--mode", choices=["node", "supervisor", "compact"], help="the argument of systoled")
     add("--clock", action="store_true", help="the wall clock of the daemons can be set")
-    add("--traced", action="store_true", help="daemons write traces, which are checked at the end")
+    add("--traced", action=argparse.BooleanOptionalAction,
+        help="daemons write traces, which are checked against the specifications (yes)")
     add("--out", help="folder for the evidence of a failure (target/faults)")
     add("--lane", type=lane, metavar="K/N", help="every Nth fault, starting with the Kth")
     add("--share", metavar="FILE", help="write the results to a file for --sum")

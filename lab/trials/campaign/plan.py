@@ -36,6 +36,11 @@ class Planned(NamedTuple):
     draw: random.Random  # all that the fault chooses comes from it
 
 
+def is_traced(options: Options) -> bool:
+    """A daemon ends if it cannot write its trace, and one fault limits the size of every file."""
+    return options.traced and "kill_executor_on_full_disk" not in options.kinds
+
+
 def kinds_for(options: Options) -> list[str]:
     """The kinds of faults that the options allow, in the order that a seed chooses from."""
     left_out = set()
