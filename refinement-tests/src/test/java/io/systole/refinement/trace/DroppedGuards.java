@@ -25,12 +25,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The specifications of the suite with a switch on each guard, so that one TLC can drop any of
  * them. A guard of the form {@code A \/ B} also has a switch on each half.
  */
 final class DroppedGuards implements AutoCloseable {
+  private static final String ROOT = "Switches";
   private static final String NONE = "none";
   private static final String HALF = " half ";
 
@@ -46,9 +48,7 @@ final class DroppedGuards implements AutoCloseable {
     }
     writeRoot();
     this.specifications = Specifications.open();
-    this.evaluator =
-        new TlcSpec(folder, "Traces", "Traces", ImmutableList.of(Specs.FOLDER.resolve("lib")))
-            .evaluator();
+    this.evaluator = new TlcSpec(folder, ROOT, ROOT, libraries()).evaluator();
   }
 
   static DroppedGuards open() throws IOException, TlcException {
@@ -71,9 +71,7 @@ final class DroppedGuards implements AutoCloseable {
       text.replace(begin, end, switched(guard.getValue(), original.substring(begin, end), names));
     }
     switches.put(protocol, ImmutableList.sortedCopyOf(names));
-    Files.writeString(
-        folder.resolve(file),
-        text.toString().replaceFirst("(?m)^EXTENDS.*", "$0\nCONSTANT Dropped"));
+    Files.writeString(folder.resolve(file), withSwitch(text.toString()));
   }
 
   private static String switched(String guard, String condition, List<String> names) {
@@ -98,24 +96,36 @@ final class DroppedGuards implements AutoCloseable {
         && text.chars().filter(c -> c == '(').count() == text.chars().filter(c -> c == ')').count();
   }
 
-  /** Each instance gets the switch as its first parameter, and reads it from the event. */
+  /**
+   * An instance inherits a constant of the same name, so {@code Traces} only has to declare the
+   * switch. The root module sets it from the event.
+   */
   private void writeRoot() throws IOException {
-    Path root = Specs.FOLDER.resolve("traces");
-    Files.copy(root.resolve("Traces.cfg"), folder.resolve("Traces.cfg"));
-    String text = Files.readString(root.resolve("Traces.tla"));
-    for (Protocol protocol : Protocol.values()) {
-      if (!Protocol.IN_SUITE.contains(protocol)) {
-        text = text.replaceAll("(?m)^.*\\b" + protocol.machine() + "(Node|Step)\\b.*$", "");
-      }
-    }
+    Path traces = Specs.FOLDER.resolve("traces");
+    Files.copy(traces.resolve("Traces.cfg"), folder.resolve(ROOT + ".cfg"));
     Files.writeString(
-        folder.resolve("Traces.tla"),
-        text.replaceAll("(?m)^(\\w+)\\((.*)\\) == INSTANCE", "$1(dropped, $2) == INSTANCE")
-            .replaceAll("(?m)^(\\w+) == INSTANCE", "$1(dropped) == INSTANCE")
-            .replaceAll("(INSTANCE \\w+) WITH", "$1 WITH Dropped <- dropped,")
-            .replaceAll("(?m)INSTANCE \\w+$", "$0 WITH Dropped <- dropped")
-            .replaceAll("== (\\w+)\\((.*)\\)!", "== $1(event.dropped, $2)!")
-            .replaceAll("== (\\w+)!", "== $1(event.dropped)!"));
+        folder.resolve("Traces.tla"), withSwitch(Files.readString(traces.resolve("Traces.tla"))));
+    List<String> lines = new ArrayList<>();
+    lines.add("---- MODULE " + ROOT + " ----");
+    lines.add("Without(guard) == INSTANCE Traces WITH Dropped <- guard");
+    for (Protocol protocol : Protocol.IN_SUITE) {
+      String step = protocol.machine() + "Step(self, s, event)";
+      lines.add(step + " == Without(event.dropped)!" + step);
+    }
+    lines.add("====");
+    Files.write(folder.resolve(ROOT + ".tla"), lines);
+  }
+
+  /** TLC refuses the root module if the declaration is missing. */
+  private static String withSwitch(String module) {
+    return module.replaceFirst("(?m)^EXTENDS.*", "$0\nCONSTANT Dropped");
+  }
+
+  /** The modules that get no switch are read in their own folders. */
+  private static ImmutableList<Path> libraries() throws IOException {
+    try (Stream<Path> all = Files.list(Specs.FOLDER)) {
+      return all.filter(Files::isDirectory).sorted().collect(ImmutableList.toImmutableList());
+    }
   }
 
   /** The guards and halves of guards that refuse with this name. */
