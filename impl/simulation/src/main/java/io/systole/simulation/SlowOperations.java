@@ -1,7 +1,9 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Trace;
 import io.systole.simulation.calls.Finding;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -123,6 +125,11 @@ public final class SlowOperations {
   private boolean finish() {
     System.out.println("\n" + tally.report());
     return tally.isClean();
+  }
+
+  /** Runs the storm of a seed for its trace alone. */
+  public static void traceStorm(long seed, Trace trace) {
+    var _ = new SlowStorm(seed, trace).run(EnumSet.noneOf(Detail.class));
   }
 
   private static boolean show(Verdict verdict) {

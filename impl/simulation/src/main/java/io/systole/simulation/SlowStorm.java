@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Trace;
 import io.systole.simulation.RecordedAgents.Pace;
 import io.systole.simulation.calls.Finding;
 import io.systole.simulation.calls.Incident.Kind;
@@ -43,6 +44,10 @@ final class SlowStorm {
   private int faults;
 
   SlowStorm(long seed) {
+    this(seed, Trace.NONE);
+  }
+
+  SlowStorm(long seed, Trace trace) {
     this.seed = seed;
     this.draws = new Draws(seed).fork(-2);
     this.layout = draws.chance(500) ? Layout.drawn(seed).enlarged(draws) : Layout.drawn(seed);
@@ -56,7 +61,7 @@ final class SlowStorm {
                 drawn.kinds().stream()
                     .filter(kind -> kind != FaultKind.DISK_LIES)
                     .toArray(FaultKind[]::new));
-    this.cluster = new RecordedCluster(layout, SimulationOptions.of(seed).quiet());
+    this.cluster = new RecordedCluster(layout, SimulationOptions.of(seed).quiet().with(trace));
     this.recorder = cluster.recorder();
     this.events = new EventInjector(cluster);
   }

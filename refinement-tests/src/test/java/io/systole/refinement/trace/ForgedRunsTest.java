@@ -11,10 +11,12 @@ import io.systole.kernel.trace.TraceProblem;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.SimulationOptions;
+import io.systole.simulation.Theme;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +83,33 @@ class ForgedRunsTest {
             .toList());
 
     assertFound("promise 1: n. starts \\S+ while it runs on n. since line \\d+", lines);
+  }
+
+  /** Each DC then recovers the resources of lost nodes without a fencing. */
+  @Test
+  void aRecoveryWithoutAFencingIsRefused() throws JsonException {
+    List<String> lines = of("Executor Controller");
+    lines.removeIf(Pattern.compile("\"action\":\"(FenceEnded|FencingHeard)\"").asPredicate());
+
+    assertFound("promise 1: n. starts \\S+ while it runs on n. since line \\d+; the DC", lines);
+  }
+
+  @Test
+  void aSecondPromotionIsRefused() throws JsonException {
+    SimulationOptions quiet = SimulationOptions.of(1).with(Theme.RICH_STORM).quiet();
+    List<String> lines = SimulatedTraces.text(SimulatedTraces.ordersAndResults(quiet));
+    Matcher key =
+        Pattern.compile("\"key\":\\{\"action\":\\d+,\"transition\":\\d+,")
+            .matcher(lines.get(first(lines, "Executor", "Ordered", "\"name\":\"promote\"")));
+    assertTrue(key.find());
+    lines.addAll(
+        lines.stream()
+            .filter(line -> line.contains(key.group()))
+            .map(line -> line.replace(key.group(), "\"key\":{\"action\":1,\"transition\":99,"))
+            .map(line -> line.replaceFirst("n.(\",\"machine\":\"Executor\")", "n9$1"))
+            .toList());
+
+    assertFound("promise 1: n9 promotes replica beyond promoted-max 1 while", lines);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.systole.refinement.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -8,9 +9,12 @@ import io.systole.conformance.run.RunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
 import io.systole.protocol.controller.ControllerEffect;
+import io.systole.refinement.spec.Sampling;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.SimulationOptions;
+import io.systole.simulation.SlowOperations;
+import io.systole.simulation.Theme;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +37,16 @@ class HonestRunsTest {
   private static final ImmutableSet<FaultKind> LIES =
       ImmutableSet.of(FaultKind.DISK_LIES, FaultKind.OTHER_BUILD);
 
+  private static final ImmutableList<Theme> THEMES =
+      ImmutableList.of(
+          Theme.RICH_STORM,
+          Theme.WATCHDOGS,
+          Theme.SICK_NODE,
+          Theme.REMOTE_NODES,
+          Theme.EVIDENCE,
+          Theme.ROUTINE,
+          Theme.RICH_STORM);
+
   static LongStream seeds() {
     return LongStream.rangeClosed(1, Long.getLong("systole.trace.seeds", 1));
   }
@@ -40,6 +54,48 @@ class HonestRunsTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aRunWithFaultsAndItsPartsAreAccepted(long seed) throws JsonException {
+    List<Trace.TracedStep> steps = SimulatedTraces.steps(options(seed));
+    List<String> lines = SimulatedTraces.text(steps);
+    Map<String, List<String>> files = files(steps, lines);
+
+    assertEquals(Map.of(), RunCheck.of(Map.of("run", lines)).asMap());
+    Random random = new Random(seed);
+    for (int part = 0; part < PARTS; part++) {
+      assertEquals(Map.of(), RunCheck.of(part(files, random)).asMap(), "part " + part);
+    }
+  }
+
+  /** The first theme has a promotable clone and a migration. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void noResourceOfAnyThemeSeemsToRunTwice(long seed) throws JsonException {
+    Theme theme = THEMES.get((int) (seed - 1) % THEMES.size());
+    assertRunsOnce(seed, SimulatedTraces.ordersAndResults(options(seed).with(theme)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void noSlowOperationSeemsToRunTwice(long seed) throws JsonException {
+    assumeTrue(Sampling.ALL, "a storm with slow operations is long; -Dsystole.all=true runs it");
+    assertRunsOnce(
+        seed, SimulatedTraces.ordersAndResults(trace -> SlowOperations.traceStorm(seed, trace)));
+  }
+
+  @Test
+  void aRunInWhichAControllerStandsAsideIsAccepted() throws JsonException {
+    FaultOptions faults =
+        FaultOptions.of(Duration.ofSeconds(4), FaultKind.DAEMON_PAUSE, FaultKind.DAEMON_KILL);
+    List<Trace.TracedStep> steps =
+        LongStream.range(0, 20)
+            .mapToObj(seed -> SimulatedTraces.steps(SimulationOptions.of(seed).with(faults)))
+            .filter(run -> run.stream().anyMatch(HonestRunsTest::standsAside))
+            .findFirst()
+            .orElseThrow();
+
+    assertEquals(Map.of(), RunCheck.of(Map.of("run", SimulatedTraces.text(steps))).asMap());
+  }
+
+  private static SimulationOptions options(long seed) {
     FaultKind[] kinds =
         FaultOptions.drawn(seed).kinds().stream()
             .filter(kind -> !LIES.contains(kind))
@@ -56,33 +112,21 @@ class HonestRunsTest {
             drawn.switchFailuresPerMille(),
             drawn.longestLatency(),
             drawn.longestSync());
-    List<Trace.TracedStep> steps =
-        SimulatedTraces.steps(SimulationOptions.of(seed, seed % 2 == 0 ? 2 : 3).with(faults));
-    List<String> lines = SimulatedTraces.text(steps);
+    return SimulationOptions.of(seed, seed % 2 == 0 ? 2 : 3).with(faults);
+  }
+
+  private static void assertRunsOnce(long seed, List<Trace.TracedStep> steps) throws JsonException {
+    Map<String, List<String>> files = files(steps, SimulatedTraces.text(steps));
+    assertEquals(List.of(), SimulatedTraces.runsTwice(files));
+    assertEquals(List.of(), SimulatedTraces.runsTwice(part(files, new Random(seed))));
+  }
+
+  private static Map<String, List<String>> files(List<Trace.TracedStep> steps, List<String> lines) {
     Map<String, List<String>> files = new TreeMap<>();
     for (int i = 0; i < steps.size(); i++) {
       files.computeIfAbsent(file(steps.get(i)), _ -> new ArrayList<>()).add(lines.get(i + 1));
     }
-
-    assertEquals(Map.of(), RunCheck.of(Map.of("run", lines)).asMap());
-    Random random = new Random(seed);
-    for (int part = 0; part < PARTS; part++) {
-      assertEquals(Map.of(), RunCheck.of(part(files, random)).asMap(), "part " + part);
-    }
-  }
-
-  @Test
-  void aRunInWhichAControllerStandsAsideIsAccepted() throws JsonException {
-    FaultOptions faults =
-        FaultOptions.of(Duration.ofSeconds(4), FaultKind.DAEMON_PAUSE, FaultKind.DAEMON_KILL);
-    List<Trace.TracedStep> steps =
-        LongStream.range(0, 20)
-            .mapToObj(seed -> SimulatedTraces.steps(SimulationOptions.of(seed).with(faults)))
-            .filter(run -> run.stream().anyMatch(HonestRunsTest::standsAside))
-            .findFirst()
-            .orElseThrow();
-
-    assertEquals(Map.of(), RunCheck.of(Map.of("run", SimulatedTraces.text(steps))).asMap());
+    return files;
   }
 
   private static boolean standsAside(Trace.TracedStep step) {

@@ -28,6 +28,11 @@ final class Orders {
     }
   }
 
+  static boolean isProbe(Value order) {
+    return order.at("operation", "name").is("monitor")
+        && order.at("operation", "intervalMillis").number() == 0;
+  }
+
   /** Whether an entry of an executor reports a success, or a resource that runs. */
   static boolean hasEndedWell(Value entry) {
     long rc = entry.at("outcome", "rcCode").number();

@@ -29,6 +29,7 @@ public final class RunCheck {
             new PassedValues(findings),
             new RoleHandovers(findings),
             new SingleRuns(findings),
+            new Recoveries(findings),
             new ConfirmedOperations(findings),
             new ConfirmedFencings(findings),
             new ReplicaAgreement(findings),

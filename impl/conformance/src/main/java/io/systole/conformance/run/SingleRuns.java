@@ -12,8 +12,8 @@ import java.util.Map;
  * Promise 1: a resource that may run once never runs on two nodes.
  *
  * <p>A trace has no times, but the transitions of one epoch follow each other. A node that takes an
- * order has held its resources during all earlier transitions of that epoch. Between epochs the
- * promise rests on {@link ConfirmedFencings}.
+ * order has held its resources during all earlier transitions of that epoch. This needs the traces
+ * of the executors only. {@link Recoveries} checks the promise between epochs.
  */
 final class SingleRuns implements Check {
   private static final int PROMISE = 1;

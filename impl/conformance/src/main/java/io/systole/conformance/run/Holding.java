@@ -1,0 +1,75 @@
+package io.systole.conformance.run;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Longs;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A node may have a resource started or promoted, because its executor has begun the agent.
+ *
+ * @param place the line in which the agent began
+ * @param limit how many instances may have the role, according to the order
+ * @param needsFencing false for a remote node's connection, which moves without a fencing
+ */
+record Holding(Place place, String node, Role role, long limit, boolean needsFencing) {
+  private static final ImmutableSet<String> STARTS = ImmutableSet.of("start", "migrate_from");
+  private static final ImmutableSet<String> RELEASES =
+      ImmutableSet.of("stop", "migrate_to", "delete");
+
+  /**
+   * A promoted instance has both roles.
+   *
+   * @param resource with the number of the instance, if it is one of a unique clone
+   */
+  record Role(String resource, boolean promoted) {
+    /** Whether both count against one limit. */
+    boolean competesWith(Role other) {
+      return promoted ? other.promoted && primitive().equals(other.primitive()) : equals(other);
+    }
+
+    String primitive() {
+      int colon = CharMatcher.is(':').indexIn(resource);
+      return colon < 0 ? resource : resource.substring(0, colon);
+    }
+
+    /** Whether a DC may learn from this order that the role has ended. */
+    boolean mayEndBy(Value order) {
+      String operation = order.at("operation", "name").text();
+      return order.at("resource").is(resource)
+          && (RELEASES.contains(operation)
+              || Orders.isProbe(order)
+              || (promoted && operation.equals("demote")));
+    }
+  }
+
+  /** Empty unless the order starts a resource that may run once, or promotes an instance. */
+  static Optional<Holding> begunBy(Line line, Value order) {
+    String operation = order.at("operation", "name").text();
+    Value parameters = order.at("parameters");
+    boolean promotes = operation.equals("promote");
+    boolean starts = STARTS.contains(operation) && mayRunOnce(order);
+    if (!promotes && !starts) {
+      return Optional.empty();
+    }
+    Long most = promotes ? Longs.tryParse(parameters.at("CRM_meta_promoted_max").text()) : null;
+    Value agent = order.at("agent");
+    boolean isConnection = agent.at("provider").is("pacemaker") && agent.at("type").is("remote");
+    return Optional.of(
+        new Holding(
+            line.place(),
+            line.node(),
+            new Role(order.at("resource").text(), promotes),
+            Objects.requireNonNullElse(most, 1L),
+            !isConnection));
+  }
+
+  private static boolean mayRunOnce(Value order) {
+    Value parameters = order.at("parameters");
+    return !order.at("agent", "standard").is("stonith")
+        && (!parameters.at("CRM_meta_clone").isThere()
+            || parameters.at("CRM_meta_globally_unique").is("true")
+            || parameters.at("CRM_meta_clone_max").is("1"));
+  }
+}

@@ -1,0 +1,144 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.SetMultimap;
+import io.systole.kernel.OcfResult;
+import io.systole.protocol.executor.Outcome;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The holdings of all nodes, as the traces of their executors show them. */
+final class Holdings {
+  private final Map<Line.Life, Executor> executors = new HashMap<>();
+  private final Map<Value, Holding> byKey = new HashMap<>();
+  private final Map<Stay, ImmutableList<Holding>> carried = new HashMap<>();
+  private final Map<Holding, End> ends = new HashMap<>();
+
+  /** By the key of a failed stop or demotion, or of a probe: the holdings that it has left. */
+  private final SetMultimap<Value, Holding> survivors = HashMultimap.create();
+
+  /** The time in which a node obeys one epoch. */
+  record Stay(String node, Value epoch) {}
+
+  /**
+   * The end of a holding.
+   *
+   * @param ordered false if a result has shown that the resource has left its role by itself
+   */
+  record End(Value epoch, boolean ordered) {}
+
+  private static final class Executor {
+    final Map<Holding.Role, Holding> held = new LinkedHashMap<>();
+
+    /** The holdings that a running call may end, by its key. */
+    final Map<Value, List<Holding>> ending = new HashMap<>();
+
+    Value epoch = Value.of();
+  }
+
+  void read(Line line) {
+    Executor executor = executors.computeIfAbsent(line.life(), _ -> new Executor());
+    for (Value effect : line.effects()) {
+      switch (effect.type()) {
+        case "RememberEpoch" -> {
+          executor.epoch = effect.at("epoch");
+          carried.putIfAbsent(
+              new Stay(line.node(), executor.epoch), ImmutableList.copyOf(executor.held.values()));
+        }
+        case "Run" -> run(line, executor, effect.at("call", "order"));
+        case "Tell" -> result(executor, effect.at("entry"));
+        case "TellForgotten" ->
+            held(executor, effect.at("resource")).forEach(gone -> end(executor, gone, true));
+        default -> {}
+      }
+    }
+  }
+
+  private void run(Line line, Executor executor, Value order) {
+    List<Holding> ending =
+        held(executor, order.at("resource")).stream()
+            .filter(holding -> holding.role().mayEndBy(order))
+            .toList();
+    if (!ending.isEmpty()) {
+      ending.forEach(holding -> end(executor, holding, true));
+      executor.ending.put(order.at("key"), ending);
+    }
+    Holding.begunBy(line, order)
+        .ifPresent(holding -> {
+          executor.held.put(holding.role(), holding);
+          byKey.put(order.at("key"), holding);
+        });
+  }
+
+  private void result(Executor executor, Value entry) {
+    Value key = entry.at("order", "key");
+    for (Holding holding : executor.ending.getOrDefault(key, List.of())) {
+      if (outlasts(holding.role(), entry)) {
+        survivors.put(key, holding);
+        ends.remove(holding);
+        executor.held.put(holding.role(), holding);
+      }
+    }
+    executor.ending.remove(key);
+    held(executor, entry.at("order", "resource")).stream()
+        .filter(holding -> showsLoss(holding.role(), entry))
+        .forEach(holding -> end(executor, holding, false));
+  }
+
+  private static boolean outlasts(Holding.Role role, Value entry) {
+    Value order = entry.at("order");
+    if (Orders.isProbe(order)) {
+      return hasResult(entry, OcfResult.PROMOTED, OcfResult.DEGRADED_PROMOTED)
+          || (!role.promoted() && Orders.hasEndedWell(entry));
+    }
+    return !Orders.hasEndedWell(entry) && !order.at("parameters", "CRM_meta_on_fail").is("ignore");
+  }
+
+  private static boolean showsLoss(Holding.Role role, Value entry) {
+    return hasResult(entry, OcfResult.NOT_RUNNING, OcfResult.NOT_INSTALLED)
+        || (role.promoted()
+            && entry.at("order", "operation", "name").is("monitor")
+            && Orders.hasEndedWell(entry));
+  }
+
+  private static boolean hasResult(Value entry, int one, int other) {
+    long rc = entry.at("outcome", "rcCode").number();
+    return entry.at("outcome", "opStatus").number() == Outcome.DONE && (rc == one || rc == other);
+  }
+
+  private static List<Holding> held(Executor executor, Value resource) {
+    return Stream.of(false, true)
+        .map(promoted -> new Holding.Role(resource.text(), promoted))
+        .flatMap(role -> Stream.ofNullable(executor.held.get(role)))
+        .toList();
+  }
+
+  private void end(Executor executor, Holding holding, boolean ordered) {
+    executor.held.remove(holding.role());
+    ends.put(holding, new End(executor.epoch, ordered));
+  }
+
+  /** The holding that the order with this key has begun, if an executor has run it. */
+  Optional<Holding> begunBy(Value key) {
+    return Optional.ofNullable(byKey.get(key));
+  }
+
+  /** The holdings that a node had when it began to obey an epoch. */
+  ImmutableList<Holding> carriedInto(Stay stay) {
+    return carried.getOrDefault(stay, ImmutableList.of());
+  }
+
+  Optional<End> endOf(Holding holding) {
+    return Optional.ofNullable(ends.get(holding));
+  }
+
+  /** Whether the result of the order with this key shows that the holding goes on. */
+  boolean survives(Holding holding, Value key) {
+    return survivors.containsEntry(key, holding);
+  }
+}

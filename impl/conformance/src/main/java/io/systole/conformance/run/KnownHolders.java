@@ -1,0 +1,158 @@
+package io.systole.conformance.run;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The holdings of which one controller has seen no end. A node is dropped whenever the controller
+ * may have missed an order for it or its fencing, and is known again when it joins an epoch.
+ */
+final class KnownHolders {
+  private static final int PROMISE = 1;
+
+  private final String self;
+  private final Holdings holdings;
+  private final Findings findings;
+  private final Map<String, Member> members = new TreeMap<>();
+
+  /** The nodes that were fenced or dismissed since they have last entered the view. */
+  private final Set<String> cleared = new HashSet<>();
+
+  /** A second confirmation of an epoch, or a second copy of an order, is no news. */
+  private final Set<Holdings.Stay> stays = new HashSet<>();
+
+  private final Set<Value> keys = new HashSet<>();
+  private List<String> view = List.of();
+  private boolean hasFencer;
+  private Value plannedCib = Value.of();
+
+  /** A node, the last epoch that it has joined, and its holdings. */
+  private record Member(Value epoch, List<Holding> held) {}
+
+  KnownHolders(String self, Holdings holdings, Findings findings) {
+    this.self = self;
+    this.holdings = holdings;
+    this.findings = findings;
+  }
+
+  /** A newcomer may know of a fencing or a stop in another partition. */
+  void view(List<String> nodes) {
+    List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
+    if (!newcomers.isEmpty()) {
+      members.keySet().removeIf(node -> !view.contains(node) || !nodes.contains(node));
+      newcomers.forEach(cleared::remove);
+    }
+    view = nodes;
+  }
+
+  void fencer(boolean connected) {
+    hasFencer = connected;
+    if (!connected) {
+      forgetAll();
+    }
+  }
+
+  void forgetAll() {
+    members.clear();
+  }
+
+  void cleared(String node) {
+    cleared.add(node);
+    members.remove(node);
+  }
+
+  /** A node confirms an epoch after its executor has adopted it, and before any order of it. */
+  void join(String sender, Value message) {
+    Value epoch = message.at("epoch");
+    if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
+      // That DC may fence the nodes of earlier epochs.
+      members.values().removeIf(member -> !member.epoch().equals(epoch));
+    }
+    if (message.type().equals("JoinConfirm")) {
+      Holdings.Stay stay = new Holdings.Stay(sender, epoch);
+      members.remove(sender);
+      if (stays.add(stay) && hasFencer && !cleared.contains(sender)) {
+        members.put(sender, new Member(epoch, new ArrayList<>(holdings.carriedInto(stay))));
+      }
+    }
+  }
+
+  void plan(Value cib) {
+    plannedCib = cib;
+  }
+
+  void order(Place place, Value message) {
+    Value key = message.at("key");
+    Value epoch = message.at("epoch");
+    if (!keys.add(key)) {
+      return;
+    }
+    Member member = members.get(message.at("to").text());
+    if (member != null && !member.held().isEmpty()) {
+      Value order = Orders.ofXml(message.at("operation"));
+      member.held().removeIf(held -> held.role().mayEndBy(order) && !holdings.survives(held, key));
+    }
+    holdings
+        .begunBy(key)
+        .ifPresent(begun -> {
+          if (epoch.at("coordinator").is(self)) {
+            check(begun, epoch, place);
+          }
+          if (member != null && member.epoch().equals(epoch)) {
+            member.held().removeIf(held -> held.role().equals(begun.role()));
+            member.held().add(begun);
+          }
+        });
+  }
+
+  private void check(Holding begun, Value epoch, Place order) {
+    List<Holding> rivals = new ArrayList<>();
+    for (Member member : members.values()) {
+      member.held().stream()
+          .filter(held -> held.role().competesWith(begun.role()))
+          .filter(held -> !held.node().equals(begun.node()) || !held.role().equals(begun.role()))
+          .filter(held -> stands(held, member.epoch(), epoch))
+          .forEach(rivals::add);
+    }
+    // An administrator may have lowered the limit, so the greatest one counts.
+    long limit = rivals.stream().mapToLong(Holding::limit).reduce(begun.limit(), Math::max);
+    if (!rivals.isEmpty() && rivals.size() >= limit) {
+      findings.broken(PROMISE, begun.place(), text(begun, rivals.getFirst(), limit, order));
+    }
+  }
+
+  /** Whether no DC can have learnt of an end of the holding without this controller. */
+  private boolean stands(Holding held, Value joined, Value epoch) {
+    var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));
+    if (view.contains(held.node()) && joined.equals(epoch)) {
+      return end.filter(one -> !one.ordered()).isEmpty();
+    }
+    Value coordinator = joined.at("coordinator");
+    return end.isEmpty()
+        && (coordinator.is(self) || coordinator.is(held.node()))
+        && held.needsFencing()
+        && plannedCib
+            .xml()
+            .filter(cib -> FencingNeeds.of(cib, held.role().primitive()))
+            .isPresent();
+  }
+
+  private static String text(Holding begun, Holding rival, long limit, Place order) {
+    String resource = begun.role().resource();
+    return String.format(
+        Locale.ROOT,
+        "%s %s on %s since %s; the DC has seen neither its end nor a fencing before the order in %s",
+        begun.node(),
+        begun.role().promoted()
+            ? "promotes " + resource + " beyond promoted-max " + limit + " while it is promoted"
+            : "starts " + resource + " while it runs",
+        rival.node(),
+        rival.place().from(begun.place()),
+        order.from(begun.place()));
+  }
+}

@@ -1,0 +1,86 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Promise 1 across epochs and for promoted instances: a DC starts or promotes a resource only after
+ * the previous holder has given it up or was fenced.
+ *
+ * <p>The executors show which agents have run. Their traces may end early, so they can't show that
+ * no stop has followed. The trace of the DC can: it has each order of its epochs and each fencing,
+ * in one sequence. So each controller's trace is replayed on a {@link KnownHolders}.
+ */
+final class Recoveries implements Check {
+  private static final ImmutableSet<String> ACTIONS =
+      ImmutableSet.of("ViewChanged", "Connected", "Disconnected", "FenceEnded", "FencingHeard");
+  private static final ImmutableSet<String> MESSAGES =
+      ImmutableSet.of("JoinSaid", "OperationOrdered", "OrderWitnessed", "ShutdownOrdered");
+
+  private final Findings findings;
+  private final Holdings holdings = new Holdings();
+
+  /** The inputs of each controller that matter here, and the effects. */
+  private final Map<Line.Life, List<Entry>> histories = new HashMap<>();
+
+  private record Entry(Place place, String kind, Value content) {}
+
+  Recoveries(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (line.machine().equals("Executor")) {
+      holdings.read(line);
+    } else if (line.machine().equals("Controller")) {
+      List<Entry> history = histories.computeIfAbsent(line.life(), _ -> new ArrayList<>());
+      String message = line.args().at("message").type();
+      if (ACTIONS.contains(line.action())) {
+        history.add(new Entry(line.place(), line.action(), line.args()));
+      } else if (MESSAGES.contains(message)) {
+        history.add(new Entry(line.place(), message, line.args()));
+      }
+      line.effects().stream()
+          .filter(effect -> ImmutableSet.of("AskScheduler", "LeaveGroups").contains(effect.type()))
+          .forEach(effect -> history.add(new Entry(line.place(), effect.type(), effect)));
+    }
+  }
+
+  @Override
+  public void finish() {
+    histories.forEach((life, history) -> {
+      KnownHolders known = new KnownHolders(life.node(), holdings, findings);
+      history.forEach(entry -> replay(entry, known));
+    });
+  }
+
+  private static void replay(Entry entry, KnownHolders known) {
+    Value content = entry.content();
+    Value message = content.at("message");
+    switch (entry.kind()) {
+      case "ViewChanged" ->
+          known.view(content.at("view", "nodes").items().stream().map(Value::text).toList());
+      case "LeaveGroups" -> known.forgetAll();
+      case "Connected", "Disconnected" -> {
+        if (content.at("service").is("FENCER")) {
+          known.fencer(entry.kind().equals("Connected"));
+        }
+      }
+      case "FenceEnded", "FencingHeard" -> {
+        if (content.at("succeeded").isTrue() && !content.at("action").is("on")) {
+          known.cleared(content.at("target").text());
+        }
+      }
+      case "ShutdownOrdered" -> known.cleared(message.at("to").text());
+      case "JoinSaid" -> known.join(content.at("sender").text(), message.at("message"));
+      case "OperationOrdered" -> known.order(entry.place(), message);
+      case "OrderWitnessed" -> known.order(entry.place(), message.at("order"));
+      case "AskScheduler" -> known.plan(content.at("cib"));
+      default -> throw new IllegalStateException("not an entry of a history: " + entry.kind());
+    }
+  }
+}
