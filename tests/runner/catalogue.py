@@ -131,7 +131,8 @@ class Catalogue:
 
     def on_request(self) -> list[Stage]:
         """Only `all` and a call by name run these."""
-        return [on_image("store-clients", "lab/trials/coordination 3 clients", 200, LAB),
+        return [on_image("image-graphs", "tests/runner/image-graphs", 900),
+                on_image("store-clients", "lab/trials/coordination 3 clients", 200, LAB),
                 on_image("store-cases", f"tests/acceptance/store_cases.py --image {IMAGE}", 150,
                          LAB),
                 on_image("store-fencing", "lab/trials/coordination 2 slow-fencing", 150, LAB),

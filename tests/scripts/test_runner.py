@@ -215,7 +215,7 @@ class SelectionTest(unittest.TestCase):
         self.assertEqual({""}, {stage.lock for stage in stages.values()})
         self.assertEqual("lab/nodes/own-lab", stages["faults"].command[0])
         self.assertEqual("packages", stages["week"].needs)
-        self.assertLessEqual({"java", "lint", "packages", *CONCERNS}, set(stages))
+        self.assertLessEqual({"java", "lint", "packages", "image-graphs", *CONCERNS}, set(stages))
 
     def test_named_stages_of_a_whole_run_bring_only_what_they_need(self) -> None:
         for names in (["image", "faults"], ["image", "packages", "week"]):
