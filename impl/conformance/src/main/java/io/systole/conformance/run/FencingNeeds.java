@@ -1,6 +1,8 @@
 package io.systole.conformance.run;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.stream.Stream;
@@ -15,33 +17,31 @@ final class FencingNeeds {
 
   /** Whether the resource needs a fencing, whichever rules of the CIB apply. */
   static boolean of(Element cib, String resource) {
+    AttributeSets sets = new AttributeSets(cib);
     boolean enabled =
         section(cib, "crm_config")
-            .flatMap(Element::descendants)
-            .filter(pair -> SWITCHES.contains(pair.attribute("name", "")))
-            .allMatch(pair -> Values.bool(pair.attribute("value"), true));
+            .flatMap(options -> sets.possible(options, SetKind.CLUSTER_OPTIONS))
+            .filter(pair -> SWITCHES.contains(sets.name(pair)))
+            .allMatch(pair -> Values.bool(pair.attribute("value"), false));
     Stream<Element> definitions =
-        section(cib, "resources").filter(top -> top.is("template") || defines(top, resource));
+        section(cib, "resources")
+            .flatMap(resources -> resources.children().stream())
+            .filter(top -> top.is("template") || defines(top, resource))
+            .flatMap(Element::descendants);
     return enabled
         && Stream.concat(section(cib, "rsc_defaults"), definitions)
-            .flatMap(Element::descendants)
-            .noneMatch(FencingNeeds::mayWaive);
+            .flatMap(holder -> sets.possible(holder, SetKind.OPTIONS))
+            .filter(pair -> sets.name(pair).equals("requires"))
+            .allMatch(pair -> NEEDS.contains(pair.attribute("value", "")));
   }
 
   private static Stream<Element> section(Element cib, String name) {
-    return cib.at("configuration", name).stream().flatMap(section -> section.children().stream());
+    return cib.at("configuration", name).stream();
   }
 
   /** The resources of a bundle have names that begin with its own. */
   private static boolean defines(Element top, String resource) {
-    return top.id().equals(resource)
-        || (top.is("bundle") && resource.startsWith(top.id()))
+    return (top.is("bundle") && resource.startsWith(top.id()))
         || top.descendants().anyMatch(part -> part.id().equals(resource));
-  }
-
-  private static boolean mayWaive(Element part) {
-    return part.has("id-ref")
-        || (part.attribute("name", "").equals("requires")
-            && !NEEDS.contains(part.attribute("value", "")));
   }
 }

@@ -146,7 +146,8 @@ final class KnownHolders {
     String resource = begun.role().resource();
     return String.format(
         Locale.ROOT,
-        "%s %s on %s since %s; the DC has seen neither its end nor a fencing before the order in %s",
+        "%s %s on %s since %s; the DC has seen neither its end nor a fencing"
+            + " before the order in %s",
         begun.node(),
         begun.role().promoted()
             ? "promotes " + resource + " beyond promoted-max " + limit + " while it is promoted"

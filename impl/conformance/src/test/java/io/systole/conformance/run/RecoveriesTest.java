@@ -105,11 +105,11 @@ class RecoveriesTest {
       case "dismissed" -> deliver("n2", "{'type':'ShutdownOrdered','to':'" + subject + "'}");
       case "option" ->
           configuration =
-              "<crm_config><set><nvpair name=`%s` value=`%s`/></set></crm_config>"
+              "<crm_config><cluster_property_set><nvpair name=`%s` value=`%s`/></cluster_property_set></crm_config>"
                   .formatted(subject, last);
       case "requires" ->
           configuration =
-              "<resources><primitive id=`%s`><nvpair name=`requires` value=`%s`/></primitive></resources>"
+              "<resources><primitive id=`%s`><meta_attributes><nvpair name=`requires` value=`%s`/></meta_attributes></primitive></resources>"
                   .formatted(subject, last);
       case "meta" -> meta = ",'CRM_meta_clone':'0','CRM_meta_%s':'%s'".formatted(subject, last);
       default -> order(words.getFirst(), subject, words.size() > 2 ? last : "0");
