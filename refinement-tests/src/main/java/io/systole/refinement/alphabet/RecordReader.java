@@ -19,11 +19,13 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.xml.Element;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,6 +34,25 @@ import java.util.stream.Stream;
 public record RecordReader(Names names) {
 
   private static final TransitionKey KEY = key(1);
+
+  private static final ClassValue<Shape> SHAPES =
+      new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+          List<RecordComponent> fields = List.of(type.getRecordComponents());
+          try {
+            return new Shape(
+                fields,
+                type.getConstructor(
+                    fields.stream().map(RecordComponent::getType).toArray(Class<?>[]::new)));
+          } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(type + " is no public record", e);
+          }
+        }
+      };
+
+  /** Looking these up takes longer than reading a value. */
+  private record Shape(List<RecordComponent> fields, Constructor<?> constructor) {}
 
   public <T> T read(Tla value, Class<T> type) {
     return type.cast(read(value, (Type) type));
@@ -82,18 +103,16 @@ public record RecordReader(Names names) {
   }
 
   private Object record(Tla.Function fields, Class<?> type) {
-    RecordComponent[] components = type.getRecordComponents();
+    Shape shape = SHAPES.get(type);
     Object[] values =
-        Stream.of(components)
+        shape.fields().stream()
             .map(one ->
                 RecordValues.isSpecified(one)
                     ? read(fields.get(one.getName()), one.getGenericType())
                     : placeholder(one.getType()))
             .toArray();
     try {
-      return type.getConstructor(
-              Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
-          .newInstance(values);
+      return shape.constructor().newInstance(values);
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(fields + " is no " + type, e);
     }
@@ -133,8 +152,11 @@ public record RecordReader(Names names) {
   }
 
   private static Class<?> variant(Tla.Function fields, Class<?> type) {
+    if (type.isRecord()) {
+      return type;
+    }
     return variants(type)
-        .filter(one -> one == type || fields.get("type").equals(Tla.of(one.getSimpleName())))
+        .filter(one -> fields.get("type").equals(Tla.of(one.getSimpleName())))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(fields + " is no " + type));
   }

@@ -16,9 +16,11 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,6 +47,7 @@ public final class Inputs {
               + "|//[^\\n]*|/\\*(?s:.*?)\\*/|\\bimport [^;]*;|\\s+");
 
   private static final Supplier<String> TLC_VERSION = Suppliers.memoize(Inputs::hashOfTlc);
+  private static final Map<String, String> WITHOUT_LAYOUT = new ConcurrentHashMap<>();
 
   private Inputs() {}
 
@@ -61,7 +64,8 @@ public final class Inputs {
     }
     Path top = check.manifest().folder().resolve("../..");
     for (String source : code(check)) {
-      put(hash, withoutLayout(Files.readString(top.resolve(source + ".java"))));
+      String text = Files.readString(top.resolve(source + ".java"));
+      put(hash, WITHOUT_LAYOUT.computeIfAbsent(text, Inputs::withoutLayout));
     }
     return hash.hash().toString();
   }

@@ -1,6 +1,7 @@
 package io.systole.refinement.spec;
 
 import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.hash.Hashing;
 import io.systole.conformance.tla.Tla;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class SpecValues implements AlphabetComposition.Operators, AutoCloseable {
 
+  private static final String COMPLETE = "complete";
   private static final ConcurrentHashMap<Path, Tla> KNOWN = new ConcurrentHashMap<>();
 
   private final TlcSpec spec;
@@ -46,7 +48,11 @@ public final class SpecValues implements AlphabetComposition.Operators, AutoClos
   public static <C> C read(String protocol, String model, Reader<C> reader) {
     Manifest manifest = Specs.manifest(protocol);
     try (SpecValues values = new SpecValues(manifest, manifest.model(model))) {
-      return reader.read(values);
+      C composition = reader.read(values);
+      if (!GraphCheck.KEPT.isEmpty()) {
+        Files.write(values.folder.resolve(COMPLETE), new byte[0]);
+      }
+      return composition;
     } catch (IOException | TlcException e) {
       throw new AssertionError("could not read the values of " + model, e);
     }
@@ -62,6 +68,9 @@ public final class SpecValues implements AlphabetComposition.Operators, AutoClos
     try {
       if (!KNOWN.containsKey(file)) {
         if (!Files.exists(file)) {
+          assertFalse(
+              Files.exists(folder.resolve(COMPLETE)),
+              () -> "the code has reached other states than when " + folder + " was written");
           Path part = Files.createTempFile(Files.createDirectories(folder), "value", ".part");
           Files.writeString(part, evaluator().evaluate(operator, arguments).toString());
           Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);

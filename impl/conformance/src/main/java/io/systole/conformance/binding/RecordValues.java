@@ -35,6 +35,15 @@ public record RecordValues(Names names) {
   private static final ImmutableSet<Class<?>> CARRIED =
       ImmutableSet.of(Element.class, TransitionGraph.class, OrderRequest.class);
 
+  /** Looking up the fields of a record takes longer than converting it. */
+  private static final ClassValue<List<RecordComponent>> SPECIFIED =
+      new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+          return Stream.of(type.getRecordComponents()).filter(RecordValues::isSpecified).toList();
+        }
+      };
+
   /** Whether the specification has this field. */
   public static boolean isSpecified(RecordComponent field) {
     return !TEXTS.contains(field.getName())
@@ -94,13 +103,11 @@ public record RecordValues(Names names) {
     if (Stream.of(type.getInterfaces()).anyMatch(Class::isSealed)) {
       pairs.put(Tla.of("type"), Tla.of(type.getSimpleName()));
     }
-    for (RecordComponent field : type.getRecordComponents()) {
-      if (isSpecified(field)) {
-        try {
-          pairs.put(Tla.of(field.getName()), of(field.getAccessor().invoke(record)));
-        } catch (ReflectiveOperationException e) {
-          throw new IllegalArgumentException(type + " is no public record", e);
-        }
+    for (RecordComponent field : SPECIFIED.get(type)) {
+      try {
+        pairs.put(Tla.of(field.getName()), of(field.getAccessor().invoke(record)));
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalArgumentException(type + " is no public record", e);
       }
     }
     return Tla.function(pairs);
