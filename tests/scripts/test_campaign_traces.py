@@ -6,10 +6,10 @@ import unittest
 from pathlib import Path
 from unittest.mock import patch
 
-from campaign import traces
 from campaign.options import parse
 from campaign.plan import is_traced
-from campaign.traces import Traces, longest_within
+from harness import traces
+from harness.traces import Traces, longest_within
 from harness.waiting import Failure
 
 SYSTOLE = """#!/bin/sh

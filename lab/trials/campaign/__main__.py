@@ -4,7 +4,6 @@ import random
 import signal
 import sys
 import time
-from pathlib import Path
 
 from campaign import cluster, evidence, guarantees, options, results
 from campaign.actions import Actions
@@ -18,9 +17,9 @@ from campaign.registry import FAULTS
 from campaign.results import Results
 from campaign.sick_node import await_named, sick_node, time_to_serve
 from campaign.switchboard import Switchboard, power_switch
-from campaign.traces import Traces
 from campaign.wiring import wire
-from harness.namespaces import LAB, POWER_LOG, WITNESS, Namespaces
+from harness.namespaces import POWER_LOG, Namespaces
+from harness.traces import Traces
 from harness.waiting import Failure, wait_until
 from harness.witness import current_spans
 
@@ -38,7 +37,7 @@ class Campaign:
         self.actions = Actions(self.nodes, self.switchboard, chosen.bound)
         self.client = Client(self.nodes, random.Random(f"{chosen.seed} client"))
         self.results = Results(chosen.seed)
-        self.traces = Traces(Path(LAB, "stack"), Path(WITNESS)) if is_traced(chosen) else None
+        self.traces = Traces() if is_traced(chosen) else None
         self.number = 0  # of the fault under way; 0 is the start of the cluster
 
     def switch(self, verb: str, node: str) -> None:

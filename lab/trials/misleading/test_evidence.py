@@ -1,10 +1,12 @@
 """Tries to mislead recovery on evidence, on one cluster and in an order that the seed decides."""
 from argparse import ArgumentParser, Namespace
+from collections.abc import Iterator
 from random import Random
 
 import pytest
 
 from harness.plugin import use
+from harness.traces import Traces
 from misleading.site import Site
 from misleading.trials import TRIALS, WEIGHTS
 
@@ -28,11 +30,14 @@ def plan(options: Namespace) -> list[str]:
 
 
 @pytest.fixture(scope="module")
-def site(request: pytest.FixtureRequest, options: Namespace) -> Site:
+def site(request: pytest.FixtureRequest, options: Namespace) -> Iterator[Site]:
     made = Site(options.nodes)
     use(request, made.backend)
+    traces = Traces()
+    traces.switch_on()
     made.start()
-    return made
+    yield made
+    traces.finish()
 
 
 def test_fault(site: Site, name: str, options: Namespace) -> None:

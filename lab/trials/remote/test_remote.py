@@ -7,6 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from harness.plugin import use
+from harness.traces import Traces
 from remote import faults, features, guest, scale
 from remote.site import GUEST, REMOTE, Site
 
@@ -70,6 +71,7 @@ def test_faults(site: Site, options: Namespace) -> None:
     draw = random.Random(options.seed)
     inject(site, *((fault, GUEST if fault in guest.ALL else draw.choice(REMOTE))
                    for fault in draw.choices([*faults.ALL, *guest.ALL], k=options.count)))
+    Traces().finish()
 
 
 def test_bundle(site: Site) -> None:

@@ -9,6 +9,7 @@ import shutil
 from pathlib import Path
 
 from harness.commands import run
+from harness.namespaces import LAB, WITNESS
 from harness.waiting import Failure
 
 PART_BYTES = 96 << 20  # traces of this size are checked after the present fault
@@ -17,7 +18,7 @@ COMMAND_SECONDS = 1800
 
 
 class Traces:
-    def __init__(self, stack: Path, evidence: Path) -> None:
+    def __init__(self, stack: Path = Path(LAB, "stack"), evidence: Path = Path(WITNESS)) -> None:
         self.stack = stack
         self.folder = stack / "trace"  # not on a node's disk, which faults break
         self.retired = stack / "trace-checked"
