@@ -56,7 +56,8 @@ class Campaign:
         for self.number in self.options.numbers():
             self.inject()
             if self.traces:
-                self.traces.after_fault()
+                with self.client.turn:  # its writes would leave a check no processor
+                    self.traces.after_fault()
         self.client.end = True
         self.client.join()
         if self.traces:
