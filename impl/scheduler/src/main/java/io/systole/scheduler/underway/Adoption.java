@@ -39,6 +39,7 @@ final class Adoption {
 
   GraphDocument graph() {
     Guests.narrowFencings(graph);
+    Guests.probeBeforeRestarts(graph);
     DistantProbes.passOver(underWay, graph);
     for (Resource clone : graph.plan().cluster().resources()) {
       if (clone.notifies()) {
@@ -52,6 +53,7 @@ final class Adoption {
     dependents.conclude();
     migrations.orderStops();
     Guests.awaitConnections(graph);
+    Guests.connectBeforeRestarts(underWay, graph);
     releaseTheRest();
     graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
     holdShutdowns();

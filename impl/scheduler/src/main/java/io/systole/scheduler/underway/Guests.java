@@ -3,8 +3,10 @@ package io.systole.scheduler.underway;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Iterables;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The two rules about guest nodes in which a live plan differs from Pacemaker's. */
+/** The rules about guest nodes in which a live plan differs from Pacemaker's. */
 final class Guests {
   private Guests() {}
 
@@ -28,8 +30,74 @@ final class Guests {
           Resource machine = requireNonNull(connection.container());
           return Subjects.isPlanned(plan, connection, "start")
               && (!Subjects.isPlanned(plan, machine, "stop")
-                  || Subjects.isPlanned(plan, machine, "migrate_to"));
+                  || Subjects.isPlanned(plan, machine, "migrate_to")
+                  || restartsInPlace(plan, machine));
         });
+  }
+
+  private static boolean restartsInPlace(Plan plan, Resource machine) {
+    return Subjects.isPlanned(plan, machine, "stop")
+        && plan.assignment().node(machine) == machine.status().onlyRunning();
+  }
+
+  /**
+   * The plan would connect such a guest only after the restart of its machine, but has to stop its
+   * resources before. So the guest is connected first, and all is planned again.
+   */
+  static void connectBeforeRestarts(UnderWay underWay, GraphDraft graph) {
+    for (Node guest : Iterables.filter(graph.plan().cluster().nodes(), Node::reconnects)) {
+      Resource connection = requireNonNull(guest.connection());
+      Resource machine = requireNonNull(connection.container());
+      if (restartsInPlace(graph.plan(), machine)) {
+        List<Vertex> later =
+            Stream.concat(
+                    Stream.concat(Stream.of(connection, machine), guest.running().stream())
+                        .flatMap(resource -> graph.of(resource).stream()),
+                    graph.on(guest).stream())
+                .toList();
+        Vertex start = connect(underWay, graph, connection);
+        Set<Vertex> before = Vertex.withInputs(List.of(start));
+        later.stream().filter(one -> !before.contains(one)).forEach(one -> one.waitFor(start));
+      }
+    }
+  }
+
+  /** A new connection drops the guest's history. Only the probes show what has to stop first. */
+  static void probeBeforeRestarts(GraphDraft graph) {
+    for (Node guest : Iterables.filter(graph.plan().cluster().nodes(), Node::isGuest)) {
+      Resource connection = requireNonNull(guest.connection());
+      if (graph.host(guest).isPresent()
+          && restartsInPlace(graph.plan(), requireNonNull(connection.container()))) {
+        for (Vertex probe : Iterables.filter(graph.on(guest), Vertex::isProbe)) {
+          probe.inputs.removeIf(input -> input.action != null);
+          graph.of(connection).stream()
+              .filter(one -> one.is("stop"))
+              .forEach(stop -> stop.waitFor(probe));
+        }
+      }
+    }
+  }
+
+  /** The start follows the operations that earlier plans have begun or owe. */
+  private static Vertex connect(UnderWay underWay, GraphDraft graph, Resource connection) {
+    Resource machine = requireNonNull(connection.container());
+    List<Vertex> owed =
+        graph.all().stream()
+            .filter(one -> one.resource() == machine && !graph.of(machine).contains(one))
+            .toList();
+    Vertex start =
+        graph.owed(
+            Action.Name.of(connection, "start", 0),
+            requireNonNull(machine.status().onlyRunning()),
+            graph.options(connection, "start"));
+    start.mark(LedgerMarks.REPLANS);
+    owed.forEach(start::waitFor);
+    underWay.entries().stream()
+        .filter(one -> underWay.runs(one) && one.call().hasEffect())
+        .filter(one -> List.of(connection.id(), machine.id()).contains(one.call().resource()))
+        .map(graph::await)
+        .forEach(start::waitFor);
+    return start;
   }
 
   /** Lets the orders for such a guest wait for its connection. */

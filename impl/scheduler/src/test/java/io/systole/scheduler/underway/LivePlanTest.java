@@ -11,9 +11,11 @@ import static io.systole.scheduler.TinyCib.needing;
 import static io.systole.scheduler.TinyCib.primitive;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
+import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
@@ -146,6 +148,35 @@ class LivePlanTest {
         plan().calls().keySet().stream()
             .filter(call -> call.matches("app .*|vm start.*"))
             .toList());
+  }
+
+  @Test
+  void aGuestIsConnectedAgainBeforeItsMachineRestarts() {
+    cib.fencing()
+        .resources(primitive("vm", "remote-node=g", "allow-migrate=true"), primitive("app"))
+        .constraints(at("app", "g"), at("vm", "n1", "10"), at("dev", "n1"));
+    cib.running().running().constraints(ban("vm", "n1"));
+    during("vm stop n1");
+    cib.parameter("vm", "memory=2");
+
+    InterruptedPlan plan = plan();
+
+    GraphDocument.Synapse connection = requireNonNull(plan.calls().get("g start n2"));
+    GraphDocument.Synapse stop = requireNonNull(plan.calls().get("vm stop n2"));
+    assertTrue(connection.action().has(LedgerMarks.REPLANS) && plan.awaits(connection));
+    assertTrue(plan.follows(stop, connection));
+    assertTrue(plan.canEnd());
+  }
+
+  @Test
+  void aGuestIsProbedBeforeItsMachineRestarts() {
+    cib.resources(primitive("vm", "remote-node=g")).constraints(at("vm", "n1")).running().running();
+    cib.resources(primitive("app")).parameter("vm", "memory=2");
+
+    GraphWords plan = new GraphWords(new InterruptedPlan(cib.build()).graph());
+
+    assertTrue(plan.waits("g_stop_0 n1", "app_monitor_0 g"), plan.actions()::toString);
+    assertFalse(plan.waits("app_monitor_0 g", "g_start_0 n1"));
   }
 
   @ParameterizedTest
