@@ -66,6 +66,7 @@ final class CloneNotifications {
     Map<Place, String> lost = new LinkedHashMap<>();
     Stream.of("demote", "start", "promote").forEach(task -> lost.putAll(round(task).lost(graph)));
     lost.keySet().removeAll(round("stop").listed("stop").keySet());
+    lost.keySet().removeAll(round("stop").reached(graph).keySet());
     boolean first = lost.isEmpty();
     for (String task : NotificationRound.TASKS) {
       NotificationRound round = round(task);

@@ -14,17 +14,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
 import io.systole.scheduler.simulate.InterruptedPlan;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,6 +246,31 @@ class LivePlanTest {
             Element.of(
                 "node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down"));
     assertEquals("[db post-promote n1*, db post-stop n1*, db pre-stop n1*]", calls());
+  }
+
+  /** Another part has ordered the stop, so the ledger has none of its notifications. */
+  @Test
+  void aFencedInstanceWhoseStopHadBegunIsReportedOnce() {
+    promoting("db promote n1");
+    List<Intent> ledger = new ArrayList<>(LedgerSection.read(status));
+    Intent.Call promotion = ledger.getFirst().call();
+    NodeName lost = new NodeName("n2");
+    ledger.add(
+        new Intent(
+            new TransitionKey(99, 1, 0, "other"),
+            new Intent.Call("db", promotion.agent(), "stop", 0, lost, lost),
+            Intent.Stage.DONE,
+            true,
+            new Intent.Details("", 0, Duration.ZERO, ImmutableSortedMap.of())));
+    Element fenced =
+        Element.of("node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down");
+    status = LedgerSection.with(status.withChild(1, fenced), ledger);
+
+    assertEquals(
+        1,
+        plan().graph().synapses().stream()
+            .filter(one -> one.action().attribute("operation_key", "").contains("post_notify_stop"))
+            .count());
   }
 
   /** A fencing and a clean-up both erase the history of n2. Only the probe shows which it was. */

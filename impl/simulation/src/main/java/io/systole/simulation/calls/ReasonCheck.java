@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 /** Checks that nothing begins or stays after its reason has gone. */
 record ReasonCheck(Chronicle run) {
+  /** From a remote node to its host and back. */
+  private static final long QUEUE_MILLIS = 5;
 
   Stream<Finding> findings() {
     return Stream.of(
@@ -32,13 +34,15 @@ record ReasonCheck(Chronicle run) {
 
   /**
    * The earliest moment at which the node may have had the order. A remote node runs a call on when
-   * its host's executor has ended, and queues the next order behind it. A DC is never that quick.
+   * its host's executor has ended. The next executor's probe and order wait behind it, and follow
+   * more quickly than a DC could order them.
    */
   private long received(Service service, Call call) {
     return run.operations(service)
         .filter(other -> call.isRemote() && other.node().equals(call.node()))
-        .filter(other -> other.changesState() && other.end() == call.begin())
-        .mapToLong(Call::begin)
+        .filter(other -> other.begin() < call.begin())
+        .filter(other -> new Span(other.end(), other.end() + QUEUE_MILLIS).contains(call.begin()))
+        .mapToLong(other -> received(service, other))
         .min()
         .orElse(call.begin());
   }
