@@ -1,0 +1,96 @@
+package io.systole.protocol.nodes;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Duration;
+import io.systole.kernel.Epoch;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import java.util.List;
+import java.util.Map;
+import io.systole.kernel.NodeName;
+import io.systole.cib.options.OptionValues;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static io.systole.protocol.controller.TestCluster.node;
+
+/** The facts that pass between {@link Nodes} and the other machines. */
+class NodeFactsTest {
+  private static final Epoch EPOCH = new Epoch(2, node(1));
+  private static final Office OFFICE =
+      new Office(
+          EPOCH,
+          true,
+          ImmutableSortedSet.of(node(1), node(2), node(3)),
+          ImmutableSortedSet.of(),
+          ImmutableSortedMap.of(node(2), task("off"), node(3), task("on")),
+          false);
+  private static final NodesState DC = NodesState.INITIAL.with(Optional.of(OFFICE));
+
+  @ParameterizedTest
+  @CsvSource({"reboot, reboot", "off, off", "poweroff, off"})
+  void anUnplannedFencingHasTheClustersAction(String option, String action) {
+    assertEquals(
+        action, FencingPolicy.of(OptionValues.of(Map.of("fencing-action", option))).action());
+  }
+
+  @Test
+  void fencingsCountOnceWithinThePeriod() {
+    List<Duration> ago = Stream.of(1, 1, 5, 6, 7).map(Duration::ofMinutes).toList();
+
+    assertEquals(
+        new NodesEvent.FencingsCounted(node(2), 2),
+        NodesEvent.FencingsCounted.within(node(2), ago, Duration.ofMinutes(5)));
+  }
+
+  @Test
+  void onlyAFencingKeepsOrdersFromAMember() {
+    assertEquals(Set.of(node(1), node(3)), OFFICE.working());
+  }
+
+  @Test
+  void anOrderMayWaitForAMemberOrForAMissingController() {
+    NodesState awaiting = DC.with(NodeTracker.NONE.awaiting(node(4)));
+
+    assertTrue(DC.mayTakeOrders(node(2)));
+    assertFalse(DC.mayTakeOrders(node(4)));
+    assertTrue(awaiting.mayTakeOrders(node(4)));
+  }
+
+  @Test
+  void correctedDevicesBeginWithShortPauses() {
+    ImmutableSortedSet<NodeName> alone = ImmutableSortedSet.of(node(1));
+    View view = new View(new ViewId(1, node(1)), alone, alone, 1, true);
+    Situation situation =
+        new Situation(Optional.of(view), EPOCH, true, FencingPolicy.of(OptionValues.NONE));
+    NodesEvent corrected =
+        new NodesEvent.DevicesCorrected(ImmutableSortedSet.of(node(4)), true, situation);
+
+    NodesState after =
+        new Nodes(node(1))
+            .step(DC.with(NodeTracker.NONE.fencingFailed(node(4))), corrected)
+            .state();
+
+    assertEquals(Map.of(), after.tracker().fencingFailures());
+  }
+
+  @Test
+  void aFaultNamesTheSilentDaemon() {
+    ParticipationState late =
+        ParticipationState.INITIAL.withLate(
+            ImmutableSortedSet.of(), ImmutableSortedSet.of(Service.CIB));
+
+    assertEquals(Optional.of("its CIB manager does not answer"), late.daemonFault());
+  }
+
+  private static FencingTask task(String action) {
+    return new FencingTask(1, 1, action, Duration.ZERO, Duration.ZERO, ImmutableSortedMap.of());
+  }
+}
