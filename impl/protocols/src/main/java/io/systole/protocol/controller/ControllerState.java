@@ -33,11 +33,6 @@ public record ControllerState(
     StatusState status,
     ProposalQueue proposals) {
 
-  /** A controller that has just started on a node that has stored no votes. */
-  public static ControllerState initial(NodeName self) {
-    return initial(self, Optional.of(Votes.NONE));
-  }
-
   /**
    * A controller that has just started.
    *

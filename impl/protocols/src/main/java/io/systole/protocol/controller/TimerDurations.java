@@ -115,6 +115,6 @@ final class TimerDurations {
 
   private static Duration doubled(Duration first, int failures, Duration longest) {
     Duration wait = first.multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
-    return wait.compareTo(longest) > 0 ? longest : wait;
+    return Comparators.min(wait, longest);
   }
 }

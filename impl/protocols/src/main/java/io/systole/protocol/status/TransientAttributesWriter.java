@@ -76,7 +76,7 @@ final class TransientAttributesWriter {
   }
 
   /** The remote nodes that have attributes or should have some. Most have none. */
-  private static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
+  static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
     Set<NodeName> nodes = new TreeSet<>();
     Stream.concat(
             cib.status().children().stream()
@@ -139,7 +139,7 @@ final class TransientAttributesWriter {
     return Element.of("node_state", "id", id, "uname", node.value()).plus(all.build());
   }
 
-  private static String pairId(String id, String attribute) {
+  static String pairId(String id, String attribute) {
     return "status-" + id + "-" + inId(attribute);
   }
 

@@ -78,6 +78,9 @@ class ControllerMessageCodecTest {
       strings = {
         "<unknown/>",
         "<vote/>",
+        "<vote view='x' view-creator='a' round='1' epoch='1' coordinator='a'/>",
+        "<join-request epoch='1' coordinator='a' admin_epoch='0' cib_epoch='0' num_updates='0'"
+            + " term='1' term-coordinator='a' live='true' digest='x'/>",
         "<join-offer epoch='x' coordinator='a'/>",
         "<join-offer epoch='-1' coordinator='a'/>",
         "<join-confirm epoch='1' coordinator=''/>",

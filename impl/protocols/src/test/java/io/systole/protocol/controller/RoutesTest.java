@@ -1,12 +1,16 @@
 package io.systole.protocol.controller;
 
+import static io.systole.protocol.controller.Samples.with;
 import static io.systole.protocol.controller.TestCluster.node;
 import static io.systole.protocol.controller.TestGraphs.event;
 import static io.systole.protocol.controller.TestGraphs.operation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.io.Resources;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
@@ -22,12 +26,15 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.protocol.cib.Obstacle;
 import io.systole.protocol.election.ElectionEffect;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinEffect;
+import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.leadership.LeadershipEffect;
 import io.systole.protocol.leadership.Mandate;
 import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.ParticipationEffect;
 import io.systole.protocol.nodes.Service;
@@ -35,6 +42,7 @@ import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.status.ProposalsEffect;
@@ -54,6 +62,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
 
 /**
  * The files in {@code routes} list the receivers of each event and effect in a DC that runs a plan.
@@ -63,14 +72,11 @@ class RoutesTest {
   private static final Path FOLDER =
       Path.of("src/test/resources/io/systole/protocol/controller/routes");
 
-  private final TestCluster cluster = new TestCluster(3);
-  private final ControllerState state;
+  private final TestCluster cluster = busy();
+  private ControllerState state = cluster.dc().state();
   private final Samples samples;
 
   RoutesTest() throws GraphException {
-    cluster.executorsAnswer = false;
-    cluster.scheduler = _ -> TestGraphs.graph(operation(1, "db", "start", 1));
-    state = cluster.start(1, 2, 3).dc().state();
     Intent intent = state.ledger().underWay().getFirst();
     Order order = state.orders().outstanding().values().iterator().next();
     Element web = Element.of("primitive", "id", "web");
@@ -110,6 +116,15 @@ class RoutesTest {
     given.put(LedgerEvent.class, List.of(new LedgerEvent.PlanDropped()));
     given.put(ProposalsEvent.class, List.of(new ProposalsEvent.Rested()));
     samples = new Samples(given);
+  }
+
+  /** Three nodes whose DC waits for the start of a resource. */
+  static TestCluster busy() {
+    TestCluster cluster = new TestCluster(3);
+    cluster.executorsAnswer = false;
+    cluster.scheduler =
+        _ -> TestGraphs.graph(operation(1, "db", "start", 1)).with("cluster-delay", "70s");
+    return cluster.start(1, 2, 3);
   }
 
   private static Timer timer(Timer.Kind kind, TransitionKey key) {
@@ -176,6 +191,52 @@ class RoutesTest {
                 samples.of(ControllerEvent.Executed.class).getFirst())
             .map(event -> route(event, (to, one) -> Observations.after(to, one, state)))
             .collect(Collectors.joining()));
+  }
+
+  @Test
+  void routesOfADcInTrouble() throws IOException {
+    Intent intent = state.ledger().underWay().getFirst();
+    Intent.Call call = intent.call();
+    Intent absent =
+        new Intent(
+            new TransitionKey(2, 1, 0, "earlier"),
+            new Intent.Call("web", call.agent(), "start", 0, node(4), node(4)),
+            Intent.Stage.OPEN,
+            false,
+            intent.details());
+    Mandate none = Mandate.none(new Obstacle("", "", Obstacle.Awaits.FENCING));
+    state = with(state, "ledger.entries", TreePMap.singleton(absent.key(), absent));
+    state = with(state, "leadership.ordered.mandate", none);
+    state = with(state, "participation.daemons.connected", ImmutableSortedSet.of());
+    state =
+        with(
+            state,
+            "join.round.phases",
+            ImmutableSortedMap.of(
+                node(1),
+                JoinPhase.CONFIRMED,
+                node(2),
+                JoinPhase.WELCOMED,
+                node(3),
+                JoinPhase.NONE));
+
+    check(
+        "trouble",
+        route(new NodesEffect.ReviewMandate(), NodeRoutes::ofPeers)
+            + routes(PlannerEffect.AskScheduler.class, PlanRoutes::ofPlanner)
+            + routes(JoinEffect.Synchronise.class, RoundRoutes::ofJoin)
+            + routes(StatusEffect.PassResult.class, StatusRoutes::ofStatus));
+  }
+
+  @Test
+  void aDcRestsOnlyWithoutPlanAndFencing() {
+    ControllerState resting = with(state, "planner.stage", PlanStage.IDLE);
+    FencingTask task = samples.of(FencingTask.class).getFirst();
+
+    assertTrue(resting.isRestingDc());
+    assertFalse(state.isRestingDc());
+    assertFalse(
+        with(resting, "nodes.office.fencing", ImmutableSortedMap.of(node(2), task)).isRestingDc());
   }
 
   private <T> String routes(Class<T> type, BiConsumer<Router, T> route) {

@@ -2,10 +2,12 @@ package io.systole.protocol.controller;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
@@ -84,6 +86,25 @@ record Samples(Map<Class<?>, List<?>> given) {
       }
     }
     return samples;
+  }
+
+  /** A copy of a state with another value at a path of fields, such as {@code join.seen}. */
+  static ControllerState with(ControllerState state, String path, Object value) {
+    return (ControllerState) with(state, Splitter.on('.').splitToList(path), value);
+  }
+
+  private static Object with(Object old, List<String> path, Object value) {
+    if (path.isEmpty()) {
+      return value;
+    }
+    if (old instanceof Optional<?> option) {
+      return Optional.of(with(option.orElseThrow(), path, value));
+    }
+    List<RecordComponent> fields = List.of(old.getClass().getRecordComponents());
+    Object[] values = fields.stream().map(field -> read(field, (Record) old)).toArray();
+    int place = Lists.transform(fields, RecordComponent::getName).indexOf(path.getFirst());
+    values[place] = with(values[place], path.subList(1, path.size()), value);
+    return construct(old.getClass(), values);
   }
 
   private static Object construct(Class<?> type, Object[] values) {

@@ -9,6 +9,8 @@ import static io.systole.protocol.operations.SampleOrders.key;
 import static io.systole.protocol.operations.SampleOrders.limits;
 import static io.systole.protocol.operations.SampleOrders.withKept;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -31,6 +33,15 @@ class LedgerTest {
   private static final LedgerEvent DROPPED = new LedgerEvent.PlanDropped();
 
   private LedgerState state = LedgerState.CLOSED;
+
+  @Test
+  void anOrderWaitsUntilItIsAdmitted() {
+    take(opened());
+    take(requested(START));
+    assertFalse(state.waiting().isEmpty());
+    take(DISPATCH);
+    assertTrue(state.waiting().isEmpty());
+  }
 
   @Test
   void aClosedLedgerCanOnlyBeOpened() {

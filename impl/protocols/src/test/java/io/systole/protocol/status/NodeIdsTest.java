@@ -2,17 +2,48 @@ package io.systole.protocol.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
 import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class NodeIdsTest {
+
+  @Test
+  void aMemberDoesNotTakeTheIdOfItsTimeAsARemoteNode() throws Exception {
+    StatusStep step =
+        RemoteSteps.member(
+            "<node_state id='n1' uname='n1' remote_node='true'/><node_state id='7' uname='n1'/>");
+
+    assertEquals("7", step.idOf(RemoteSteps.SELF));
+  }
+
+  /** The member n1 takes the id 1 from n2, whose id in the engine the entry of n3 has. */
+  @Test
+  void aDisplacedNodeDoesNotTakeTheIdOfAnotherEntry() throws Exception {
+    StatusStep step =
+        RemoteSteps.member(
+            "<node id='1' uname='n2'/><node id='2' uname='n3'/>",
+            "<node_state id='1' uname='n1'/>");
+    NodeSettings settings = RemoteSteps.settings(new NodeName("n2"), "2", Duration.ZERO);
+
+    EditResult after =
+        CibEdits.apply(
+            step.cib(), NodeListing.entries(step.cib(), settings, Set.of(RemoteSteps.SELF)));
+
+    assertEquals(
+        List.of("n2", "2", "1"),
+        Lists.transform(((EditResult.Applied) after).cib().nodes(), Element::id));
+  }
 
   /** The engine gives id 3 to the node that joins. The CIB has n3 with that id and an attribute. */
   @ParameterizedTest

@@ -1,14 +1,36 @@
 package io.systole.protocol.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.Cib;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Xml;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class StoppedResourcesTest {
+  @Test
+  void aConstraintOnATemplateIsNotTrusted() throws Exception {
+    String cib =
+        """
+        <cib admin_epoch='0' epoch='1' num_updates='0'>
+          <configuration>
+            <resources>
+              <template id='t' class='ocf' provider='t' type='D'/><primitive id='a' template='t'/>
+            </resources>
+            <constraints>
+              <rsc_location id='l' resource-discovery='exclusive' rsc='a' node='other'/>
+              <rsc_location id='m' resource-discovery='exclusive' rsc='t' node='far'/>
+            </constraints>
+          </configuration>
+        </cib>
+        """;
+
+    assertFalse(StoppedResources.areAllOn(Cib.of(Xml.parse(cib)), new NodeName("far")));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

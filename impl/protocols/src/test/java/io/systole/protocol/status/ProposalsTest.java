@@ -1,0 +1,56 @@
+package io.systole.protocol.status;
+
+import static io.systole.protocol.status.RemoteSteps.EPOCH;
+import static io.systole.protocol.status.RemoteSteps.SELF;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibEdit;
+import io.systole.protocol.status.ProposalQueue.Batch;
+import io.systole.protocol.status.ProposalQueue.Purpose;
+import io.systole.xml.Element;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The rules of the queue that look into edits. Its graphs only carry them. */
+class ProposalsTest {
+  private static final Element DB = Element.of("lrm_resource", "id", "db");
+  private static final Element WEB = Element.of("lrm_resource", "id", "web");
+
+  private final Proposals proposals = new Proposals(Proposals.MAX_WAITING);
+
+  @Test
+  void onlyThisNodesOwnEditsFollowItsId() {
+    ProposalQueue queue =
+        ProposalQueue.NONE
+            .plus(batch(Purpose.RESULTS, HistoryEdits.dropAll("1"), add("1", DB), add("r", DB)))
+            .plus(batch(Purpose.UPKEEP, HistoryEdits.dropAll("1")));
+
+    assertEquals(
+        List.of(
+            batch(Purpose.RESULTS, HistoryEdits.dropAll("2"), add("2", DB), add("r", DB)),
+            batch(Purpose.UPKEEP, HistoryEdits.dropAll("1"))),
+        proposals.step(queue, new ProposalsEvent.IdChanged("1", "2")).state().waiting());
+  }
+
+  @Test
+  void resultsOfOneNodeAndOfOtherResourcesShareAnEdit() {
+    CibEdit both =
+        HistoryEdits.replace("1", SELF, Element.of("lrm_resources").plus(DB).plus(WEB)).getLast();
+    CibEdit drop = HistoryEdits.dropAll("1");
+
+    assertEquals(
+        List.of(both, add("1", WEB), add("r", DB), drop, add("r", WEB)),
+        HistoryEdits.joined(
+            List.of(
+                add("1", DB), add("1", WEB), add("1", WEB), add("r", DB), drop, add("r", WEB))));
+  }
+
+  private static CibEdit add(String id, Element resource) {
+    return HistoryEdits.add(id, SELF, resource);
+  }
+
+  private static Batch batch(Purpose purpose, CibEdit... edits) {
+    return new Batch(purpose, EPOCH, "", ImmutableList.copyOf(edits));
+  }
+}
