@@ -82,11 +82,6 @@ final class NodeStates {
     return cib.nodeState(node).filter(state -> new NodeState(state).isExpectedDown()).isPresent();
   }
 
-  /** Whether the CIB has the node as one that should be a member. */
-  static boolean isExpectedUp(Cib cib, NodeName node) {
-    return cib.nodeState(node).filter(state -> new NodeState(state).isExpectedUp()).isPresent();
-  }
-
   /** Why a node takes no orders; empty if nothing is wrong. */
   static CibEdit fault(String id, String reason) {
     return modify(Element.of("node_state", "id", id, NodeState.FAULT, reason));

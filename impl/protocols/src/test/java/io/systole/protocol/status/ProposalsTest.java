@@ -3,9 +3,13 @@ package io.systole.protocol.status;
 import static io.systole.protocol.status.RemoteSteps.EPOCH;
 import static io.systole.protocol.status.RemoteSteps.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
+import io.systole.cib.CibVersion;
 import io.systole.protocol.status.ProposalQueue.Batch;
 import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;
@@ -18,6 +22,17 @@ class ProposalsTest {
   private static final Element WEB = Element.of("lrm_resource", "id", "web");
 
   private final Proposals proposals = new Proposals(Proposals.MAX_WAITING);
+
+  @Test
+  void aPlanWaitsUntilTheCibHasTheEditsThatItMustSee() {
+    Cib cib = Cib.empty();
+    ProposalQueue none = ProposalQueue.NONE;
+
+    assertTrue(none.reaching(cib.version()).isSettledIn(cib));
+    assertFalse(none.reaching(new CibVersion(0, 0, 1)).isSettledIn(cib));
+    assertTrue(none.propose(batch(Purpose.LEDGER), ImmutableList.of()).isSettledIn(cib));
+    assertFalse(none.propose(batch(Purpose.UPKEEP), ImmutableList.of()).isSettledIn(cib));
+  }
 
   @Test
   void onlyThisNodesOwnEditsFollowItsId() {
