@@ -2,6 +2,7 @@ package io.systole.protocol.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -15,6 +16,11 @@ class ClearedHistoryTest {
   private static final FencingHistory ENDED =
       OPEN.plus(PENDING.concluded(new Conclusion(FencingStatus.FAILED, Optional.empty(), "", 0)));
   private static final List<OperationId> IDS = List.of(PENDING.id());
+
+  @Test
+  void aMessageIsReadAsItWasWritten() {
+    assertEquals(IDS, ClearedHistory.read(ClearedHistory.write(ImmutableList.copyOf(IDS))));
+  }
 
   @Test
   void aPendingOperationIsNeitherClearedNorHidden() {

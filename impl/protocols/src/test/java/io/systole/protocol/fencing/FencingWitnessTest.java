@@ -30,6 +30,22 @@ class FencingWitnessTest {
   private long numbers;
 
   @Test
+  void aSuccessGoesWithItsRecord() {
+    end(begin(), FencingStatus.SUCCEEDED);
+    step(LOCAL, state.with(FencingHistory.EMPTY));
+    assertEquals(FencingWitness.NONE, witness);
+  }
+
+  @Test
+  void aPendingFencingOfAnotherNodeDoesNotMatter() {
+    Aim other = new Aim(N2, FencingAction.OFF);
+    record(
+        new FencingRecord(next().id(), other, "c", 1, Optional.empty(), Optional.empty()), LOCAL);
+    end(begin(), FencingStatus.SUCCEEDED);
+    assertTrue(counts());
+  }
+
+  @Test
   void aFencingThatWasSeenFromItsBeginningCounts() {
     FencingRecord record = begin();
     assertEquals(Optional.empty(), success());
