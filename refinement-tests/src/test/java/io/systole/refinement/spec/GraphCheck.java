@@ -1,7 +1,5 @@
 package io.systole.refinement.spec;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.conformance.graph.StateGraph;
@@ -24,7 +22,9 @@ import io.systole.refinement.manifest.ModelRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,7 +37,8 @@ import org.junit.jupiter.api.DynamicTest;
 /**
  * Compares the code's graphs with those of a specification, one test per model. Further tests check
  * the coverage of their edges, and that the comparison finds a dropped guard. The code is always
- * explored, except in a sample of the large graphs. TLC walks a model only if its result is repeated, or if the digests differ.
+ * explored, except in a sample of the large graphs. TLC walks a model only if its result is
+ * repeated, or if the digests differ.
  */
 public final class GraphCheck implements Check.Graphs {
 

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The conditions of a mandate that no model reaches alone, and the words of each obstacle. */
@@ -74,20 +73,28 @@ class MandatesTest {
           12   | 1   | 1  | true  | 1 | 1   | '' | until n2 is fenced, because it may                     | stonith_admin --reboot n2
           1234 | 12  | 12 | true  | 1 | 12  | '' | until n3, n4 are fenced, because they may              | stonith_admin --reboot n3
           """)
-  void anObstacleNamesItsCauseAndItsRemedy(ArgumentsAccessor row) {
-    NodeList all = listed(row.getString(0));
-    View view = view(row.getString(1), row.getString(2), 1, row.getBoolean(3));
+  void anObstacleNamesItsCauseAndItsRemedy(
+      String listed,
+      String reachable,
+      String members,
+      boolean quorate,
+      String holder,
+      String inStep,
+      String down,
+      String cause,
+      String remedy) {
+    NodeList all = listed(listed);
+    View view = view(reachable, members, 1, quorate);
     LeadershipState state =
-        knowing(moved("1", row.getString(4)), "")
-            .with(PartMemory.NONE.inStepWith(nodes(row.getString(5))));
-    Census census = census(view, row.getString(6), "");
+        knowing(moved("1", holder), "").with(PartMemory.NONE.inStepWith(nodes(inStep)));
+    Census census = census(view, down, "");
 
     Obstacle obstacle =
-        new Obstacles(SELF, nodes(row.getString(4)).first(), census, all.nodes().keySet())
+        new Obstacles(SELF, nodes(holder).first(), census, all.nodes().keySet())
             .of(new PartFacts(all, state, census));
 
-    assertTrue(obstacle.reason().contains(row.getString(7)), obstacle::reason);
-    assertTrue(obstacle.remedy().contains(row.getString(8)), obstacle::remedy);
+    assertTrue(obstacle.reason().contains(cause), obstacle::reason);
+    assertTrue(obstacle.remedy().contains(remedy), obstacle::remedy);
   }
 
   @Test

@@ -1,25 +1,26 @@
 package io.systole.protocol.nodes;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import io.systole.kernel.Epoch;
+import static io.systole.protocol.controller.TestCluster.node;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.options.OptionValues;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import io.systole.kernel.NodeName;
-import io.systole.cib.options.OptionValues;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.systole.kernel.View;
-import io.systole.kernel.ViewId;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static io.systole.protocol.controller.TestCluster.node;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The facts that pass between {@link Nodes} and the other machines. */
 class NodeFactsTest {

@@ -1,12 +1,14 @@
 package io.systole.protocol.planning;
 
-import com.google.common.collect.ImmutableSortedSet;
-import java.util.List;
-import io.systole.kernel.NodeName;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class PlannerStateTest {
   private static final Readiness READY = new Readiness(true, false, true, true);
   private static final PlannerState IDLE = PlannerState.INITIAL.at(PlanStage.IDLE);
