@@ -36,6 +36,19 @@ class NodeFactsTest {
   private static final NodesState DC = NodesState.INITIAL.with(Optional.of(OFFICE));
 
   @ParameterizedTest
+  @CsvSource({"6, false", "7, true"})
+  void aNodeStaysOffAfterMoreThanTwiceTheLimit(int fencings, boolean off) {
+    View view = new View(new ViewId(1, node(1)), OFFICE.members(), OFFICE.working(), 2, true);
+    FencingPolicy policy = FencingPolicy.of(OptionValues.of(Map.of("fencing-hold-limit", "3")));
+    NodeTracker tracker = NodeTracker.NONE.fencedLately(ImmutableSortedMap.of(node(2), fencings));
+
+    assertEquals(
+        off,
+        RestlessNodes.mustStayOff(
+            tracker, node(2), new Situation(Optional.of(view), EPOCH, true, policy)));
+  }
+
+  @ParameterizedTest
   @CsvSource({"reboot, reboot", "off, off", "poweroff, off"})
   void anUnplannedFencingHasTheClustersAction(String option, String action) {
     assertEquals(
@@ -44,7 +57,7 @@ class NodeFactsTest {
 
   @Test
   void fencingsCountOnceWithinThePeriod() {
-    List<Duration> ago = Stream.of(1, 1, 5, 6, 7).map(Duration::ofMinutes).toList();
+    List<Duration> ago = Stream.of(1, 1, 5, 6).map(Duration::ofMinutes).toList();
 
     assertEquals(
         new NodesEvent.FencingsCounted(node(2), 2),
