@@ -65,9 +65,13 @@ final class Guests {
   /** A new connection drops the guest's history. Only the probes show what has to stop first. */
   static void probeBeforeRestarts(GraphDraft graph) {
     for (Node guest : Iterables.filter(graph.plan().cluster().nodes(), Node::isGuest)) {
-      Resource connection = requireNonNull(guest.connection());
-      if (graph.host(guest).isPresent()
-          && restartsInPlace(graph.plan(), requireNonNull(connection.container()))) {
+      // A guest that only the status knows may lack both.
+      Resource connection = guest.connection();
+      Resource machine = connection == null ? null : connection.container();
+      if (connection != null
+          && machine != null
+          && graph.host(guest).isPresent()
+          && restartsInPlace(graph.plan(), machine)) {
         for (Vertex probe : Iterables.filter(graph.on(guest), Vertex::isProbe)) {
           probe.inputs.removeIf(input -> input.action != null);
           graph.of(connection).stream()

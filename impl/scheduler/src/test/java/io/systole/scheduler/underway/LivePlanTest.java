@@ -174,6 +174,15 @@ class LivePlanTest {
   }
 
   @Test
+  void aGuestWhoseMachineWasDeletedHasAPlan() {
+    cib.resources(primitive("vm", "remote-node=g"), primitive("app")).running().running();
+    Element before = cib.build().child("status").orElseThrow();
+    Element after = TinyCib.nodes("n1", "n2").build().withoutChildren(part -> part.is("status"));
+
+    assertTrue(new InterruptedPlan(after.plus(before)).canEnd());
+  }
+
+  @Test
   void aGuestIsProbedBeforeItsMachineRestarts() {
     cib.resources(primitive("vm", "remote-node=g")).constraints(at("vm", "n1")).running().running();
     cib.resources(primitive("app")).parameter("vm", "memory=2");
