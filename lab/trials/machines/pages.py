@@ -10,13 +10,23 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Protocol
 
 from harness.commands import COMMAND_SECONDS, TOP, call, say
-from harness.debian import Node
 from harness.waiting import Failure, comes_true
 
 SOURCES = "the machine with the sources"
 EXPECTED_SECONDS = 300  # a boot takes long on a busy machine
+
+
+class Place(Protocol):
+    """A machine that a block can name."""
+
+    @property
+    def name(self) -> str: ...
+
+    def run(self, command: str) -> str:
+        """The output of a shell script. Fails unless it succeeds."""
 
 
 @dataclass(frozen=True)
@@ -64,7 +74,7 @@ def missing_lines(expected: Sequence[str], output: str) -> list[str]:
     return [line for line in expected if not is_there(line)]
 
 
-def follow(block: Block, nodes: Sequence[Node]) -> None:
+def follow(block: Block, nodes: Sequence[Place]) -> None:
     """Runs a block on the nodes that it names, until it prints what the page shows."""
     words = re.findall(r"\w+", block.place)
     chosen = [node for node in nodes if node.name in words or block.place == "every node"]
@@ -72,7 +82,7 @@ def follow(block: Block, nodes: Sequence[Node]) -> None:
         raise Failure(f"there is no '{block.place}'")
     outputs: list[str] = []
 
-    def run(node: Node) -> str:
+    def run(node: Place) -> str:
         try:
             return node.run(block.command)
         except Failure as e:
@@ -92,7 +102,7 @@ def follow(block: Block, nodes: Sequence[Node]) -> None:
         raise Failure("\n".join(["it did not print:", *missing(), "but:", *outputs]))
 
 
-def run_blocks(blocks: Sequence[Block], nodes: Sequence[Node]) -> None:
+def run_blocks(blocks: Sequence[Block], nodes: Sequence[Place]) -> None:
     for block in blocks:
         begin = time.monotonic()
         try:

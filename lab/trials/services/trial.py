@@ -1,11 +1,9 @@
 """One service loses its node while a client writes and an observer looks for a second server."""
-import itertools
 import time
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass
-from threading import Event
 
+from harness.client import Client
 from harness.commands import LIMIT, must
 from harness.namespaces import ADDRESS
 from harness.promises import Observer, check_kept
@@ -19,7 +17,6 @@ SERVICES: dict[str, type[Service]] = {
     "postgresql": PostgreSql, "nginx": Nginx, "filesystem": Filesystem, "unit": Unit,
     "mariadb": MariaDb, "redis": Redis, "paf": Paf}
 WRITES = 50  # before the loss, and again after it
-WRITE_PAUSE = 0.05
 LOOK_PAUSE = 0.2
 TOKEN = 1.0  # Corosync misses a node no sooner; answers that were on their way have come by then
 
@@ -34,29 +31,22 @@ class Trial:
     def __init__(self, service: Service) -> None:
         self.service = service
         self.cluster = service.cluster
-        self.over = Event()
-        self.acknowledged: list[tuple[int, float]] = []
+        self.client = Client(service.write)
 
     def run(self) -> Result:
         with ExitStack() as cleanup:
             self.start(cleanup)
-            with ThreadPoolExecutor() as threads, Observer(self.runs_twice, LOOK_PAUSE) as observer:
-                client = threads.submit(self.load)
-                try:
-                    if self.service.switches:
-                        self.switch_over()
-                    down = self.fail_over()
-                finally:
-                    self.over.set()
-                client.result()
+            with self.client, Observer(self.runs_twice, LOOK_PAUSE) as observer:
+                if self.service.switches:
+                    self.switch_over()
+                down = self.fail_over()
             observer.check()
-            written = {number for number, _ in self.acknowledged}
+            written = self.client.acknowledged()
             check_kept(written, written - self.service.lost(written), self.service.title)
             self.cluster.clear()
             if left := self.service.servers():
                 raise Failure(f"the service was stopped and still runs on {left}")
-        return Result(outage([when for _, when in self.acknowledged], down),
-                      len(self.acknowledged))
+        return Result(self.client.gap_around(down), len(written))
 
     def start(self, cleanup: ExitStack) -> None:
         self.service.create(cleanup)
@@ -67,13 +57,6 @@ class Trial:
         wait_until(self.service.redundant, LIMIT, "the replicas", "started")
         self.cluster.settle()
 
-    def load(self) -> None:
-        for number in itertools.count(1):
-            if self.service.write(number):
-                self.acknowledged.append((number, time.time()))
-            if self.over.wait(WRITE_PAUSE):
-                return
-
     def runs_twice(self) -> list[str]:
         servers = self.service.servers()
         # The nodes are asked one after the other, and the service may move in between.
@@ -81,8 +64,7 @@ class Trial:
         return [f"the service on {servers}"] if twice else []
 
     def await_writes(self, what: str) -> None:
-        wanted = len(self.acknowledged) + WRITES
-        wait_until(lambda: len(self.acknowledged) >= wanted, LIMIT, what)
+        self.client.await_answers(what, WRITES)
 
     def switch_over(self) -> None:
         self.await_writes("writes before the switchover")
@@ -115,9 +97,3 @@ class Trial:
         self.cluster.settle()
         self.await_writes(f"writes after the return of {victim}")
         return cut + TOKEN
-
-
-def outage(answers: list[float], down: float) -> float:
-    """The gap between the answers around a moment at which the service was down."""
-    return (min(when for when in answers if when > down)
-            - max(when for when in answers if when <= down))
