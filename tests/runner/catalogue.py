@@ -26,7 +26,7 @@ CONCERNS: dict[str, Sequence[str]] = {
     "week": (*MACHINES, "lab/trials/week", f"{TOOLS}cluster/", f"{TOOLS}resource/",
              *(f"{ADMIN}{name}/" for name in ("nodes", "backup", "change", "edits")),
              *(f"docs/operate/{name}.md"
-               for name in ("add-and-remove-nodes", "two-nodes", "backup", "uninstall"))),
+               for name in ("nodes", "two-nodes", "backup", "corosync", "maintenance"))),
     "takeover": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}takeover/",
                  *(f"{ADMIN}{name}/" for name in ("takeover", "report", "checks", "metrics"))),
     "update": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}cluster/", "schemas/ipc/",

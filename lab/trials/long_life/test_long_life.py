@@ -41,7 +41,7 @@ def test_ageing(cluster: Cluster[Namespaces], options: Namespace) -> None:
 
 
 def test_corosync_key(cluster: Cluster[Namespaces]) -> None:
-    """The steps of docs/operate/change-keys.md cost no membership and no operation."""
+    """The steps of docs/operate/secrets.md cost no membership and no operation."""
     def record() -> list[str]:
         return cluster.each("corosync-quorumtool -s | grep 'Ring ID';"
                             "cibadmin -Q --xpath '//lrm_resource[@id=\"db\"]'")

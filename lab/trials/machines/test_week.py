@@ -21,7 +21,6 @@ from harness.web_cluster import WEB
 from machines.office import TABLE, Office, installed_tree
 from machines.shop import LEDGER, WEB_GROUP
 
-NODES = "add-and-remove-nodes"
 USAGE, UNSAFE = 64, 107
 
 pytestmark = pytest.mark.steps
@@ -158,14 +157,14 @@ def test_grow(office: Office) -> None:
     office.refuses("systole node add node4=192.0.2.14", UNSAFE, "nginx runs on node4")
     spare.run("systemctl stop nginx; : >/var/log/ledger")
     with office.work("a node is added", ["db@node4"]):
-        office.follow(NODES, "Add a node")
+        office.follow("nodes", "Add a node")
         office.use(4)
     office.each("grep 40s /etc/systole/systole.xml; cibsecret get app token | grep first-secret")
     office.refuses("systole node remove node4", UNSAFE, "node4 still runs db")
     office.refuses("systole node remove node1", USAGE, "node1 is this node")
     with office.work("a node is removed", ["db@node4"]):
         office.run("systole resource ban web node4")
-        office.follow(NODES, "Remove a node")
+        office.follow("nodes", "Remove a node")
         office.use(3)
     office.run("! systole cib query | grep node4")
     spare.run("! ls /etc/corosync/authkey && ! ls /var/lib/systole/secrets && ! pgrep corosync")
@@ -263,7 +262,7 @@ def single(office: Office) -> None:
 
 def test_uninstall(office: Office) -> None:
     """It follows the step shrink."""
-    office.follow("uninstall", "Stop the cluster", "Remove the package")
+    office.follow("nodes", "Stop the cluster", "Remove the package")
     office.each("! pgrep 'java|corosync$|nginx' && ! grep -rs first-secret /etc /var/lib/systole"
                 " && ! ls -d /usr/lib/systole && ! ls /var/lib/pacemaker/cib/cib.xml")
     if office.backend.power_cuts() or office.holders():

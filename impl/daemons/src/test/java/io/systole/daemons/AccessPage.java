@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The table "Who may send which request" of the manual. */
 final class AccessPage {
 
-  private static final Path PAGE = Path.of("../../docs/operate/access.md");
+  private static final Path PAGE = Path.of("../../docs/reference/requests.md");
   private static final String HEADING = "| daemon | request |";
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\b[A-Z]{2,}\\b");

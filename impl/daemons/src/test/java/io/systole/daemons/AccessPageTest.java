@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sends each request of {@code schemas/ipc/examples} as each kind of user, and compares what comes
- * of it with the table of docs/operate/access.md.
+ * of it with the table of docs/reference/requests.md.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,8 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands of the manual's pages in their order, on a cluster in a file. */
 final class ManualTest {
 
-  private static final List<String> PAGES =
-      List.of("resources", "constraints", "fencing-levels", "alerts", "configuration-file");
+  private static final List<Part> PARTS =
+      List.of(
+          new Part("resources", "Create", "Units and init scripts"),
+          new Part("constraints", "Scores", "Tickets and several sites"),
+          new Part("fencing", "Fencing levels", "DRBD and DLM"),
+          new Part("monitoring", "Alerts", "Options"),
+          new Part("configuration", "The configuration as a file", "Values of agents"));
 
   /** An acceptance case runs these on a real cluster. */
   private static final Pattern NEEDS_DAEMONS =
@@ -24,9 +30,9 @@ final class ManualTest {
   @Test
   void eachCommandSucceeds(@TempDir Path folder) throws Exception {
     FileCommands cluster = new FileCommands(folder);
-    for (String page : PAGES) {
+    for (Part part : PARTS) {
       List<String> lines =
-          Files.readString(Path.of("../../docs/operate", page + ".md"))
+          part.text()
               .replace("\\\n", "")
               .lines()
               .filter(line -> line.matches(" {4,}systole .*"))
@@ -35,7 +41,7 @@ final class ManualTest {
                       .substring("systole ".length())
                       .replace("cluster.", folder + "/cluster."))
               .toList();
-      assertFalse(lines.isEmpty(), page);
+      assertFalse(lines.isEmpty(), part.toString());
       for (String line : lines) {
         List<String> parts = Splitter.on(" >").splitToList(line);
         if (NEEDS_DAEMONS.matcher(line).find()) {
@@ -46,6 +52,15 @@ final class ManualTest {
           cluster.run(line);
         }
       }
+    }
+  }
+
+  /** The text of a page from one heading up to another one. */
+  private record Part(String page, String first, String end) {
+
+    String text() throws IOException {
+      String text = Files.readString(Path.of("../../docs/operate", page + ".md"));
+      return text.substring(text.indexOf("# " + first + "\n"), text.indexOf("# " + end + "\n"));
     }
   }
 }

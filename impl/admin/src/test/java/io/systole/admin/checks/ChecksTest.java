@@ -193,7 +193,7 @@ final class ChecksTest {
 
   @Test
   void theManualNamesEachCheck() throws IOException {
-    String page = Files.readString(Path.of("../../docs/operate/checks.md"));
+    String page = Files.readString(Path.of("../../docs/reference/checks.md"));
     assertEquals(
         List.of(),
         Arrays.stream(Check.values())

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * A configuration as a file: it has a stable order, and lacks the values that the cluster and its
- * agents write. See docs/operate/configuration-file.md.
+ * agents write. See docs/operate/configuration.md.
  */
 public final class ConfigurationFile {
 

@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 /**
  * The table of permitted senders for the requests of all roles. An action that has no element of
  * its own in the CIB needs the right to the element that it changes there in the end. The page
- * docs/operate/access.md has the same table, and a test compares the two.
+ * docs/reference/requests.md has the same table, and a test compares the two.
  */
 public final class RequestRules {
 
