@@ -46,6 +46,7 @@ public record AddConstraint(
   }
 
   private static final String SCORE = "score";
+  private static final String SCORE_ATTRIBUTE = "score-attribute";
 
   /** On a command line, these words may stand between the subjects. */
   private static final ImmutableSet<String> FILLERS =
@@ -53,7 +54,7 @@ public record AddConstraint(
 
   /** The kinds of constraints, with the attributes for their subjects and their other settings. */
   public enum Type {
-    LOCATION("rsc node", "score role resource-discovery"),
+    LOCATION("rsc node", "score score-attribute role resource-discovery"),
     COLOCATION("rsc with-rsc", "score rsc-role with-rsc-role node-attribute influence"),
     ORDER("first then", "kind first-action then-action symmetrical require-all"),
     TICKET("rsc ticket", "loss-policy rsc-role");
@@ -114,7 +115,7 @@ public record AddConstraint(
     check(draft);
     String id = draft.newId(settings.getOrDefault("id", defaultId()));
     Map<String, String> attributes = new LinkedHashMap<>(settings);
-    if (type.settings.contains(SCORE)) {
+    if (type.settings.contains(SCORE) && !settings.containsKey(SCORE_ATTRIBUTE)) {
       attributes.putIfAbsent(SCORE, "INFINITY");
     }
     Element.Builder constraint = Element.builder("rsc_" + type.word()).attribute("id", id);
@@ -130,7 +131,7 @@ public record AddConstraint(
           draft.replays()
               ? NodeRule.parseExported(rule.get(), id + "-rule")
               : NodeRule.parse(rule.get(), id + "-rule");
-      for (String name : List.of(SCORE, "role")) {
+      for (String name : List.of(SCORE, SCORE_ATTRIBUTE, "role")) {
         String value = attributes.remove(name);
         own = value == null ? own : own.with(name, value);
       }
@@ -204,6 +205,21 @@ public record AddConstraint(
         throw AdminException.noSuch("setting of this constraint named", name, type.settings);
       }
     }
+    checkScore();
+  }
+
+  private void checkScore() throws AdminException {
+    if (settings.containsKey(SCORE_ATTRIBUTE)) {
+      if (rule.isEmpty() || settings.get(SCORE_ATTRIBUTE).isBlank()) {
+        throw AdminException.usage(
+            "score-attribute needs a rule and the name of a node attribute",
+            "Write it as in: --rule 'defined pingd' score-attribute=pingd");
+      }
+      if (settings.containsKey(SCORE)) {
+        throw AdminException.usage(
+            "score and score-attribute exclude each other", "Give one of them.");
+      }
+    }
     if (!settings.getOrDefault(SCORE, "0").matches("[+-]?(INFINITY|[0-9]+)")) {
       throw new AdminException(
           Kind.INVALID_PARAMETER,
@@ -228,5 +244,10 @@ public record AddConstraint(
     }
     String filler = type == Type.ORDER ? "then" : "with";
     return subjects.stream().flatMap(subject -> Stream.of(filler, subject)).skip(1).toList();
+  }
+
+  @Override
+  public Set<String> creates() {
+    return Set.of(settings.getOrDefault("id", defaultId()));
   }
 }

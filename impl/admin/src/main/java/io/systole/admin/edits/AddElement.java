@@ -1,10 +1,14 @@
 package io.systole.admin.edits;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
+import java.util.Set;
 
 /** Adds an object for which there is no command, such as a bundle, or replaces one with its id. */
 public record AddElement(String section, Element object) implements ConfigurationEdit {
@@ -20,5 +24,14 @@ public record AddElement(String section, Element object) implements Configuratio
   @Override
   public List<String> words() {
     return List.of("cib", "put", section, Xml.write(object));
+  }
+
+  @Override
+  public Set<String> creates() {
+    return object
+        .descendants()
+        .filter(CibFragments::isResource)
+        .map(Element::id)
+        .collect(toImmutableSet());
   }
 }

@@ -11,6 +11,7 @@ import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Adds a fencing level. All its devices have to succeed; levels are tried in rising order. */
 public record AddFenceLevel(
@@ -68,5 +69,10 @@ public record AddFenceLevel(
         .flag("--pattern", target.pattern())
         .value("--id", id.filter(own -> !own.equals(defaultId())))
         .list();
+  }
+
+  @Override
+  public Set<String> creates() {
+    return Set.of(id.orElseGet(this::defaultId));
   }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Makes a primitive or a group run on every node. Its constraints go to the clone.
@@ -100,5 +101,10 @@ public record CloneResource(
         .flag("--promotable", promotable)
         .pairs("--meta", meta)
         .list();
+  }
+
+  @Override
+  public Set<String> creates() {
+    return Set.of(name.orElse(id + "-clone"));
   }
 }

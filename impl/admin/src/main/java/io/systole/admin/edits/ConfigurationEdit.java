@@ -20,6 +20,11 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The arguments of {@code systole} that have the same effect. */
   List<String> words();
 
+  /** The ids of the objects that it defines. An {@link Addition} replaces present ones. */
+  default Set<String> creates() {
+    return Set.of();
+  }
+
   /** A CIB after this edit. The target receives the notes. */
   default Element edited(Target target, Element cib) throws AdminException {
     Draft draft = Draft.of(target, cib);

@@ -7,6 +7,7 @@ import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Adds an alert.
@@ -95,5 +96,10 @@ public record CreateAlert(
         .values("--recipient", recipients)
         .values("--select", selected)
         .list();
+  }
+
+  @Override
+  public Set<String> creates() {
+    return Set.of(id);
   }
 }

@@ -136,4 +136,11 @@ public record CreateResource(
     group.ifPresent(position -> position.appendTo(words));
     return words.add(flags.stream().sorted().map(flag -> "--" + flag.option()).toList()).list();
   }
+
+  @Override
+  public Set<String> creates() {
+    return flags.contains(Flag.CLONE) || flags.contains(Flag.PROMOTABLE)
+        ? Set.of(id, id + "-clone")
+        : Set.of(id);
+  }
 }

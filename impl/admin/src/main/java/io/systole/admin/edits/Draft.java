@@ -85,7 +85,12 @@ public final class Draft {
                     nodes,
                     Element.of(RESOURCES),
                     Element.of(CONSTRAINTS)));
-    Draft draft = new Draft(cib.withChildren(List.of(empty)), agents);
+    return replayingOn(cib.withChildren(List.of(empty)), agents);
+  }
+
+  /** A draft in which a file of commands builds on a configuration. */
+  static Draft replayingOn(Element cib, Optional<AgentCatalog> agents) {
+    Draft draft = new Draft(cib, agents);
     draft.replays = true;
     return draft;
   }

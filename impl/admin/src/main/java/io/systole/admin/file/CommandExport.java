@@ -36,7 +36,7 @@ public final class CommandExport {
 
   private final Equivalence equivalence;
   private final Draft trial;
-  private final List<List<String>> commands = new ArrayList<>();
+  private final List<ConfigurationEdit> commands = new ArrayList<>();
 
   private CommandExport(Element exported) {
     this.equivalence = new Equivalence(exported);
@@ -45,6 +45,10 @@ public final class CommandExport {
 
   /** The arguments of {@code systole} for each command, in the order in which they have to run. */
   public static List<List<String>> of(Element cib) throws AdminException {
+    return editsOf(cib).stream().map(ConfigurationEdit::words).toList();
+  }
+
+  static List<ConfigurationEdit> editsOf(Element cib) throws AdminException {
     Element exported = ConfigurationFile.exported(cib);
     CommandExport export = new CommandExport(exported);
     for (String section : ConfigurationFile.SECTIONS) {
@@ -63,7 +67,7 @@ public final class CommandExport {
     AddElement verbatim = new AddElement(section, object);
     // Later objects refer to this one.
     verbatim.edit(trial);
-    edits.orElse(List.of(verbatim)).forEach(edit -> commands.add(edit.words()));
+    commands.addAll(edits.orElse(List.of(verbatim)));
   }
 
   private Optional<List<ConfigurationEdit>> tried(

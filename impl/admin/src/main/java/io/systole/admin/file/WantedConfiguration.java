@@ -5,7 +5,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.Target;
+import io.systole.admin.edits.Addition;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.Draft;
 import io.systole.cib.configuration.ConfigurationFile;
@@ -36,6 +38,16 @@ public interface WantedConfiguration {
 
   /** Reads a file, or standard input where its name is {@code -}. */
   static WantedConfiguration read(String file, Parser parser) throws AdminException {
+    return read(file, parser, false);
+  }
+
+  /** Reads a file whose objects are added to the present configuration. */
+  static WantedConfiguration readAddition(String file, Parser parser) throws AdminException {
+    return read(file, parser, true);
+  }
+
+  private static WantedConfiguration read(String file, Parser parser, boolean adds)
+      throws AdminException {
     byte[] bytes = InputFiles.bytes(file);
     String name = file.equals("-") ? "standard input" : file;
     if (bytes.length > XmlLimits.FILE.maxBytes()) {
@@ -47,9 +59,11 @@ public interface WantedConfiguration {
     // Byte order marks and the zeros of UTF-16 may precede the first sign.
     String start = new String(bytes, 0, Math.min(bytes.length, 4096), StandardCharsets.ISO_8859_1);
     try {
-      return start.matches("(?s)[\\s\\x00\\x80-\\xff]*<.*")
-          ? ofXml(Xml.parse(bytes, XmlLimits.FILE))
-          : ofCommands(InputFiles.text(bytes), parser);
+      if (!start.matches("(?s)[\\s\\x00\\x80-\\xff]*<.*")) {
+        return ofCommands(InputFiles.text(bytes), parser, adds);
+      }
+      WantedConfiguration xml = ofXml(Xml.parse(bytes, XmlLimits.FILE));
+      return adds ? target -> added(target, xml.on(target)) : xml;
     } catch (XmlException e) {
       throw new AdminException(Kind.DATA, name + ": " + e.getMessage(), "Nothing was changed.");
     } catch (AdminException e) {
@@ -86,7 +100,18 @@ public interface WantedConfiguration {
     return _ -> cib;
   }
 
-  private static WantedConfiguration ofCommands(String text, Parser parser) throws AdminException {
+  private static Element added(Target target, Element cib) throws AdminException {
+    List<ConfigurationEdit> edits = CommandExport.editsOf(cib);
+    Addition addition = new Addition(target.cib(), edits);
+    Draft draft = addition.draft(target.session().agentCatalog());
+    for (ConfigurationEdit edit : edits) {
+      edit.edit(draft);
+    }
+    return addition.result(draft);
+  }
+
+  private static WantedConfiguration ofCommands(String text, Parser parser, boolean adds)
+      throws AdminException {
     Map<Integer, ConfigurationEdit> edits = new LinkedHashMap<>();
     List<CommandFile.Line> lines = CommandFile.parse(text);
     // A truncated or mistaken file must not delete everything.
@@ -109,7 +134,10 @@ public interface WantedConfiguration {
       if (edits.isEmpty() && !CibFragments.resourceIds(target.cib()).isEmpty()) {
         throw empty();
       }
-      Draft draft = Draft.forReplay(target.cib(), Optional.of(target.session().agentCatalog()));
+      AgentCatalog agents = target.session().agentCatalog();
+      Addition addition = new Addition(target.cib(), edits.values());
+      Draft draft =
+          adds ? addition.draft(agents) : Draft.forReplay(target.cib(), Optional.of(agents));
       for (Map.Entry<Integer, ConfigurationEdit> edit : edits.entrySet()) {
         try {
           edit.getValue().edit(draft);
@@ -117,7 +145,7 @@ public interface WantedConfiguration {
           throw onLine(edit.getKey(), e);
         }
       }
-      return draft.cib().with("epoch", "0");
+      return (adds ? addition.result(draft) : draft.cib()).with("epoch", "0");
     };
   }
 

@@ -39,6 +39,9 @@ public final class ApplyCommand implements Command {
             .example(
                 "cluster.xml --yes --revert-unless-healthy 5min",
                 "goes back if a service does not run after five minutes")
+            .example("--add web.sh", "adds the objects of the file; all others stay")
+            .flag(
+                "add", "Add the file's objects, or replace those with their ids. All others stay.")
             .flag("check", "Change nothing. The status is 1 if the cluster differs.")
             .flag("no-restart", "Refuse with status 107 if a running service would be interrupted.")
             .value(
@@ -62,7 +65,9 @@ public final class ApplyCommand implements Command {
     String file = context.oneArgument(line, "FILE");
     Apply apply =
         new Apply(
-            WantedConfiguration.read(file, EditCommand.parser(context)),
+            line.hasOption("add")
+                ? WantedConfiguration.readAddition(file, EditCommand.parser(context))
+                : WantedConfiguration.read(file, EditCommand.parser(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
     Changes.Done<Apply.Applied> planned = Changes.preview(context, apply, Instant.now());

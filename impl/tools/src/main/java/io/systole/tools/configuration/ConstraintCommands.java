@@ -47,6 +47,9 @@ public final class ConstraintCommands {
           .example("location web --rule 'site ne east' score=-INFINITY", "keeps web in the east")
           .example(
               "colocation web with db-clone with-rsc-role=Promoted", "runs web beside the primary")
+          .example(
+              "location web --rule 'defined pingd' score-attribute=pingd",
+              "prefers the node with the highest pingd")
           .example("order db then web", "starts db first, and stops it last")
           .build();
     }
