@@ -18,6 +18,7 @@ import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
 import io.systole.console.pages.Pages;
 import io.systole.console.web.Cluster;
+import io.systole.console.web.CollectedEdits;
 import io.systole.console.web.Dispatcher;
 import io.systole.console.web.LoginRoutes;
 import io.systole.console.web.Route;
@@ -96,6 +97,7 @@ public final class Console implements AutoCloseable {
     boolean grown = false;
     while (!Uninterruptibles.awaitUninterruptibly(closed, QUIET)) {
       site.logins().sweep();
+      site.collected().sweep();
       boolean busy = used.getAndSet(false);
       if (grown && !busy) {
         site.cluster().forgetViews();
@@ -153,7 +155,12 @@ public final class Console implements AutoCloseable {
   }
 
   private static Site site(Port port, Cluster cluster, Logins logins) {
-    return new Site(port.address(), cluster, logins, new Semaphore(Limits.MAX_REHEARSALS));
+    return new Site(
+        port.address(),
+        cluster,
+        logins,
+        new Semaphore(Limits.MAX_REHEARSALS),
+        new CollectedEdits(logins));
   }
 
   private static Response failure(Incoming incoming, AdminException failure) {

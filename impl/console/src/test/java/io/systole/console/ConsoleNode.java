@@ -11,6 +11,7 @@ import io.systole.testing.LoneNode;
 import io.systole.testing.WebClient;
 import io.systole.xml.Xml;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -53,6 +54,17 @@ final class ConsoleNode implements AutoCloseable {
   /** A program with all rights. */
   WebClient program() throws Exception {
     return stranger.with("Authorization", "Bearer " + control().createToken("test", "1", false));
+  }
+
+  /** A program that may only read. */
+  WebClient reader() throws Exception {
+    return stranger.with("Authorization", "Bearer " + control().createToken("reader", "1", true));
+  }
+
+  /** A browser with all rights and a session of its own. */
+  WebClient root() throws Exception {
+    return stranger.after(
+        stranger.get(URI.create(console.link(System.getProperty("user.name"))).getPath()));
   }
 
   /** The browser of alice, with the CSRF token of her session. */

@@ -45,11 +45,32 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
     if (force) {
       target.tolerate(ConfigurationLinter::lacksFenceDevice);
     }
+    return perform(
+        target,
+        cib -> edit.edited(target, cib),
+        edit,
+        new Manner(force, edit instanceof DeleteResources, limit));
+  }
+
+  /**
+   * How the resources are stopped.
+   *
+   * @param deletes whether they go for good, and do not get another id
+   */
+  record Manner(boolean force, boolean deletes, Duration limit) {}
+
+  /**
+   * @param atOnce makes the edit if nothing has to stop
+   */
+  static CibVersion perform(
+      Target target, ChangeStep.Rewrite edit, Action<CibVersion> atOnce, Manner manner)
+      throws AdminException {
     ClusterState cluster = Services.present(target.cib());
-    ClusterState edited = Services.present(edit.edited(target, target.cib()));
+    ClusterState edited = Services.present(edit.of(target.cib()));
     Set<String> kept = primitives(edited);
     Set<String> gone = Sets.difference(primitives(cluster), kept).immutableCopy();
-    List<Resource> active = force || !target.access().isLive() ? List.of() : toStop(cluster, gone);
+    List<Resource> active =
+        manner.force() || !target.access().isLive() ? List.of() : toStop(cluster, gone);
     for (Resource resource : active) {
       if (!resource.status().managed()) {
         throw new AdminException(
@@ -59,18 +80,18 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
       }
     }
     Draft draft = new Draft(target.cib(), Optional.empty());
-    String names = String.join(", ", stop(draft, cluster, active, gone));
+    String names = String.join(", ", stop(draft, new Going(cluster, active, gone), manner));
     if (names.isEmpty()) {
-      return edit.perform(target);
+      return atOnce.perform(target);
     }
     ChangeStep.Hold hold = target.hold("Keep " + names + " stopped", draft.cib(), target.cib());
     target.await(
         new ChangeStep.Wait(
             names + " to stop",
             ImmutableSet.copyOf(gone),
-            limit,
+            manner.limit(),
             gone.stream().map(Goal::stopped).toList()));
-    return target.release(hold, cib -> edit.edited(target, cib));
+    return target.release(hold, edit);
   }
 
   @Override
@@ -97,15 +118,18 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
         .toList();
   }
 
+  /** The primitives that go, and those of them that have to stop. */
+  private record Going(ClusterState cluster, List<Resource> active, Set<String> gone) {}
+
   /**
    * Stops the primitives that go, and as little else as possible. Returns the ids that it has used.
    */
-  private Set<String> stop(
-      Draft draft, ClusterState cluster, List<Resource> active, Set<String> gone)
-      throws AdminException {
-    TemporaryStop stop = TemporaryStop.lasting(cluster.now(), limit);
+  private static Set<String> stop(Draft draft, Going going, Manner manner) throws AdminException {
+    ClusterState cluster = going.cluster();
+    Set<String> gone = going.gone();
+    TemporaryStop stop = TemporaryStop.lasting(cluster.now(), manner.limit());
     Set<String> stopped = new LinkedHashSet<>();
-    for (Resource resource : active) {
+    for (Resource resource : going.active()) {
       Resource top = resource.outermost();
       boolean cloned = top.isClone() || top.isBundle();
       boolean whole =
@@ -117,8 +141,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
       if (stopped.contains(id) || CibFragments.path(cluster.cib(), id).isEmpty()) {
         continue;
       }
-      List<String> tail =
-          edit instanceof DeleteResources ? awaitedTail(cluster, resource, gone) : List.of();
+      List<String> tail = manner.deletes() ? awaitedTail(cluster, resource, gone) : List.of();
       if (tail.contains(id)) {
         TemporaryStop.setAside(draft, tail);
         stopped.addAll(tail);

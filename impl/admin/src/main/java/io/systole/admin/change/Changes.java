@@ -103,6 +103,13 @@ public final class Changes {
     return target.copy().root();
   }
 
+  /** The caller's part of the CIB as an action would leave it. The result is not verified. */
+  public static Element onCopy(Session session, Action<?> action) throws AdminException {
+    Target target = Target.read(session, session.cib());
+    var _ = action.perform(target);
+    return target.copy().root();
+  }
+
   static AdminException overtaken() {
     return new AdminException(
         Kind.OLD,

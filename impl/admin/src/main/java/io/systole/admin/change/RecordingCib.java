@@ -95,6 +95,10 @@ final class RecordingCib implements CibAccess {
     partial = true;
   }
 
+  boolean isPartial() {
+    return partial;
+  }
+
   Element root() {
     return cib.root();
   }

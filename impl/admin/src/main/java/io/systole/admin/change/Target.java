@@ -55,6 +55,26 @@ public final class Target {
     return target;
   }
 
+  /** The steps of an action on another copy, and the CIB after them. */
+  public record Trial(List<ChangeStep> steps, Element cib) {}
+
+  /**
+   * Performs an action on a copy of its own. This target takes over its notes, its resources and
+   * the errors that it tolerates, but none of its steps.
+   */
+  public Trial tryOut(Action<?> action, Element other) throws AdminException {
+    Target part = new Target(session, other, copy.isLive());
+    part.hidden = hidden;
+    if (copy.isPartial()) {
+      part.copy.leaveValidationToCluster();
+    }
+    var _ = action.perform(part);
+    notes.addAll(part.notes);
+    concerns(part.expectation.resources());
+    tolerate(part.tolerated);
+    return new Trial(part.steps(), part.copy.root());
+  }
+
   /** The ids of elements to which parts refer that the caller cannot see. */
   public Set<String> sharedWithHidden() {
     return hidden.shared();

@@ -145,6 +145,14 @@ public final class Acl {
         && on(root).of(Right.DENY).reads();
   }
 
+  /** The XPaths of the permissions to write. */
+  public ImmutableList<String> writablePaths() {
+    return permissions.stream()
+        .filter(one -> one.right() == Right.WRITE)
+        .map(Permission::path)
+        .collect(ImmutableList.toImmutableList());
+  }
+
   /** A copy of a tree to make the user's changes on, without the values that he may not read. */
   public AclMask mask(Element root) {
     return new AclMask(root, on(root));

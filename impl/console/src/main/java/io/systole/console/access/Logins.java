@@ -95,6 +95,11 @@ public final class Logins {
     return sessions.find(key, renew).filter(this::isAdmitted);
   }
 
+  /** Whether a session has not ended. Its account is not checked. */
+  public boolean hasSession(String key) {
+    return sessions.find(key, false).isPresent();
+  }
+
   public Optional<User> ofToken(String key) throws AdminException {
     Optional<User> user = tokens.isEmpty() ? Optional.empty() : tokens.get().find(key);
     return user.filter(this::isAdmitted);

@@ -6,7 +6,6 @@ import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ActionField;
 import io.systole.admin.catalog.ActionValues;
 import io.systole.admin.catalog.ControlActions;
-import io.systole.admin.change.Changes;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandFile;
@@ -14,10 +13,7 @@ import io.systole.cib.SecretNames;
 import io.systole.cib.SecretRule;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.logging.Logger;
 
 /** Previews and applies one described action for the user of a request. */
 public final class ActionType {
@@ -27,8 +23,6 @@ public final class ActionType {
 
   /** The field in which a person repeats the name of the node that is to be fenced. */
   public static final String CONFIRM = "confirm";
-
-  private static final Logger LOG = Logger.getLogger(ActionType.class.getName());
 
   /** The effect that an action would have, and its equal command line. */
   public record Previewed(String command, Preview preview) {}
@@ -59,62 +53,36 @@ public final class ActionType {
     return described.equals(ControlActions.FENCE);
   }
 
+  /** The words that name its command, such as {@code resource move}. */
+  public String command() {
+    return described.command();
+  }
+
+  /** The action with these values. */
+  public Proposal propose(Request request, Fields fields) throws AdminException {
+    ActionValues values = read(request, fields);
+    List<String> words = described.words(values);
+    List<String> shown = words.stream().map(SecretRule.STANDARD::word).toList();
+    return new Proposal(
+        described.maker().make(values), CommandFile.line(shown), !shown.equals(words));
+  }
+
   /** Changes nothing. It fails if the cluster would refuse the change. */
   public Previewed preview(Request request, Fields fields) throws AdminException {
-    ActionValues values = read(request, fields);
-    if (described.words(values).stream()
-            .anyMatch(word -> !SecretRule.STANDARD.word(word).equals(word))
-        && request.isReadOnly()) {
-      throw new AdminException(
-          AdminException.Kind.NOT_ALLOWED,
-          "a read-only token may not preview a secret",
-          "An empty difference would confirm the value.");
-    }
-    // The usual basis is a digest with the secrets. This one is read first, so it is not too new.
-    Optional<String> open =
-        request.isReadOnly()
-            ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
-            : Optional.empty();
-    Preview preview =
-        Changes.preview(request.session(), described.maker().make(values), Instant.now())
-            .preview()
-            .orElseThrow();
-    return new Previewed(
-        command(values),
-        new Preview(
-            preview.difference(),
-            preview.plan(),
-            open.orElse(preview.basis()),
-            preview.steps(),
-            preview.notes()));
+    return propose(request, fields).preview(request);
   }
 
   /** Applies the action, unless the configuration differs from the field {@link #BASIS}. */
   public Applied apply(Request request, Fields values) throws AdminException {
-    request.requireRightToChange();
-    if (request.site().cluster().file().isPresent()) {
-      throw new AdminException(
-          AdminException.Kind.NOT_ALLOWED,
-          "this console shows a saved CIB and does not change it",
-          "Run the command with the variable CIB_file.");
-    }
-    ActionValues given = read(request, values);
+    Proposal.requireRightToApply(request);
+    Proposal proposal = propose(request, values);
     if (needsConfirmation() && !values.optional(CONFIRM).equals(values.optional("node"))) {
       throw new AdminException(
           AdminException.Kind.UNSAFE,
           "the name of the node was not confirmed",
           "Nothing was changed. Repeat it in the field '" + CONFIRM + "'.");
     }
-    String basis = values.required(BASIS);
-    String command = command(given);
-    LOG.info(request.user() + " requests: " + command.replaceAll("\\p{Cntrl}", " "));
-    var _ = Changes.applyAsPreviewed(request.session(), described.maker().make(given), basis);
-    return new Applied(command, request.notices());
-  }
-
-  private String command(ActionValues values) {
-    return CommandFile.line(
-        described.words(values).stream().map(SecretRule.STANDARD::word).toList());
+    return proposal.apply(request, values.required(BASIS));
   }
 
   private ActionValues read(Request request, Fields fields) throws AdminException {

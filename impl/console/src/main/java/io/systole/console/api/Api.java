@@ -7,6 +7,7 @@ import io.systole.admin.Suggestions;
 import io.systole.admin.json.RecordJson;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
+import io.systole.console.actions.Proposal;
 import io.systole.console.http.Fields;
 import io.systole.console.http.Response;
 import io.systole.console.web.ChangeEvents;
@@ -23,6 +24,9 @@ import java.util.List;
 public final class Api {
 
   static final String ROOT = "/api/v1";
+
+  /** The path of several edits as one change. */
+  static final String BATCH = "/actions/batch";
 
   /** The body of a failure. */
   record Problem(AdminException.Kind kind, String problem, String remedy) {}
@@ -42,6 +46,8 @@ public final class Api {
           Route.post(path, request -> json(action.apply(request, fields(action, request)))));
     }
     return routes
+        .add(Route.post(ROOT + BATCH + "/preview", Api::previewBatch).as(Route.Kind.QUESTION))
+        .add(Route.post(ROOT + BATCH, Api::applyBatch))
         .add(Route.get(ROOT + "/events", ChangeEvents::of).as(Route.Kind.LONG))
         .add(
             Route.get(ROOT + "/openapi.json", _ -> Response.json(OpenApi.document()))
@@ -79,6 +85,18 @@ public final class Api {
 
   private static Fields fields(ActionType action, Request request) throws AdminException {
     return JsonBody.read(request.incoming().body(), action);
+  }
+
+  private static Response previewBatch(Request request) throws AdminException {
+    return json(
+        Proposal.of(request, JsonBody.edits(request.incoming().body()).edits()).preview(request));
+  }
+
+  private static Response applyBatch(Request request) throws AdminException {
+    Proposal.requireRightToApply(request);
+    JsonBody.Edits body = JsonBody.edits(request.incoming().body());
+    return json(
+        Proposal.of(request, body.edits()).apply(request, body.basis().required(ActionType.BASIS)));
   }
 
   private static Response schema(Request request) throws AdminException {

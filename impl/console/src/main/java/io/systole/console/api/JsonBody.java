@@ -4,13 +4,17 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.Strictness;
 import io.systole.admin.AdminException;
+import io.systole.admin.actions.Batch;
 import io.systole.admin.catalog.ActionField;
 import io.systole.console.actions.ActionType;
+import io.systole.console.actions.Actions;
 import io.systole.console.http.Fields;
+import io.systole.console.web.Edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +24,50 @@ final class JsonBody {
 
   private static final Gson STRICT = new GsonBuilder().setStrictness(Strictness.STRICT).create();
 
+  static final String EDITS = "edits";
+  static final ActionField BASIS =
+      ActionField.option(
+          ActionType.BASIS, ActionField.Shape.REQUIRED, "", "As the preview has given it.");
+
   private JsonBody() {}
 
+  /** The edits of one change, and the basis of its preview. */
+  record Edits(List<Edit> edits, Fields basis) {}
+
   static Fields read(String body, ActionType action) throws AdminException {
+    return read(object(body), fields(action, true));
+  }
+
+  static Edits edits(String body) throws AdminException {
     JsonObject object = object(body);
-    List<ActionField> fields = fields(action, true);
+    JsonElement all = object.remove(EDITS);
+    Fields basis = read(object, List.of(BASIS));
+    require(all != null && all.isJsonArray(), EDITS, "an array");
+    List<Edit> edits = new ArrayList<>();
+    for (JsonElement one : all.getAsJsonArray()) {
+      try {
+        require(edits.size() < Batch.MAX_EDITS, EDITS, "an array of at most " + Batch.MAX_EDITS);
+        edits.add(edit(one));
+      } catch (AdminException e) {
+        throw AdminException.usage(
+            "edit " + (edits.size() + 1) + ": " + e.getMessage(), e.remedy());
+      }
+    }
+    return new Edits(edits, basis);
+  }
+
+  private static Edit edit(JsonElement one) throws AdminException {
+    require(one.isJsonObject(), EDITS, "an array of objects");
+    Map<String, JsonElement> parts = one.getAsJsonObject().asMap();
+    Api.requireKnown(parts.keySet(), List.of("action", "fields"));
+    ActionType action =
+        Actions.named(text("action", parts.getOrDefault("action", JsonNull.INSTANCE)));
+    JsonElement fields = parts.getOrDefault("fields", new JsonObject());
+    require(fields.isJsonObject(), "fields", "an object");
+    return new Edit(action.name(), read(fields.getAsJsonObject(), action.fields()));
+  }
+
+  private static Fields read(JsonObject object, List<ActionField> fields) throws AdminException {
     Api.requireKnown(object.keySet(), fields.stream().map(ActionField::name).toList());
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (ActionField field : fields) {
@@ -48,9 +91,7 @@ final class JsonBody {
               "The name of the node once more."));
     }
     if (applied) {
-      fields.add(
-          ActionField.option(
-              ActionType.BASIS, ActionField.Shape.REQUIRED, "", "As the preview has given it."));
+      fields.add(BASIS);
     }
     return fields;
   }

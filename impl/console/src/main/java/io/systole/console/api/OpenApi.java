@@ -33,6 +33,8 @@ final class OpenApi {
       paths.put("/actions/" + action.name() + "/preview", post(action, false));
       paths.put("/actions/" + action.name(), post(action, true));
     }
+    paths.put(Api.BATCH + "/preview", batch(false));
+    paths.put(Api.BATCH, batch(true));
     String events = "Server-sent events: change, unavailable, alive and expired";
     Object any = content(JSON, of("type", "object"));
     paths.put("/events", get("/events", events, content("text/event-stream", STRING), List.of()));
@@ -107,12 +109,30 @@ final class OpenApi {
         required.add(field.name());
       }
     }
+    Object body = of("type", "object", "properties", properties, "required", required);
+    return post(action.name(), action.summary(), body, applied);
+  }
+
+  private static Object batch(boolean applied) {
+    Object edit =
+        record(
+            of(
+                "action",
+                of("enum", Actions.ALL.stream().map(ActionType::name).toList()),
+                "fields",
+                of("type", "object")));
+    Map<String, Object> properties = of(JsonBody.EDITS, array(edit));
+    if (applied) {
+      properties.put(ActionType.BASIS, STRING);
+    }
+    return post("batch", "Make several edits as one change", record(properties), applied);
+  }
+
+  private static Object post(String name, String summary, Object body, boolean applied) {
     Map<String, Object> operation =
         applied
-            ? operation(action.name(), action.summary(), component("Applied"))
-            : operation(
-                "preview-" + action.name(), "Preview: " + action.summary(), component("Previewed"));
-    Object body = of("type", "object", "properties", properties, "required", required);
+            ? operation(name, summary, component("Applied"))
+            : operation("preview-" + name, "Preview: " + summary, component("Previewed"));
     operation.put("requestBody", of("required", true, "content", content(JSON, body)));
     return of("post", operation);
   }

@@ -41,6 +41,9 @@ public final class Limits {
 
   public static final int MAX_OF_ALL_USERS = 1024;
 
+  /** Sessions with collected edits. Those of one have at most {@link #MAX_BODY_BYTES}. */
+  public static final int MAX_COLLECTING_SESSIONS = 128;
+
   public static final int MAX_TOKEN_DAYS = 3650;
 
   private Limits() {}

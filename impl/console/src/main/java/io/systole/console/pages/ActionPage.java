@@ -6,59 +6,68 @@ import static io.systole.console.pages.Html.flag;
 import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
-import com.google.common.hash.Hashing;
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionField;
-import io.systole.admin.change.Preview;
+import io.systole.admin.change.Changes;
 import io.systole.admin.pictures.Tone;
-import io.systole.cib.SecretNames;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
+import io.systole.console.actions.Proposal;
 import io.systole.console.http.Fields;
+import io.systole.console.web.Edit;
 import io.systole.console.web.Request;
+import io.systole.xml.Element;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One action: its form, then its difference, plan and command line, and then its result. */
+/**
+ * One action: its form, then its difference, plan and command line, and then its result. While
+ * edits are collected, the form and the preview begin with their result.
+ */
 final class ActionPage {
   /** The field that names the button that was pressed. */
-  static final String STEP = "step";
+  static final String STEP = ChangeCards.STEP;
 
   static final String PREVIEW = "preview";
-  private static final String APPLY = "apply";
-
-  /** The field with a digest of the values of the preview. Only those values are applied. */
-  private static final String PREVIEWED = "previewed";
+  private static final String COLLECT = "collect";
+  private static final String ALONE = "alone";
 
   private final Visit visit;
   private final Request request;
   private final ActionType type;
   private final ActionForm form;
+  private final ChangeCards cards;
+  private final List<Edit> collected;
 
   ActionPage(Visit visit) throws AdminException {
     this.visit = visit;
     request = visit.request();
     type = Actions.named(request.segment("name"));
-    form = new ActionForm(visit, type);
+    collected = request.collected();
+    form = new ActionForm(afterCollected(), type);
+    cards = new ChangeCards(visit);
   }
 
   Page page() throws AdminException {
     Html notice = Html.NONE;
-    if (visit.value(STEP).equals(APPLY) && request.incoming().method().equals("POST")) {
-      try {
+    try {
+      if (cards.pressed(ChangeCards.APPLY)) {
         return apply();
-      } catch (AdminException e) {
-        notice = refusal(e);
       }
+      if (cards.pressed(COLLECT)) {
+        return collect();
+      }
+    } catch (AdminException e) {
+      notice = cards.refusal(e);
     }
-    Html preview = Html.NONE;
+    Html outcome = notice;
     if (!form.asks() || !visit.value(STEP).isEmpty()) {
       try {
-        preview = preview(form.values());
+        outcome = outcome(new Edit(type.name(), form.values()), notice);
       } catch (AdminException e) {
-        notice = refusal(e);
+        outcome = cards.refusal(e);
       }
     }
     return Page.fixed(
@@ -80,7 +89,22 @@ final class ActionPage {
                         flag("data-in-place", true),
                         Inputs.hidden(Request.CSRF, request.csrf())),
                 controls(),
-                tag("div.steps", attr("id", "outcome"), attr("tabindex", -1), notice, preview))));
+                tag("div.steps", attr("id", "outcome"), attr("tabindex", -1), outcome))));
+  }
+
+  /** Edits that no longer fit are left out. The preview and their own page name the reason. */
+  private Visit afterCollected() {
+    try {
+      return collected.isEmpty()
+          ? visit
+          : new Visit(request, visit.fields(), Situation.ofCopy(sum(collected)), visit.read());
+    } catch (AdminException e) {
+      return visit;
+    }
+  }
+
+  private Element sum(List<Edit> edits) throws AdminException {
+    return Changes.onCopy(request.session(), Proposal.of(request, edits).action());
   }
 
   private Html controls() throws AdminException {
@@ -90,11 +114,7 @@ final class ActionPage {
     Html button =
         form.lacksAgent()
             ? tag("button.primary", "Continue")
-            : tag(
-                form.asks() ? "button.primary" : "button",
-                attr("name", STEP),
-                attr("value", PREVIEW),
-                "Preview");
+            : ChangeCards.button(form.asks() ? "button.primary" : "button", PREVIEW, "Preview");
     return tag(
         "div.card.body", attr("id", "controls"), form.controls(), tag("div.buttons", button));
   }
@@ -110,124 +130,118 @@ final class ActionPage {
     if (visit.now().status().resource(visit.value("resource")).isPresent()) {
       return Links.service(visit.value("resource"));
     }
-    return visit.value("node").isEmpty() ? "/configuration" : Links.node(visit.value("node"));
+    return visit.now().status().nodes().containsKey(visit.value("node"))
+        ? Links.node(visit.value("node"))
+        : "/configuration";
   }
 
-  private Html refusal(AdminException e) {
-    String remedy =
-        e.kind() == AdminException.Kind.OLD
-            ? "Nothing was changed. Check the new preview, and apply it again."
-            : e.remedy();
-    return tag(
-        "p.notice.tone-down",
-        attr("role", "alert"),
-        tag("strong", Parts.sentence(withoutSecrets(e.getMessage()))),
-        " ",
-        withoutSecrets(remedy));
-  }
-
-  /** A message may quote a value of the configuration or of the form. */
-  private String withoutSecrets(String text) {
-    String shown = visit.now().redacted(text);
-    for (Map.Entry<String, String> field : visit.fields().values().entries()) {
-      if (SecretNames.isSecret(field.getKey()) && !field.getValue().isEmpty()) {
-        shown = shown.replace("'" + field.getValue() + "'", SecretNames.HIDDEN);
-      }
-    }
-    return shown;
-  }
-
-  private String digest(Fields values) {
-    return Hashing.sha256().hashUnencodedChars(request.csrf() + values.encoded()).toString();
-  }
-
-  private Html preview(Fields values) throws AdminException {
-    ActionType.Previewed previewed = type.preview(request, values);
-    Preview preview = previewed.preview();
-    int interruptions = preview.plan().interruptions().size();
-    return all(
-        warnings(request.notices()),
-        warnings(preview.notes()),
+  private Html outcome(Edit edit, Html notice) throws AdminException {
+    Optional<AdminException> obstacle = obstacleToCollecting(edit);
+    boolean collects = obstacle.isEmpty() && !request.csrf().isEmpty();
+    boolean together =
+        collects
+            && !collected.isEmpty()
+            && !List.of(ALONE, ChangeCards.APPLY).contains(visit.value(STEP));
+    Html digest = Inputs.hidden(ChangeCards.PREVIEWED, cards.digest(List.of(edit)));
+    Html collect =
         when(
-            !preview.steps().isEmpty(),
-            Parts.card("Steps", Parts.rows(preview.steps(), "", step -> tag("p", step)))),
-        tag(
-            "div.columns",
-            Parts.card("Difference", ConfigurationPage.difference(preview.difference())),
-            Parts.cardWith(
-                "Plan",
-                interruptions == 0
-                    ? Html.NONE
-                    : Parts.state(Tone.WARNING, Parts.count(interruptions, "interruption")),
-                Words.steps(preview.plan().caused(), "The change causes no step of the cluster."))),
-        Parts.card(
-            "Equal command line",
-            tag("div.body", tag("pre", attr("id", "command"), previewed.command()))),
-        Inputs.hidden(ActionType.BASIS, preview.basis()),
-        Inputs.hidden(PREVIEWED, digest(values)),
-        visit.isLive()
-            ? applyButton()
-            : tag(
-                "p.notice.tone-neutral", "This console shows a saved CIB and does not change it."));
+            collects,
+            collected.isEmpty()
+                ? ChangeCards.button("button", COLLECT, "Collect with further edits")
+                : ChangeCards.button(
+                    together ? "button.primary" : "button", COLLECT, "Add to the collected edits"));
+    Html buttons =
+        together ? all(collect, ChangeCards.button("button", ALONE, "Preview it alone")) : collect;
+    try {
+      ActionType.Previewed previewed =
+          (together ? Proposal.of(request, with(edit)) : type.propose(request, edit.fields()))
+              .preview(request);
+      return all(
+          notice,
+          when(!collected.isEmpty(), scope(together, obstacle)),
+          cards.preview(previewed),
+          ChangeCards.command(previewed.command()),
+          digest,
+          together ? tag("div.buttons", attr("id", "apply"), buttons) : applyButton(buttons));
+    } catch (AdminException e) {
+      // Only the sum has to be valid, so a further edit may mend this one.
+      boolean mendable = e.kind() == AdminException.Kind.CONFIGURATION;
+      return all(
+          cards.refusal(collected.isEmpty() ? e : obstacle.orElse(e)),
+          digest,
+          when(
+              collects && (mendable || together),
+              tag(
+                  "div.buttons",
+                  mendable ? buttons : ChangeCards.button("button", ALONE, "Preview it alone"))));
+    }
   }
 
-  private Html applyButton() {
+  private Html scope(boolean together, Optional<AdminException> obstacle) {
+    String edits = Parts.count(collected.size(), "collected edit");
+    return together
+        ? cards.notice(Tone.CHANGING, "This preview includes your " + edits, "")
+        : cards.notice(
+            Tone.WARNING,
+            "This preview leaves out your " + edits,
+            obstacle.map(e -> "It cannot join them: " + Parts.sentence(e.getMessage())).orElse(""));
+  }
+
+  private Optional<AdminException> obstacleToCollecting(Edit edit) {
+    try {
+      Element _ = sum(with(edit));
+      return Optional.empty();
+    } catch (AdminException e) {
+      return Optional.of(e);
+    }
+  }
+
+  private List<Edit> with(Edit edit) {
+    return ImmutableList.<Edit>builder().addAll(collected).add(edit).build();
+  }
+
+  private Html applyButton(Html further) {
     boolean fences = type.needsConfirmation();
     return all(
         when(
-            fences,
+            fences && visit.isLive() && !request.isReadOnly(),
             Inputs.field(
                 ActionType.CONFIRM,
                 "Type " + visit.value("node") + " to confirm",
                 "The node loses its power at once. Its services are not stopped in order.",
                 tag("input", Inputs.named(ActionType.CONFIRM), attr("autocomplete", "off")))),
-        tag(
-            "div.buttons",
-            attr("id", "apply"),
-            tag(
-                fences ? "button.primary.danger" : "button.primary",
-                attr("name", STEP),
-                attr("value", APPLY),
-                "Apply"),
-            tag(
-                "span.quiet",
-                "It is applied only if nobody has changed the configuration meanwhile.")));
+        cards.apply(fences ? "button.primary.danger" : "button.primary", further));
   }
 
-  private Html warnings(List<String> notices) {
-    return all(
-        notices.stream()
-            .distinct()
-            .map(text -> tag("p.notice.tone-warning", withoutSecrets(text))));
+  private Edit previewed() throws AdminException {
+    Edit edit = new Edit(type.name(), form.values());
+    if (!cards.digest(List.of(edit)).equals(visit.value(ChangeCards.PREVIEWED))) {
+      throw new AdminException(AdminException.Kind.OLD, "the form differs from its preview", "");
+    }
+    return edit;
+  }
+
+  private Page collect() throws AdminException {
+    Edit edit = previewed();
+    // A form that is sent twice adds its edit once.
+    if (collected.isEmpty() || !collected.getLast().equals(edit)) {
+      Element _ = sum(with(edit));
+      request.site().collected().replace(request, collected, with(edit));
+    }
+    return new CollectedPage(visit).shown(Html.NONE);
   }
 
   private Page apply() throws AdminException {
-    Fields values = form.values();
-    if (!digest(values).equals(visit.value(PREVIEWED))) {
-      throw new AdminException(AdminException.Kind.OLD, "the form differs from its preview", "");
-    }
-    ActionType.Applied applied =
+    return cards.applied(
         type.apply(
             request,
-            values.plus(
-                Fields.of(
-                    ActionType.BASIS,
-                    visit.value(ActionType.BASIS),
-                    ActionType.CONFIRM,
-                    visit.value(ActionType.CONFIRM))));
-    return Page.fixed(
-        "Applied",
-        all(
-            Parts.answer(
-                Tone.GOOD,
-                "The cluster has accepted the change.",
-                "The overview shows its progress.",
-                tag("a.button.primary", attr("href", "/"), "Overview")),
-            tag(
-                "div.steps",
-                attr("id", "outcome"),
-                attr("tabindex", -1),
-                warnings(applied.notices()),
-                Parts.card("Equal command line", tag("div.body", tag("pre", applied.command()))))));
+            previewed()
+                .fields()
+                .plus(
+                    Fields.of(
+                        ActionType.BASIS,
+                        visit.value(ActionType.BASIS),
+                        ActionType.CONFIRM,
+                        visit.value(ActionType.CONFIRM)))));
   }
 }

@@ -57,24 +57,32 @@ final class Frame {
             visit
                 .filter(known -> known.now().isPartial())
                 .map(_ -> Parts.state(Tone.WARNING, "you see a part of the cluster")),
-            visit.map(known -> tag("span", "read ", Parts.time(known.read()))));
+            visit.map(known -> tag("span", "read ", Parts.time(known.read()))),
+            CollectedPage.reminder(request));
     return document(
         page.title(),
         flag("data-connect", file.isEmpty()),
         flag("data-live", page.live()),
         tag("a.skip", attr("href", "#main"), "Skip to the content"),
-        tag(
-            "header",
+        checked(
+            visit,
             tag(
-                "div.top",
+                "header",
                 tag(
-                    "div",
-                    brand(node.map(NodeConfiguration::cluster).orElse("")),
-                    navigation(request.incoming().path()),
-                    account(request))),
-            lost(request, self, file.isPresent() ? List.of() : request.session().members()),
-            source),
-        main(page));
+                    "div.top",
+                    tag(
+                        "div",
+                        brand(node.map(NodeConfiguration::cluster).orElse("")),
+                        navigation(request.incoming().path()),
+                        account(request))),
+                lost(request, self, file.isPresent() ? List.of() : request.session().members()),
+                source),
+            main(page)));
+  }
+
+  private static Html checked(Optional<Visit> visit, Html... parts) {
+    Html whole = all(List.of(parts));
+    return visit.map(known -> Destinations.checked(known, whole)).orElse(whole);
   }
 
   /** A page that needs no login. */

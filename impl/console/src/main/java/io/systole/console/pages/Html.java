@@ -1,10 +1,14 @@
 package io.systole.console.pages;
 
 import com.google.common.base.Preconditions;
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableSet;
 import io.systole.xml.Element;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +24,10 @@ public final class Html {
   private static final Pattern ADDRESS = Pattern.compile("(?s)(#|/(?![/\\\\\\s])|https?://).*");
   private static final ImmutableSet<String> ADDRESSES = ImmutableSet.of("href", "src", "action");
   private static final ImmutableSet<String> EMPTY = ImmutableSet.of("input", "link", "meta");
+
+  /** Texts are escaped, so only {@link #tag} can have written this. */
+  private static final Pattern LINK =
+      Pattern.compile("<a( [^<>]*?)?? href=\"(/[^\"]*+)\"([^<>]*+)>");
 
   private final String markup;
 
@@ -84,6 +92,25 @@ public final class Html {
         element.attributes().entrySet().stream().map(one -> attr(one.getKey(), one.getValue())),
         element.text(),
         element.children().stream().map(Html::svg));
+  }
+
+  /**
+   * The same with each link to a page of the console checked.
+   *
+   * @param check returns the attributes that take the place of an address
+   */
+  Html relinked(Function<String, List<Attribute>> check) {
+    return new Html(
+        LINK.matcher(markup)
+            .replaceAll(link -> {
+              StringBuilder start =
+                  new StringBuilder("<a").append(Strings.nullToEmpty(link.group(1)));
+              append(
+                  check.apply(link.group(2).replace("&#39;", "'").replace("&amp;", "&")),
+                  start,
+                  new StringBuilder());
+              return Matcher.quoteReplacement(start + link.group(3) + ">");
+            }));
   }
 
   boolean isEmpty() {

@@ -36,6 +36,7 @@ public final class Pages {
   public static ImmutableList<Route> routes() {
     Semaphore inquiries = new Semaphore(MAX_INQUIRIES, true);
     Route.Handler action = page(visit -> new ActionPage(visit).page());
+    Route.Handler collected = page(visit -> new CollectedPage(visit).page());
     return ImmutableList.of(
         Route.get(LoginRoutes.LOGIN, Pages::login).as(Route.Kind.OPEN),
         Route.get("/", page(visit -> new OverviewPage(visit).page())),
@@ -52,6 +53,8 @@ public final class Pages {
         Route.get(ResiliencePage.STREAM, ResiliencePage::stream).as(Route.Kind.LONG),
         Route.get("/configuration", page(visit -> new ConfigurationPage(visit).page())),
         Route.get("/parts/{name}", inTurn(inquiries, Pages::part)).as(Route.Kind.LONG),
+        Route.get(CollectedPage.PATH, collected),
+        Route.post(CollectedPage.PATH, collected),
         Route.get("/actions/{name}", action),
         Route.post("/actions/{name}", action));
   }
@@ -90,14 +93,17 @@ public final class Pages {
   private static Response part(Request request) {
     Html part =
         Parts.orReason(() ->
-            switch (request.segment("name")) {
-              case "events" -> Visit.of(request).now().recentEvents(request.session());
-              case "outages" ->
-                  Journals.outages(request.session(), request.fields().required("service"));
-              case "history" -> ConfigurationPage.history(request.session());
-              case "checks" -> ResiliencePage.checks(request);
-              default -> throw AdminException.noSuch("part", request.segment("name"), List.of());
-            });
+            Destinations.checked(
+                Visit.of(request),
+                switch (request.segment("name")) {
+                  case "events" -> Visit.of(request).now().recentEvents(request.session());
+                  case "outages" ->
+                      Journals.outages(request.session(), request.fields().required("service"));
+                  case "history" -> ConfigurationPage.history(request.session());
+                  case "checks" -> ResiliencePage.checks(request);
+                  default ->
+                      throw AdminException.noSuch("part", request.segment("name"), List.of());
+                }));
     return Response.html(part.toString());
   }
 

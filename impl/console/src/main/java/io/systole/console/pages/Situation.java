@@ -1,11 +1,16 @@
 package io.systole.console.pages;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.change.Rights;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.settings.EffectiveSettings;
@@ -31,6 +36,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The facts that follow from one CIB, as one user sees it. Each is computed at its first use. */
@@ -60,12 +66,22 @@ final class Situation {
   private final Supplier<ServiceStates> states;
   private final Supplier<ClusterState> cluster;
   private final Supplier<Plan> explained;
+  private final Supplier<Set<String>> ids;
+  private final Supplier<Set<String>> resources;
 
   private Situation(Element seen, Element whole) {
     cib = whole;
     visibility = Visibility.of(whole, seen);
     quorum = whole.attribute("have-quorum").map(Values::isTrue);
     withoutSecrets = redaction.of(seen.withoutChildren(child -> child.is("status")));
+    ids =
+        Suppliers.memoize(() ->
+            withoutSecrets.child("configuration").stream()
+                .flatMap(Element::descendants)
+                .map(Element::id)
+                .collect(toImmutableSet()));
+    resources =
+        Suppliers.memoize(() -> ImmutableSet.copyOf(CibFragments.resourceIds(withoutSecrets)));
     StatusFilter filter = new StatusFilter(visibility);
     report = Suppliers.memoize(() -> filter.report(StatusReport.of(cib)));
     cluster = Suppliers.memoize(() -> read(seen));
@@ -85,6 +101,31 @@ final class Situation {
 
   static Situation of(Cluster.View view) {
     return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new Situation(cib, view.whole()));
+  }
+
+  /** The facts of an edited copy of the user's part. They are for forms. */
+  static Situation ofCopy(Element cib) {
+    return new Situation(cib, cib);
+  }
+
+  /** Empty if no access list applies to the user. */
+  Optional<Rights> rights(String user) throws AdminException {
+    return Rights.of(cib, user);
+  }
+
+  /** Names the whole configuration. It covers the secrets, so it is not for pages. */
+  String configurationDigest() {
+    return cib.child("configuration").orElse(cib).digest().toString();
+  }
+
+  /** Whether the user's part of the configuration has an element with this id. */
+  boolean isConfigured(String id) {
+    return ids.get().contains(id);
+  }
+
+  /** Whether it is a configured resource that the user may see. */
+  boolean hasPage(String id) {
+    return resources.get().contains(id) && status().resource(id).isPresent();
   }
 
   /** The whole CIB, with its secrets. It fails if a result would reveal hidden parts. */

@@ -99,6 +99,11 @@ public final class Request implements AutoCloseable {
     return view().cib();
   }
 
+  /** The edits that the session has collected, the oldest first. */
+  public ImmutableList<Edit> collected() {
+    return site.collected().of(this);
+  }
+
   /** Whether its token allows only questions. */
   public boolean isReadOnly() {
     return identity.orElseThrow().user().readOnly();

@@ -244,6 +244,9 @@ async function submitInPlace(form, button) {
   try {
     const response = await load(form.getAttribute("action"), { method: "POST", body: fields });
     showPage(await response.text());
+    // A collected edit leads to the list, which a reload must show again.
+    const address = document.querySelector("[data-address]")?.dataset.address;
+    if (address) history.replaceState(null, "", address);
     (byId("outcome") ?? byId("main")).focus();
   } catch {
     byId("outcome").textContent =

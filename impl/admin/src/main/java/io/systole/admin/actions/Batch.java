@@ -1,0 +1,89 @@
+package io.systole.admin.actions;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.ChangeStep;
+import io.systole.admin.change.Goal;
+import io.systole.admin.change.Target;
+import io.systole.cib.CibVersion;
+import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Several edits as one change of the configuration. Each edit sees the result of those before it.
+ * Only the sum is verified, and the cluster never plans for a state in between. If an edit deletes
+ * a resource that runs, that resource is stopped before the change.
+ *
+ * @param limit of the wait for that stop
+ */
+public record Batch(List<Action<?>> edits, Duration limit) implements Action<CibVersion> {
+  public static final int MAX_EDITS = 50;
+
+  /** The CIB after all edits, and whether one of them stops resources first. */
+  private record Sum(Element cib, boolean stopsFirst) {}
+
+  @Override
+  public CibVersion perform(Target target) throws AdminException {
+    if (edits.isEmpty() || edits.size() > MAX_EDITS) {
+      throw AdminException.usage(
+          "the change has " + edits.size() + " edits", "Give 1 to " + MAX_EDITS + ".");
+    }
+    Sum sum = sum(target, target.cib());
+    Action<CibVersion> atOnce =
+        own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), sum.cib()));
+    return sum.stopsFirst()
+        ? StopFirst.perform(
+            target, cib -> sum(target, cib).cib(), atOnce, new StopFirst.Manner(false, true, limit))
+        : atOnce.perform(target);
+  }
+
+  @Override
+  public CibVersion executed(CibVersion planned, CibVersion version) {
+    return version;
+  }
+
+  @Override
+  public boolean isRepeatable() {
+    return true;
+  }
+
+  private Sum sum(Target target, Element start) throws AdminException {
+    Element cib = start;
+    boolean stopsFirst = false;
+    for (int at = 0; at < edits.size(); at++) {
+      try {
+        Target.Trial trial = target.tryOut(edits.get(at), cib);
+        requireEdit(trial, cib);
+        stopsFirst |= stopsFirst(trial.steps());
+        cib = trial.cib();
+      } catch (AdminException e) {
+        throw new AdminException(e.kind(), "edit " + (at + 1) + ": " + e.getMessage(), e.remedy());
+      }
+    }
+    return new Sum(cib, stopsFirst);
+  }
+
+  private static void requireEdit(Target.Trial trial, Element before) throws AdminException {
+    boolean edits =
+        stopsFirst(trial.steps())
+            || trial.steps().stream()
+                .allMatch(
+                    step -> step instanceof ChangeStep.Edit || step instanceof ChangeStep.Merge);
+    if (!edits || !trial.cib().child("status").equals(before.child("status"))) {
+      throw AdminException.usage(
+          "this action does more than edit the configuration", "Apply it by itself.");
+    }
+  }
+
+  /** Whether the steps are a stop and then an edit. A restart has no edit. */
+  private static boolean stopsFirst(List<ChangeStep> steps) {
+    return steps.size() == 3
+        && steps.getFirst() instanceof ChangeStep.Hold
+        && steps.get(1) instanceof ChangeStep.Wait wait
+        && wait.goals().stream().allMatch(goal -> goal.kind() == Goal.Kind.STOPPED)
+        && steps.getLast() instanceof ChangeStep.Release release
+        && !release.difference().isEmpty();
+  }
+}

@@ -1,0 +1,90 @@
+package io.systole.console.actions;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.actions.Batch;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.change.Outcome;
+import io.systole.admin.change.Preview;
+import io.systole.console.web.Edit;
+import io.systole.console.web.Request;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+
+/**
+ * One action or several with their values, ready for a preview.
+ *
+ * @param command the equal command lines, without secrets
+ * @param hasSecret whether one of the values is a secret
+ */
+public record Proposal(Action<?> action, String command, boolean hasSecret) {
+  private static final Logger LOG = Logger.getLogger(Proposal.class.getName());
+
+  /** Several edits as one change. */
+  public static Proposal of(Request request, List<Edit> edits) throws AdminException {
+    List<Proposal> parts = new ArrayList<>();
+    for (Edit edit : edits) {
+      try {
+        parts.add(Actions.named(edit.action()).propose(request, edit.fields()));
+      } catch (AdminException e) {
+        throw new AdminException(
+            e.kind(), "edit " + (parts.size() + 1) + ": " + e.getMessage(), e.remedy());
+      }
+    }
+    return new Proposal(
+        new Batch(parts.stream().<Action<?>>map(Proposal::action).toList(), Outcome.DEFAULT_LIMIT),
+        parts.stream().map(Proposal::command).collect(Collectors.joining("\n")),
+        parts.stream().anyMatch(Proposal::hasSecret));
+  }
+
+  /** Changes nothing. It fails if the cluster would refuse the change. */
+  public ActionType.Previewed preview(Request request) throws AdminException {
+    if (hasSecret && request.isReadOnly()) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED,
+          "a read-only token may not preview a secret",
+          "An empty difference would confirm the value.");
+    }
+    // The usual basis is a digest with the secrets. This one is read first, so it is not too new.
+    Optional<String> open =
+        request.isReadOnly()
+            ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
+            : Optional.empty();
+    Preview preview =
+        Changes.preview(request.session(), action, Instant.now()).preview().orElseThrow();
+    return new ActionType.Previewed(
+        command,
+        new Preview(
+            preview.difference(),
+            preview.plan(),
+            open.orElse(preview.basis()),
+            preview.steps(),
+            preview.notes()));
+  }
+
+  /** Applies it, unless the configuration differs from the basis of its preview. */
+  public ActionType.Applied apply(Request request, String basis) throws AdminException {
+    requireRightToApply(request);
+    LOG.info(
+        request.user()
+            + " requests: "
+            + command.replace("\nsystole ", "; systole ").replaceAll("\\p{Cntrl}", " "));
+    var _ = Changes.applyAsPreviewed(request.session(), action, basis);
+    return new ActionType.Applied(command, request.notices());
+  }
+
+  /** Fails for a read-only token, and for a saved CIB. */
+  public static void requireRightToApply(Request request) throws AdminException {
+    request.requireRightToChange();
+    if (request.site().cluster().file().isPresent()) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED,
+          "this console shows a saved CIB and does not change it",
+          "Run the command with the variable CIB_file.");
+    }
+  }
+}

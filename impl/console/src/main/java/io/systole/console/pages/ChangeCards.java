@@ -1,0 +1,156 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.systole.admin.AdminException;
+import io.systole.admin.change.Preview;
+import io.systole.admin.pictures.Tone;
+import io.systole.cib.SecretNames;
+import io.systole.console.actions.ActionType;
+import io.systole.console.http.Fields;
+import io.systole.console.web.Edit;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** The preview, the refusal and the result of a change, without the secrets of its values. */
+final class ChangeCards {
+  /** The field that names the button that was pressed. */
+  static final String STEP = "step";
+
+  static final String APPLY = "apply";
+
+  /** The field with a digest of the values of the preview. Only those values are applied. */
+  static final String PREVIEWED = "previewed";
+
+  /** Only this process knows it, so a digest confirms no guess of a collected secret. */
+  private static final byte[] KEY = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
+
+  private final Visit visit;
+
+  ChangeCards(Visit visit) {
+    this.visit = visit;
+  }
+
+  /** Whether a person has pressed this button of a form. */
+  boolean pressed(String step) {
+    return visit.value(STEP).equals(step) && visit.request().incoming().method().equals("POST");
+  }
+
+  static Html button(String selector, String step, String text) {
+    return tag(selector, attr("name", STEP), attr("value", step), text);
+  }
+
+  /** A digest of edits that reveals none of their values. */
+  String digest(List<Edit> edits) {
+    Hasher hasher = Hashing.hmacSha256(KEY).newHasher().putUnencodedChars(visit.request().csrf());
+    edits.forEach(
+        one -> hasher.putUnencodedChars(" " + one.action() + "?" + one.fields().encoded()));
+    return hasher.hash().toString();
+  }
+
+  Html preview(ActionType.Previewed previewed) {
+    Preview preview = previewed.preview();
+    int interruptions = preview.plan().interruptions().size();
+    return all(
+        warnings(visit.request().notices()),
+        warnings(preview.notes()),
+        when(
+            !preview.steps().isEmpty(),
+            Parts.card("Steps", Parts.rows(preview.steps(), "", step -> tag("p", step)))),
+        tag(
+            "div.columns",
+            Parts.card("Difference", ConfigurationPage.difference(preview.difference())),
+            Parts.cardWith(
+                "Plan",
+                when(
+                    interruptions > 0,
+                    Parts.state(Tone.WARNING, Parts.count(interruptions, "interruption"))),
+                Words.steps(preview.plan().caused(), "The change causes no step of the cluster."))),
+        Inputs.hidden(ActionType.BASIS, preview.basis()));
+  }
+
+  static Html command(String command) {
+    return Parts.card(
+        "Equal command line", tag("div.body", tag("pre", attr("id", "command"), command)));
+  }
+
+  /** The button that applies a change beside further ones, or the reason why there is none. */
+  Html apply(String selector, Html further) {
+    String obstacle =
+        !visit.isLive()
+            ? "This console shows a saved CIB and does not change it."
+            : visit.request().isReadOnly() ? Destinations.READ_ONLY : "";
+    return tag(
+        "div.buttons",
+        attr("id", "apply"),
+        when(obstacle.isEmpty(), button(selector, APPLY, "Apply")),
+        further,
+        tag(
+            "span.quiet",
+            obstacle.isEmpty()
+                ? "It is applied only if nobody has changed the configuration meanwhile."
+                : obstacle));
+  }
+
+  Html refusal(AdminException e) {
+    return notice(
+        Tone.DOWN,
+        e.getMessage(),
+        e.kind() == AdminException.Kind.OLD
+            ? "Nothing was changed. Check the new preview, and apply it again."
+            : e.remedy());
+  }
+
+  Html notice(Tone tone, String problem, String remedy) {
+    return tag(
+        "p.notice." + tone.styleClass(),
+        attr("role", tone == Tone.DOWN ? "alert" : "status"),
+        tag("strong", Parts.sentence(withoutSecrets(problem))),
+        " ",
+        withoutSecrets(remedy));
+  }
+
+  Page applied(ActionType.Applied applied) {
+    return Page.fixed(
+        "Applied",
+        all(
+            Parts.answer(
+                Tone.GOOD,
+                "The cluster has accepted the change.",
+                "The overview shows its progress.",
+                tag("a.button.primary", attr("href", "/"), "Overview")),
+            tag(
+                "div.steps",
+                attr("id", "outcome"),
+                attr("tabindex", -1),
+                warnings(applied.notices()),
+                command(applied.command()))));
+  }
+
+  private Html warnings(List<String> notices) {
+    return all(
+        notices.stream()
+            .distinct()
+            .map(text -> tag("p.notice.tone-warning", withoutSecrets(text))));
+  }
+
+  /** A message may quote a value of the configuration, of the form or of a collected edit. */
+  private String withoutSecrets(String text) {
+    String shown = visit.now().redacted(text);
+    Fields given =
+        visit.request().collected().stream().map(Edit::fields).reduce(visit.fields(), Fields::plus);
+    for (Map.Entry<String, String> field : given.values().entries()) {
+      if (SecretNames.isSecret(field.getKey()) && !field.getValue().isEmpty()) {
+        shown = shown.replace("'" + field.getValue() + "'", SecretNames.HIDDEN);
+      }
+    }
+    return shown;
+  }
+}

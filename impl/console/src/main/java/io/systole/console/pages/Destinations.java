@@ -1,0 +1,94 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.attr;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.common.base.Suppliers;
+import io.systole.admin.AdminException;
+import io.systole.console.actions.Actions;
+import io.systole.console.http.Fields;
+import io.systole.scheduler.state.Resource;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Checks the links of a finished page. A link to something that does not exist becomes text. A link
+ * to something that the user would be refused is switched off, with the reason.
+ */
+final class Destinations {
+  static final String READ_ONLY = "Your token may only read.";
+  private static final String NO_RIGHT = "Your access lists do not allow this.";
+
+  private final Visit visit;
+  private final Situation now;
+  private final Supplier<Offers> offers;
+  private final Supplier<Boolean> readsJournals;
+
+  private Destinations(Visit visit) {
+    this.visit = visit;
+    now = visit.now();
+    offers = Suppliers.memoize(() -> new Offers(visit));
+    readsJournals = Suppliers.memoize(() -> offers.get().readsJournals());
+  }
+
+  static Html checked(Visit visit, Html page) {
+    return page.relinked(new Destinations(visit)::attributes);
+  }
+
+  private List<Html.Attribute> attributes(String address) {
+    URI target = URI.create(address);
+    List<String> path = Splitter.on('/').limit(3).splitToList(target.getPath());
+    String name = path.getLast();
+    try {
+      Fields fields = Fields.parse(Strings.nullToEmpty(target.getRawQuery()));
+      return switch (path.get(1)) {
+        case "services" ->
+            service(name)
+                .map(id -> open(id.equals(name) ? address : Links.service(id)))
+                .orElse(List.of());
+        case "nodes" -> now.status().nodes().containsKey(name) ? open(address) : List.of();
+        case "configuration" ->
+            fields.optional("element").filter(id -> !now.isConfigured(id)).isPresent()
+                ? List.of()
+                : open(address);
+        case "what-if", "resilience" -> now.isPartial() ? off(NO_RIGHT) : open(address);
+        case "incidents" ->
+            !visit.isLive()
+                ? off("A saved CIB has no incidents.")
+                : readsJournals.get() ? open(address) : off(NO_RIGHT);
+        case "actions" ->
+            visit.request().isReadOnly()
+                ? off(READ_ONLY)
+                : offers.get().allows(Actions.named(name), fields) ? open(address) : off(NO_RIGHT);
+        default -> open(address);
+      };
+    } catch (AdminException e) {
+      return off(Parts.sentence(e.getMessage()));
+    }
+  }
+
+  /** The parts of a bundle and the connection to a guest are not configured. Their owner is. */
+  private Optional<String> service(String id) {
+    return now.hasPage(id)
+        ? Optional.of(id)
+        : now.cluster().resources().stream()
+            .filter(one -> one.configId().equals(id))
+            .flatMap(one ->
+                Stream.concat(Stream.of(one.outermost()), Stream.ofNullable(one.container())))
+            .map(Resource::configId)
+            .filter(now::hasPage)
+            .findFirst();
+  }
+
+  private static List<Html.Attribute> open(String address) {
+    return List.of(attr("href", address));
+  }
+
+  private static List<Html.Attribute> off(String reason) {
+    return List.of(attr("role", "link"), attr("aria-disabled", true), attr("title", reason));
+  }
+}
