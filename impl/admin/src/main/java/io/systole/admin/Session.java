@@ -200,6 +200,16 @@ public class Session implements AutoCloseable {
     return cluster().fenceKnownToAll(request);
   }
 
+  /**
+   * The nodes whose engines answer now. The CIB may be behind, because it takes no change while a
+   * fencing is due.
+   */
+  public List<String> reachableNodes() throws AdminException {
+    return cluster().controllerState().children("node").stream()
+        .map(node -> node.attribute("name", ""))
+        .toList();
+  }
+
   /** Waits until the cluster is idle and a condition holds, and returns the CIB. */
   public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
     try (ClusterClient client = cluster()) {

@@ -85,6 +85,9 @@ public final class ActionSyntax {
           ? arguments.rest(place - 1).stream().filter(word -> word.contains("=")).toList()
           : arguments.rest(place);
     }
+    if (field.shape() == Shape.OPTIONAL && place < places.size() - 1) {
+      return arguments.rest(place).stream().limit(1).toList();
+    }
     return field.shape() == Shape.OPTIONAL
         ? arguments.optionalLast(place).stream().toList()
         : List.of(arguments.word(place));

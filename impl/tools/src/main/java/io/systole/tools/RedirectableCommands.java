@@ -51,6 +51,7 @@ final class RedirectableCommands {
           "resource list",
           "resource manage",
           "resource move",
+          "resource refresh",
           "resource rename",
           "resource show",
           "resource start",

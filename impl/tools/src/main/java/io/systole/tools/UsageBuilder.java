@@ -55,6 +55,12 @@ public final class UsageBuilder {
     return this;
   }
 
+  /** The option that answers the command's question. */
+  public UsageBuilder yes() {
+    options.addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
+    return this;
+  }
+
   public Usage build() {
     return new Usage(words, arguments, summary, description, examples.build(), options);
   }

@@ -90,18 +90,64 @@ public final class Cleanup {
 
   /** Cleans up the whole group, clone or bundle of a resource, on one node or on all. */
   public static Action<Cleaned> of(String resource, Optional<String> node) {
+    return of(Optional.of(resource), node);
+  }
+
+  /** The same for one resource, or for all. */
+  public static Action<Cleaned> of(Optional<String> resource, Optional<String> node) {
     return target -> {
-      ClusterState cluster = Services.present(target.cib());
-      target.concerns(List.of(resource));
-      Resource top = Running.instances(cluster, resource).getFirst().top();
-      if (top.orphan() && !Running.nodes(top).isEmpty()) {
-        target.note(resource + " is not cleaned up: it runs, and is deleted or hidden from you");
-      }
-      List<Node> nodes =
-          node.isEmpty() ? soundNodes(target, cluster) : List.of(Running.node(cluster, node.get()));
-      return new Cleanup(cluster, Running.primitives(top).toList(), Optional.empty())
-          .clean(target.access(), nodes, false);
+      Cleanup cleanup = forAction(target, resource);
+      return cleanup.clean(target.access(), cleanup.nodes(target, node), false);
     };
+  }
+
+  /**
+   * Cleans up, and also probes the resources that have not failed. Its preview assumes that the
+   * probes find those as they are recorded.
+   */
+  public static Action<Cleaned> refresh(Optional<String> resource, Optional<String> node) {
+    return target -> {
+      Cleanup cleanup = forAction(target, resource);
+      List<Node> nodes = cleanup.nodes(target, node);
+      List<Element> asIf = new ArrayList<>(cleanup.removals(nodes, false).values());
+      for (Node one : nodes) {
+        for (String name : cleanup.failureAttributes(one).keySet()) {
+          asIf.add(
+              CibFragments.transientAttribute(target.cib(), one.name(), name, Optional.empty()));
+        }
+      }
+      target.call(
+          () -> {
+            Cleaned _ = cleanup.clean(target.session().cib(), nodes, true);
+          },
+          asIf.toArray(Element[]::new));
+      target.note(
+          "the cluster probes "
+              + resource.orElse("all resources")
+              + " again, and acts further only if a probe finds another state");
+      return cleanup.extent(nodes);
+    };
+  }
+
+  private static Cleanup forAction(Target target, Optional<String> resource) throws AdminException {
+    ClusterState cluster = Services.present(target.cib());
+    if (resource.isEmpty()) {
+      target.concerns(CibFragments.resourceIds(target.cib()));
+      return new Cleanup(cluster, cluster.resources(), Optional.empty());
+    }
+    target.concerns(List.of(resource.get()));
+    Resource top = Running.instances(cluster, resource.get()).getFirst().top();
+    if (top.orphan() && !Running.nodes(top).isEmpty()) {
+      target.note(
+          resource.get() + " is not cleaned up: it runs, and is deleted or hidden from you");
+    }
+    return new Cleanup(cluster, Running.primitives(top).toList(), Optional.empty());
+  }
+
+  private List<Node> nodes(Target target, Optional<String> node) throws AdminException {
+    return node.isEmpty()
+        ? soundNodes(target, cluster)
+        : List.of(Running.node(cluster, node.get()));
   }
 
   /** Whether a node has to be fenced depends on options that may be hidden from the user. */
@@ -152,6 +198,25 @@ public final class Cleanup {
   }
 
   private Cleaned clean(CibAccess access, List<Node> nodes, boolean refresh) throws AdminException {
+    ListMultimap<String, Element> removals = removals(nodes, refresh);
+    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes.size()));
+    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
+      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
+      for (List<Element> change : Lists.partition(paths, PATHS_PER_CHANGE)) {
+        access.edit(change.toArray(Element[]::new));
+      }
+    }
+    for (Node node : nodes) {
+      for (String name : failureAttributes(node).keySet()) {
+        access.setTransient(node.name(), name, Optional.empty());
+      }
+    }
+    return extent(nodes);
+  }
+
+  /** The edits that remove histories, by their resources. */
+  private ListMultimap<String, Element> removals(List<Node> nodes, boolean refresh)
+      throws AdminException {
     ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
     for (Node node : nodes) {
       if (!node.online() && node.unclean()) {
@@ -160,21 +225,14 @@ public final class Cleanup {
       }
       toProbe(node, refresh).forEach(id -> removals.put(id, removal(node, id)));
     }
-    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes.size()));
-    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
-      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
-      for (List<Element> change : Lists.partition(paths, PATHS_PER_CHANGE)) {
-        access.edit(change.toArray(Element[]::new));
-      }
-    }
-    int attributes = 0;
-    for (Node node : nodes) {
-      for (String name : failureAttributes(node).keySet()) {
-        attributes++;
-        access.setTransient(node.name(), name, Optional.empty());
-      }
-    }
-    return new Cleaned(List.copyOf(ids), nodes.stream().map(Node::name).toList(), attributes);
+    return removals;
+  }
+
+  private Cleaned extent(List<Node> nodes) {
+    return new Cleaned(
+        List.copyOf(ids),
+        nodes.stream().map(Node::name).toList(),
+        nodes.stream().mapToInt(node -> failureAttributes(node).size()).sum());
   }
 
   private List<String> toProbe(Node node, boolean refresh) {

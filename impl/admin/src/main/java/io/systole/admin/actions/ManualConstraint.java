@@ -4,6 +4,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
 import io.systole.xml.Element;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -18,6 +22,12 @@ public record ManualConstraint(
   /** One for all roles that holds until it is cleared. */
   public static ManualConstraint lasting(boolean ban, String resource, String node) {
     return new ManualConstraint(ban, resource, node, false, Optional.empty());
+  }
+
+  /** A moment as the end of a constraint. */
+  public static String end(Instant moment) {
+    return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT)
+        .format(moment.atOffset(ZoneOffset.UTC));
   }
 
   public String id() {

@@ -1,5 +1,7 @@
 package io.systole.admin.actions;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
@@ -11,16 +13,24 @@ import io.systole.admin.edits.ManualLocations;
 import io.systole.admin.edits.SettingWriter;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.Running;
 import io.systole.admin.view.CibQuestion;
+import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The small actions on one resource. They need no more rights than those to what they write. */
@@ -32,6 +42,37 @@ public final class ResourceControl {
    * @param explanation why the resource will be where it will be
    */
   public record Placed(String constraint, List<String> explanation) {}
+
+  /**
+   * How long a move or ban holds.
+   *
+   * @param length empty if it holds until it is cleared
+   */
+  public record Term(Instant now, Optional<Duration> length) {
+
+    private static final Duration LONGEST = Duration.ofDays(366);
+
+    /** Reads a time such as {@code 90s}, {@code 1h}, {@code 2d} or {@code PT30M}. */
+    public static Term parse(Instant now, Optional<String> text) throws AdminException {
+      if (text.isEmpty()) {
+        return new Term(now, Optional.empty());
+      }
+      String time = text.get().strip().replaceFirst("(?i)^([0-9]+) ?d(ays?)?$", "P$1D");
+      return new Term(
+          now,
+          Optional.of(
+              Values.strictDuration(time)
+                  .filter(length -> length.toSeconds() > 0 && length.compareTo(LONGEST) <= 0)
+                  .orElseThrow(() ->
+                      AdminException.usage(
+                          "'" + text.get() + "' is no time for a move or ban",
+                          "Give 1 s to 366 days, as in 90s, 30min, 1h or 2d."))));
+    }
+
+    Optional<String> end() {
+      return length.map(now::plus).map(ManualConstraint::end);
+    }
+  }
 
   private ResourceControl() {}
 
@@ -59,18 +100,65 @@ public final class ResourceControl {
 
   /** Makes a resource prefer a node above all, or with {@code ban} keeps it away from that node. */
   public static Action<Placed> place(boolean ban, String id, String node, Instant now) {
+    return place(ban, id, node, new Term(now, Optional.empty()));
+  }
+
+  /** The same for a term. */
+  public static Action<Placed> place(boolean ban, String id, String node, Term term) {
     return target -> {
       Element _ = resource(target, id);
       ManualConstraint constraint =
-          ManualConstraint.lasting(ban, id, CibFragments.knownNode(target.cib(), node));
+          new ManualConstraint(
+              ban, id, CibFragments.knownNode(target.cib(), node), false, term.end());
       Draft draft = Draft.of(target, target.cib());
-      String made = ManualLocations.put(draft, constraint.element());
+      String made = ManualLocations.put(draft, constraint.element(), constraint.node());
       target.merge(draft.cib());
       target.expect(ban ? Goal.off(id, constraint.node()) : Goal.on(id, constraint.node()));
-      Plan plan = Forecast.explained(target.access().query(""), now.getEpochSecond(), Origin.LIVE);
+      term.end()
+          .ifPresent(
+              end -> target.note(made + " holds until " + end + "; " + id + " may move back then"));
+
+      Plan plan =
+          Forecast.explained(target.access().query(""), term.now().getEpochSecond(), Origin.LIVE);
       Resource moved = Why.find(plan, id);
       Node wanted = ban ? null : plan.cluster().node(constraint.node());
       return new Placed(made, moved == null ? List.of() : Why.of(plan, moved, wanted).answer());
+    };
+  }
+
+  /** Bans a resource from the one node on which it runs. Fails if no other node would take it. */
+  public static Action<Placed> moveAway(String id, Term term) {
+    return target -> {
+      Element _ = resource(target, id);
+      ClusterState cluster = Services.present(target.cib());
+      List<String> places = Running.places(cluster, id);
+      if (places.size() != 1) {
+        throw AdminException.usage(
+            id
+                + (places.isEmpty() ? " runs nowhere" : " runs on " + String.join(", ", places))
+                + ", so there is no one node to leave",
+            Running.promoted(cluster, id).isEmpty()
+                ? "Name a node to move to, or use 'systole resource ban'."
+                : "To move the promoted role, use: systole resource switchover " + id);
+      }
+      Placed placed = place(true, id, places.getFirst(), term).perform(target);
+      Set<String> own =
+          Running.instances(cluster, id).stream()
+              .flatMap(Running::primitives)
+              .map(Resource::configId)
+              .collect(toImmutableSet());
+      if (target.plan().caused().stream()
+          .anyMatch(step ->
+              step.kind() == Step.Kind.STOP
+                  && own.contains(Running.configuredId(step.resource())))) {
+        throw new AdminException(
+            AdminException.Kind.UNSAFE,
+            id + " would stop, because no other node can run it",
+            "Nothing was changed. See 'systole why "
+                + id
+                + "'. 'systole resource clear' ends earlier bans.");
+      }
+      return placed;
     };
   }
 

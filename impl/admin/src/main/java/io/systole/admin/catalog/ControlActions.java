@@ -1,9 +1,11 @@
 package io.systole.admin.catalog;
 
+import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.actions.Switchover;
 import io.systole.admin.catalog.ActionField.Shape;
 import io.systole.admin.catalog.ActionField.Syntax;
 import io.systole.admin.change.Action;
@@ -13,6 +15,7 @@ import io.systole.admin.nodes.NodeFencing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** The actions that start, stop and move resources, and those on nodes. */
 public final class ControlActions {
@@ -27,6 +30,17 @@ public final class ControlActions {
   private static final ActionField OWN_NODE = NODE.as(Syntax.OWN_NODE);
   private static final ActionField ONLY_ON =
       ActionField.argument("node", Shape.OPTIONAL, "NODE", "Only on this node.");
+  private static final ActionField ANY_RESOURCE =
+      ActionField.argument("resource", Shape.OPTIONAL, "RESOURCE", "Only this resource.");
+  private static final ActionField DESTINATION =
+      ActionField.argument(
+          "node", Shape.OPTIONAL, "NODE", "Where it shall run; by default the cluster chooses.");
+  private static final ActionField FOR =
+      ActionField.option(
+          "for",
+          Shape.OPTIONAL,
+          "TIME",
+          "The constraint ends after this time, such as 30min, 1h or 2d.");
   public static final ActionField FORCE =
       ActionField.flag("force", "Drain it also if services stop or the quorum is lost.");
   public static final ActionField FENCE_ACTION =
@@ -34,10 +48,33 @@ public final class ControlActions {
           .of("reboot", "off", "on");
 
   public static final ActionDescription<Action<ResourceControl.Placed>> MOVE =
-      place("move", false, "Move a resource to a node");
+      new ActionDescription<>(
+          "move",
+          "resource move",
+          "Move a resource to a node",
+          List.of(RESOURCE, DESTINATION, FOR),
+          values ->
+              values.has(DESTINATION)
+                  ? ResourceControl.place(
+                      false, values.one(RESOURCE), values.one(DESTINATION), term(values))
+                  : ResourceControl.moveAway(values.one(RESOURCE), term(values)));
 
   public static final ActionDescription<Action<ResourceControl.Placed>> BAN =
-      place("ban", true, "Keep a resource away from a node");
+      new ActionDescription<>(
+          "ban",
+          "resource ban",
+          "Keep a resource away from a node",
+          List.of(RESOURCE, NODE, FOR),
+          values ->
+              ResourceControl.place(true, values.one(RESOURCE), values.one(NODE), term(values)));
+  public static final ActionDescription<Switchover> SWITCHOVER =
+      new ActionDescription<>(
+          "switchover",
+          "resource switchover",
+          "Move the promoted role of a clone",
+          List.of(RESOURCE, DESTINATION),
+          values ->
+              new Switchover(values.one(RESOURCE), values.optional(DESTINATION), values.limit()));
 
   public static final ActionDescription<Action<List<String>>> CLEAR =
       new ActionDescription<>(
@@ -77,8 +114,15 @@ public final class ControlActions {
           "cleanup",
           "resource cleanup",
           "Forget the failures of a resource",
-          List.of(RESOURCE, ONLY_ON),
-          values -> Cleanup.of(values.one(RESOURCE), values.optional(ONLY_ON)));
+          List.of(ANY_RESOURCE, ONLY_ON),
+          values -> Cleanup.of(anyResource(values), values.optional(ONLY_ON)));
+  public static final ActionDescription<Action<Cleanup.Cleaned>> REFRESH =
+      new ActionDescription<>(
+          "refresh",
+          "resource refresh",
+          "Probe resources again",
+          List.of(ANY_RESOURCE, ONLY_ON),
+          values -> Cleanup.refresh(anyResource(values), values.optional(ONLY_ON)));
 
   public static final ActionDescription<Action<String>> STANDBY =
       node("standby", NodeActions.STANDBY, true, "Move all resources off a node");
@@ -115,17 +159,26 @@ public final class ControlActions {
           List.of(NODE, FENCE_ACTION),
           values -> NodeFencing.action(values.one(NODE), values.one(FENCE_ACTION), FENCING));
 
+  public static final ActionDescription<Action<String>> FENCE_CONFIRM =
+      new ActionDescription<>(
+          "fence-confirm",
+          "fence-confirm",
+          "Confirm that you have switched a node off",
+          List.of(NODE),
+          values -> NodeFencing.confirmation(values.one(NODE)));
+
   private ControlActions() {}
 
-  private static ActionDescription<Action<ResourceControl.Placed>> place(
-      String name, boolean ban, String summary) {
-    return new ActionDescription<>(
-        name,
-        "resource " + name,
-        summary,
-        List.of(RESOURCE, NODE),
-        values ->
-            ResourceControl.place(ban, values.one(RESOURCE), values.one(NODE), Instant.now()));
+  private static ResourceControl.Term term(ActionValues values) throws AdminException {
+    return ResourceControl.Term.parse(Instant.now(), values.optional(FOR));
+  }
+
+  /** A node alone would stand in the place of the resource on the equal command line. */
+  private static Optional<String> anyResource(ActionValues values) throws AdminException {
+    if (values.has(ONLY_ON) && !values.has(ANY_RESOURCE)) {
+      throw AdminException.usage("a node needs a resource", "Name a resource, or no node.");
+    }
+    return values.optional(ANY_RESOURCE);
   }
 
   private static ActionDescription<Action<String>> meta(

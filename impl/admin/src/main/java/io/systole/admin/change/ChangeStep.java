@@ -26,11 +26,16 @@ public sealed interface ChangeStep {
   /**
    * Makes a temporary change. It is undone if the action ends before its {@link Release}.
    *
+   * @param name for people, such as "temporary stop"
    * @param purpose for people
    * @param marks the ids that the configuration has only during the hold
    */
   record Hold(
-      String purpose, Element change, ImmutableList<CibEdit> undo, ImmutableSet<String> marks)
+      String name,
+      String purpose,
+      Element change,
+      ImmutableList<CibEdit> undo,
+      ImmutableSet<String> marks)
       implements ChangeStep {
 
     boolean isIn(Element cib) {

@@ -24,7 +24,8 @@ public record Goal(Kind kind, String resource, String node, long instances) {
     STARTED,
     ON_NODE,
     OFF_NODE,
-    EMPTY
+    EMPTY,
+    PROMOTED
   }
 
   public static Goal stopped(String resource) {
@@ -41,6 +42,10 @@ public record Goal(Kind kind, String resource, String node, long instances) {
 
   public static Goal off(String resource, String node) {
     return new Goal(Kind.OFF_NODE, resource, node, 0);
+  }
+
+  public static Goal promoted(String resource, String node) {
+    return new Goal(Kind.PROMOTED, resource, node, 0);
   }
 
   public static Goal empty(String node) {
@@ -68,6 +73,7 @@ public record Goal(Kind kind, String resource, String node, long instances) {
       case STARTED -> Running.count(cluster, resource) >= instances;
       case ON_NODE -> Running.places(cluster, resource).contains(node);
       case OFF_NODE -> !Running.places(cluster, resource).contains(node);
+      case PROMOTED -> Running.promoted(cluster, resource).contains(node);
       case EMPTY -> Stream.ofNullable(cluster.node(node)).allMatch(one -> one.running().isEmpty());
     };
   }
@@ -78,6 +84,7 @@ public record Goal(Kind kind, String resource, String node, long instances) {
       case STARTED -> resource + " did not start";
       case ON_NODE -> resource + " did not move to " + node;
       case OFF_NODE -> resource + " did not stop on " + node;
+      case PROMOTED -> resource + " is not promoted on " + node;
       case EMPTY -> node + " still runs resources";
     };
   }

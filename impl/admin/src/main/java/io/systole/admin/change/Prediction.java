@@ -104,7 +104,8 @@ public final class Prediction {
       case ChangeStep.Wait wait -> Stream.of("Wait for " + wait.event());
       case ChangeStep.Release release ->
           Stream.of(
-              "End the temporary stop"
+              "End the "
+                  + release.hold().name()
                   + (release.difference().isEmpty() ? "" : ", and change the configuration"));
       case ChangeStep.Edit _,
           ChangeStep.Merge _,

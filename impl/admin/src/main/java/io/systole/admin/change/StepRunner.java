@@ -155,7 +155,7 @@ final class StepRunner {
       ended = true;
       if (held.isPresent() && held.get().isIn(access.query(""))) {
         send(CibEditCodec.write(CibChange.of(held.get().undo())));
-        session.caller().notices().accept("note: the temporary stop is undone");
+        session.caller().notices().accept("note: the " + held.get().name() + " is undone");
       }
       held = Optional.empty();
     } catch (AdminException e) {
@@ -170,7 +170,9 @@ final class StepRunner {
         .caller()
         .notices()
         .accept(
-            "warning: the temporary stop may still hold: "
+            "warning: the "
+                + held.map(ChangeStep.Hold::name).orElse("temporary change")
+                + " may still hold: "
                 + reason
                 + ". 'systole resource clear' ends it.");
   }

@@ -120,9 +120,16 @@ public final class Target {
    * @param free the CIB after it
    */
   public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
+    return hold("temporary stop", purpose, held, free);
+  }
+
+  /** The same for a hold that messages call by another name. */
+  public ChangeStep.Hold hold(String name, String purpose, Element held, Element free)
+      throws AdminException {
     session.requireOwnCluster();
     ChangeStep.Hold hold =
         new ChangeStep.Hold(
+            name,
             purpose,
             boundTo(cib, ConfigurationEdits.between(cib, held)),
             ConfigurationEdits.between(held, free),
@@ -152,6 +159,11 @@ public final class Target {
    */
   public void call(ChangeStep.Call call, Element... asIf) throws AdminException {
     copy.record(call, List.of(asIf));
+  }
+
+  /** Lets the preview assume edits that an agent or a later step will make. */
+  public void assume(List<Element> edits) throws AdminException {
+    call(() -> {}, edits.toArray(Element[]::new));
   }
 
   /** Adds a fencing. Its preview needs the right to ask the scheduler for it. */

@@ -19,8 +19,7 @@ public final class ManualLocations {
   /**
    * Adds a move or ban in place of earlier ones, and returns its id. A move ends a ban on its node.
    */
-  public static String put(Draft draft, Element location) {
-    String node = location.attribute("node", "");
+  public static String put(Draft draft, Element location, String node) {
     List<Element> earlier =
         of(draft, location.attribute("rsc", "")).stream()
             .filter(one ->
@@ -34,7 +33,12 @@ public final class ManualLocations {
     earlier.stream()
         .filter(one -> !one.id().equals(id))
         .forEach(one -> draft.remove(Draft.CONSTRAINTS, one));
-    draft.put(Draft.CONSTRAINTS, location.with("id", id));
+    // The earlier rule gives its ids up first.
+    Element bare = location.with("id", id).withChildren(List.of());
+    draft.put(Draft.CONSTRAINTS, bare);
+    draft.put(
+        Draft.CONSTRAINTS,
+        bare.withChildren(location.children().stream().map(draft::withFreeIds).toList()));
     return id;
   }
 

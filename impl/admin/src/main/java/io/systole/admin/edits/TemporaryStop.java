@@ -28,22 +28,26 @@ public record TemporaryStop(Instant end) {
     String own = draft.freeId(PREFIX + id);
     Element rule = rule(own, "-INFINITY");
     if (node.isPresent()) {
-      rule =
-          rule.plus(
-              Element.of(
-                  "expression",
-                  "id",
-                  own + "-node",
-                  "attribute",
-                  "#uname",
-                  "operation",
-                  "eq",
-                  "value",
-                  node.get()));
+      rule = rule.plus(onNode(own, node.get()));
     }
     draft.put(
         Draft.CONSTRAINTS,
         Element.of("rsc_location", "id", own, "rsc", id).plus(draft.withFreeIds(rule)));
+  }
+
+  /**
+   * Keeps the promoted role of a clone away from some nodes. It gives no other node a score, so the
+   * agent can still refuse a promotion there.
+   */
+  public void banPromotion(Draft draft, String id, List<String> nodes) {
+    String own = draft.freeId(PREFIX + id + "-promoted");
+    Element anyOf =
+        Element.of("rule", "id", own + "-nodes", "score", "0", "boolean-op", "or")
+            .withChildren(nodes.stream().map(node -> onNode(own, node)).toList());
+    draft.put(
+        Draft.CONSTRAINTS,
+        Element.of("rsc_location", "id", own, "rsc", id, "role", "Promoted")
+            .plus(draft.withFreeIds(rule(own, "-INFINITY").plus(anyOf))));
   }
 
   /** Stops a primitive by its target role. The rest of its clone or bundle may go on. */
@@ -99,6 +103,19 @@ public record TemporaryStop(Instant end) {
 
   private static boolean isStop(Element element) {
     return element.id().startsWith(PREFIX) && element.child("rule").isPresent();
+  }
+
+  private static Element onNode(String owner, String node) {
+    return Element.of(
+        "expression",
+        "id",
+        owner + "-node",
+        "attribute",
+        "#uname",
+        "operation",
+        "eq",
+        "value",
+        node);
   }
 
   private Element rule(String owner, String score) {

@@ -8,7 +8,9 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Target;
 import io.systole.admin.plan.Fencing;
+import io.systole.admin.status.Running;
 import io.systole.agents.FenceAgents;
+import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.fencing.Conclusion;
 import io.systole.scheduler.simulate.Services;
@@ -38,6 +40,34 @@ public final class NodeFencing {
       } else {
         target.fence(new Fencing(node, action, keepsQuorum(target, node)), call);
       }
+      return node;
+    };
+  }
+
+  /**
+   * The administrator's confirmation that a node is off, as an action. It is refused for a node
+   * that evidently runs. It returns the node's name as the CIB spells it.
+   */
+  public static Action<String> confirmation(String named) {
+    return target -> {
+      Session session = target.session();
+      String node = CibFragments.knownNode(target.cib(), named);
+      Node known = Running.node(Services.present(target.cib()), node);
+      if (known.isMember()
+          ? session.reachableNodes().stream().anyMatch(name -> NodeName.same(name, node))
+          : known.online() && !known.unclean()) {
+        throw new AdminException(
+            Kind.UNSAFE,
+            node + " is not off: it still answers",
+            "Nothing was changed. Switch it off first, or use: systole fence " + node);
+      }
+      target.note(
+          "the cluster does not check that "
+              + node
+              + " is off. If it still runs, its services run twice, which can destroy their data");
+      target.fence(
+          new Fencing(node, "off", Optional.empty()),
+          () -> confirm(session, node, session.caller().command()));
       return node;
     };
   }
@@ -100,7 +130,7 @@ public final class NodeFencing {
     Element request =
         Element.of(
             "fence", "target", target, "action", "off", "confirmed", "true", "client", client);
-    succeeded(request, session.cluster().fenceKnownToAll(request));
+    succeeded(request, session.fence(request));
   }
 
   private static Element withKnownTarget(Session session, Element request) throws AdminException {

@@ -65,6 +65,12 @@ public final class Running {
     return found.isEmpty() ? List.of() : nodes(found, false).stream().map(Node::name).toList();
   }
 
+  /** The nodes on which a resource has the promoted role; none if it does not exist. */
+  public static List<String> promoted(ClusterState cluster, String id) {
+    List<Resource> found = named(cluster, id);
+    return found.isEmpty() ? List.of() : nodes(found, true).stream().map(Node::name).toList();
+  }
+
   public static Stream<Resource> primitives(Resource resource) {
     return resource.isPrimitive()
         ? Stream.of(resource)

@@ -4,6 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.actions.SwitchoverRoute;
 import io.systole.admin.change.Expectation;
 import io.systole.admin.change.HiddenParts;
 import io.systole.admin.change.Outcome;
@@ -288,6 +289,20 @@ public sealed interface CibQuestion<R> {
     @Override
     public Drain.Outlook answer(CibView view) throws AdminException {
       return Drain.ofServices(view, node);
+    }
+  }
+
+  /** The nodes between which a promoted role would move. */
+  record Switch(String resource, Optional<String> node) implements CibQuestion<SwitchoverRoute> {
+
+    @Override
+    public Class<SwitchoverRoute> result() {
+      return SwitchoverRoute.class;
+    }
+
+    @Override
+    public SwitchoverRoute answer(CibView view) throws AdminException {
+      return SwitchoverRoute.find(view, resource, node);
     }
   }
 }

@@ -24,6 +24,7 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Revert;
+import io.systole.admin.actions.Switchover;
 import io.systole.admin.backup.Backup;
 import io.systole.admin.backup.ConfigurationRestore;
 import io.systole.admin.change.Action;
@@ -41,12 +42,17 @@ import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.admin.status.Running;
+import io.systole.cib.PromotionAttributes;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +67,8 @@ record Deeds(Element cib, String id, String node, String other) {
       "clone.*|promot.*|master.*|globally-unique|notify|ordered|collocated|interleave";
 
   List<Deed> all() throws AdminException {
-    return Stream.of(controls(), ofSettings(), structure(), objects(), ofWholeCluster())
+    return Stream.of(
+            controls(), operations(), ofSettings(), structure(), objects(), ofWholeCluster())
         .flatMap(List::stream)
         .toList();
   }
@@ -97,6 +104,57 @@ record Deeds(Element cib, String id, String node, String other) {
         ofNode("standby", true),
         ofNode("standby", false),
         ofNode("maintenance", true));
+  }
+
+  private List<Deed> operations() {
+    ResourceControl.Term hour =
+        new ResourceControl.Term(Instant.now(), Optional.of(Duration.ofHours(1)));
+    ClusterState before = Services.present(cib);
+    String clone =
+        before.topLevel().stream()
+            .filter(Resource::promotable)
+            .map(Resource::id)
+            .findFirst()
+            .orElse(id);
+    String replica =
+        Running.places(before, clone).stream()
+            .filter(name -> !Running.promoted(before, clone).contains(name))
+            .findFirst()
+            .orElse(node);
+    String lost =
+        before.nodes().stream()
+            .filter(one -> one.isMember() && !one.online())
+            .map(Node::name)
+            .findFirst()
+            .orElse(node);
+    return List.of(
+        Deed.of("move for", ResourceControl.place(false, id, node, hour), has("cli-prefer-" + id)),
+        Deed.of(
+            "move away",
+            ResourceControl.moveAway(id, hour),
+            has("cli-ban-" + id + "-on-" + String.join("", Running.places(before, id)))),
+        Deed.of(
+            "cleanup all",
+            Cleanup.of(Optional.empty(), Optional.empty()),
+            cluster -> Optional.of(cluster.configured()).equals(cib.child("configuration"))),
+        Deed.of(
+                "switchover",
+                new Switchover(clone, Optional.of(replica), SimulatedCluster.LIMIT),
+                cluster ->
+                    cluster
+                            .configured()
+                            .child("constraints")
+                            .equals(cib.at("configuration", "constraints"))
+                        && Running.promoted(cluster.state(), clone).contains(replica))
+            .changing(key ->
+                PromotionAttributes.ofScore(key.name())
+                    .map(Running::configuredId)
+                    .filter(leaves(clone)::contains)
+                    .isPresent()),
+        Deed.of(
+            "fence-confirm",
+            NodeFencing.confirmation(lost),
+            cluster -> !requireNonNull(cluster.state().node(lost)).unclean()));
   }
 
   private List<Deed> ofSettings() throws AdminException {

@@ -63,6 +63,9 @@ final class DrawnCib {
             + scores
             + "/></node><node id='2' uname='n2'>"
             + one("", "<params id-ref='site'/>")
+            + "<params"
+            + scores.toString().replace("'5'", "'4'")
+            + "/>"
             + "</node></nodes>");
   }
 

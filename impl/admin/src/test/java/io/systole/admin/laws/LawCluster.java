@@ -11,6 +11,7 @@ import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -60,6 +61,11 @@ final class LawCluster extends SimulatedCluster {
   @Override
   public Element revision(String number) {
     return Element.of("entry").plus(Element.of("diff")).plus(earlier);
+  }
+
+  @Override
+  public List<String> reachableNodes() {
+    return voters().filter(Node::online).map(Node::name).toList();
   }
 
   /** The node loses its status, and the others count their votes. */

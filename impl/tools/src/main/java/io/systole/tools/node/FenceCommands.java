@@ -4,15 +4,18 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionValues;
 import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.change.Action;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
+import io.systole.tools.ConfirmedCommand;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole fence}: fences a node by hand. */
@@ -21,7 +24,7 @@ public final class FenceCommands {
   private FenceCommands() {}
 
   public static ImmutableList<Command> all() {
-    return ImmutableList.of(new Fence(), new FenceTestCommand());
+    return ImmutableList.of(new Fence(), new Confirm(), new FenceTestCommand());
   }
 
   private static final class Fence implements Command {
@@ -56,6 +59,35 @@ public final class FenceCommands {
           .terminal()
           .line(action + " of " + target + " by " + fenced.attribute("executor", "?") + ": ok");
       return ExitCode.OK;
+    }
+  }
+
+  private static final class Confirm implements ConfirmedCommand<String> {
+
+    @Override
+    public Usage usage() {
+      return ActionSyntax.usage(ControlActions.FENCE_CONFIRM)
+          .description(
+              "Use it when no fence device can reach a lost node. Cut the node's power first. The cluster takes your word as a finished fencing, and starts the node's services elsewhere. If the node still runs, they run twice, which can destroy their data. It gives no quorum; see 'systole cluster unblock'.")
+          .example("node3", "shows what will start, and asks")
+          .yes()
+          .build();
+    }
+
+    @Override
+    public Optional<String> question(CommandLine line) {
+      return Optional.of(
+          "Have you seen that " + String.join(" ", line.getArgList()) + " is without power?");
+    }
+
+    @Override
+    public Action<String> action(Context context, CommandLine line) throws AdminException {
+      return ActionSyntax.action(ControlActions.FENCE_CONFIRM, context, line);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, String node) {
+      context.terminal().line(node + " counts as off");
     }
   }
 }

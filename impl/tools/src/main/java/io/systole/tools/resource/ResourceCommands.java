@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.SwitchoverRoute;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
@@ -13,6 +14,7 @@ import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
+import io.systole.tools.UsageBuilder;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
@@ -31,6 +33,8 @@ public final class ResourceCommands {
         new Place(ControlActions.BAN, "-INFINITY"),
         new Clear(),
         new CleanUp(),
+        new Refresh(),
+        new SwitchOver(),
         new RestartCommand());
   }
 
@@ -65,13 +69,19 @@ public final class ResourceCommands {
       implements ChangingCommand<ResourceControl.Placed> {
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(described)
-          .description(
-              "Makes a location constraint with the score "
-                  + score
-                  + ". It stays until 'systole resource clear RESOURCE'.")
-          .example("web node2", Ascii.toLowerCase(described.summary()))
-          .build();
+      boolean moves = described.equals(ControlActions.MOVE);
+      UsageBuilder usage =
+          ActionSyntax.usage(described)
+              .description(
+                  "Makes a location constraint with the score "
+                      + score
+                      + ". It stays until 'systole resource clear RESOURCE', or for the time of --for."
+                      + (moves
+                          ? " Without NODE, the resource is banned from the node on which it runs."
+                          : ""))
+              .example("web node2", Ascii.toLowerCase(described.summary()))
+              .example("web node2 --for 1h", "the same for one hour");
+      return (moves ? usage.example("web", "moves web to the best other node") : usage).build();
     }
 
     @Override
@@ -124,6 +134,7 @@ public final class ResourceCommands {
               "Removes its fail counts and failed operations, on one node or on all, and probes it"
                   + " again. The whole group or clone is cleaned up, as by crm_resource --cleanup.")
           .example("web node2", "forgets web's failures on node2")
+          .example("", "forgets the failures of all resources")
           .build();
     }
 
@@ -134,6 +145,12 @@ public final class ResourceCommands {
 
     @Override
     public void print(Context context, CommandLine line, Cleanup.Cleaned cleaned) {
+      if (line.getArgList().isEmpty()) {
+        context
+            .terminal()
+            .line("Cleaned up all resources on " + String.join(", ", cleaned.nodes()));
+        return;
+      }
       cleaned.lines().forEach(context.terminal()::line);
       if (cleaned.attributes() > 0) {
         context
@@ -165,6 +182,66 @@ public final class ResourceCommands {
     @Override
     public void print(Context context, CommandLine line, String id) {
       context.terminal().line(id + " was restarted");
+    }
+  }
+
+  private static final class Refresh implements ChangingCommand<Cleanup.Cleaned> {
+
+    @Override
+    public Usage usage() {
+      return ActionSyntax.usage(ControlActions.REFRESH)
+          .description(
+              "The cluster forgets what it knows of the resource, also its failures, and asks the agent for its state. Use it after you have started or stopped something by hand. The whole group or clone is probed; without RESOURCE, all are.")
+          .example("web node2", "probes web on node2")
+          .example("--wait", "probes all resources, and reports their states")
+          .build();
+    }
+
+    @Override
+    public Action<Cleanup.Cleaned> action(Context context, CommandLine line) throws AdminException {
+      return ActionSyntax.action(ControlActions.REFRESH, context, line);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, Cleanup.Cleaned cleaned) {
+      context
+          .terminal()
+          .line(
+              "Probing "
+                  + (line.getArgList().isEmpty()
+                      ? "all resources"
+                      : String.join(", ", cleaned.resources()))
+                  + " on "
+                  + String.join(", ", cleaned.nodes()));
+    }
+  }
+
+  private static final class SwitchOver implements ChangingCommand<SwitchoverRoute> {
+
+    @Override
+    public Usage usage() {
+      return ActionSyntax.usage(ControlActions.SWITCHOVER)
+          .description(
+              "Demotes the promoted instance, promotes the one on NODE, and waits for both. Without NODE it takes the replica with the best promotion score. It is refused if the replica does not run, if its agent finds it unfit, or if a constraint would move the role back. No constraint stays behind.")
+          .example("db-clone node2", "makes node2 the primary")
+          .example("db-clone --dry-run", "shows which replica it would be, and what moves along")
+          .build();
+    }
+
+    @Override
+    public Action<SwitchoverRoute> action(Context context, CommandLine line) throws AdminException {
+      return ActionSyntax.action(ControlActions.SWITCHOVER, context, line);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, SwitchoverRoute route) {
+      context
+          .terminal()
+          .line(
+              route.cloneId()
+                  + " is promoted on "
+                  + route.to()
+                  + (route.isDone() ? " already" : " instead of " + route.from()));
     }
   }
 }

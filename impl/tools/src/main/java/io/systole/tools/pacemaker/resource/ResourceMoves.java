@@ -17,16 +17,12 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.FailureTexts;
 import io.systole.xml.Element;
-import java.time.format.DateTimeFormatter;
+import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** {@code crm_resource --move}, {@code --ban} and {@code --clear}. */
 record ResourceMoves(ResourceRequest request) {
-
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
   void move() throws AdminException {
     String id = request.wholeResource().configId();
@@ -142,7 +138,7 @@ record ResourceMoves(ResourceRequest request) {
                     Kind.INVALID_PARAMETER,
                     "--lifetime '" + lifetime + "' is no duration",
                     "Write it as PT30M or P1D."));
-    return Optional.of(DATE.format(end.local()));
+    return Optional.of(ManualConstraint.end(end.local().toInstant(ZoneOffset.UTC)));
   }
 
   private void note(String line) {

@@ -1,0 +1,114 @@
+package io.systole.admin.actions;
+
+import com.google.common.collect.Streams;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.nodes.NodeActions;
+import io.systole.admin.status.Running;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.PromotionAttributes;
+import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.cib.values.Score;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The promotion scores of one primitive on the two nodes of a switchover. Some agents give a score
+ * once and never change it. The role would return to the node that has the higher one.
+ *
+ * @param fromAttribute the name of the score on the node that gives the role up
+ */
+public record PromotionScores(String from, String fromAttribute, String to, String toAttribute) {
+
+  /** One node attribute with its new value. */
+  private record Write(Node node, String name, String value) {
+
+    /** The value stays as lasting as it was. */
+    boolean isTransient(Element cib) {
+      return CibFragments.isSetUntilReboot(cib, node.id(), name);
+    }
+  }
+
+  /** Those of each primitive of two instances of a clone. */
+  static List<PromotionScores> of(Resource old, Resource young) {
+    Node from = Running.nodes(old).getFirst();
+    Node to = Running.nodes(young).getFirst();
+    return Streams.zip(
+            Running.primitives(old),
+            Running.primitives(young),
+            (one, other) ->
+                new PromotionScores(
+                    from.name(), attribute(one, from), to.name(), attribute(other, to)))
+        .toList();
+  }
+
+  /**
+   * The edits after which the node that has got the role has the higher scores. There are none if
+   * that is so already.
+   */
+  static List<Element> exchange(Element cib, List<PromotionScores> all) throws AdminException {
+    List<Element> edits = new ArrayList<>();
+    Element edited = cib;
+    for (Write write : writes(cib, all)) {
+      if (write.isTransient(cib)) {
+        edits.add(
+            CibFragments.transientAttribute(
+                cib, write.node().name(), write.name(), Optional.of(write.value())));
+      } else {
+        edited =
+            NodeActions.withAttribute(edited, write.node().name(), write.name(), write.value());
+      }
+    }
+    edits.addAll(
+        CibEditCodec.write(CibChange.of(ConfigurationEdits.between(cib, edited))).children());
+    return edits;
+  }
+
+  /** Makes that exchange in a cluster, and returns whether one was needed. */
+  static boolean exchangeIn(CibAccess access, List<PromotionScores> all) throws AdminException {
+    Element cib = access.query("");
+    List<Write> writes = writes(cib, all);
+    for (Write write : writes) {
+      if (write.isTransient(cib)) {
+        access.setTransient(write.node().name(), write.name(), Optional.of(write.value()));
+      } else {
+        Element edited =
+            NodeActions.withAttribute(cib, write.node().name(), write.name(), write.value());
+        Element _ =
+            access.change(
+                CibEditCodec.write(CibChange.of(ConfigurationEdits.between(cib, edited))));
+      }
+    }
+    return !writes.isEmpty();
+  }
+
+  /** A missing or negative score is the agent's refusal, and is never overwritten. */
+  private static List<Write> writes(Element cib, List<PromotionScores> all) throws AdminException {
+    ClusterState cluster = Services.present(cib);
+    List<Write> writes = new ArrayList<>();
+    for (PromotionScores one : all) {
+      Node from = Running.node(cluster, one.from);
+      Node to = Running.node(cluster, one.to);
+      String old = from.attribute(one.fromAttribute).orElse("-1");
+      String young = to.attribute(one.toAttribute).orElse("-1");
+      if (Score.parse(young, 0) >= 0 && Score.parse(old, 0) > Score.parse(young, 0)) {
+        writes.add(new Write(to, one.toAttribute, old));
+        writes.add(new Write(from, one.fromAttribute, young));
+      }
+    }
+    return writes;
+  }
+
+  private static String attribute(Resource primitive, Node node) {
+    String own = PromotionAttributes.score(primitive.id());
+    return node.attribute(own).isPresent() ? own : PromotionAttributes.score(primitive.configId());
+  }
+}

@@ -1,0 +1,100 @@
+package io.systole.admin.actions;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.ChangeStep;
+import io.systole.admin.change.Goal;
+import io.systole.admin.change.Target;
+import io.systole.admin.edits.TemporaryStop;
+import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
+import io.systole.cib.CibVersion;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Moves the promoted role of a clone to a running replica, and leaves no constraint behind.
+ *
+ * @param node empty for the replica with the best promotion score
+ * @param limit of each wait
+ */
+public record Switchover(String resource, Optional<String> node, Duration limit)
+    implements Action<SwitchoverRoute> {
+
+  @Override
+  public SwitchoverRoute perform(Target target) throws AdminException {
+    if (!target.access().isLive()) {
+      throw AdminException.usage(
+          "only a running cluster can switch a role over", "Unset CIB_file and CIB_shadow.");
+    }
+    Session session = target.session();
+    SwitchoverRoute route = new CibQuestion.Switch(resource, node).ask(session.cib(), target.cib());
+    String id = route.cloneId();
+    Goal goal = Goal.promoted(id, route.to());
+    target.concerns(List.of(id));
+    target.expect(goal);
+    if (route.isDone()) {
+      return route;
+    }
+
+    ClusterState before = Services.present(target.cib());
+    ImmutableSet<String> primitives =
+        Running.primitives(Running.instances(before, resource).getFirst().outermost())
+            .map(Resource::configId)
+            .collect(toImmutableSet());
+    ChangeStep.Hold hold =
+        target.hold(
+            "temporary ban",
+            "Ban the promoted role of "
+                + id
+                + " from "
+                + String.join(", ", route.barred())
+                + " for at most "
+                + limit.toSeconds()
+                + " s",
+            route.held(target.cib(), TemporaryStop.lasting(before.now(), limit)),
+            target.cib());
+    List<Element> exchange = PromotionScores.exchange(target.cib(), route.scores());
+    target.assume(exchange);
+    if (!exchange.isEmpty()) {
+      target.note(
+          "if the agent leaves "
+              + route.from()
+              + " the higher promotion score, the two scores are exchanged");
+    }
+    target.await(
+        new ChangeStep.Wait(
+            id + " to be promoted on " + route.to(), primitives, limit, List.of(goal)));
+    target.call(() -> {
+      if (PromotionScores.exchangeIn(session.cib(), route.scores())) {
+        session
+            .caller()
+            .notices()
+            .accept(
+                "note: the promotion scores of "
+                    + route.from()
+                    + " and "
+                    + route.to()
+                    + " are exchanged");
+      }
+    });
+    CibVersion _ = target.release(hold, cib -> cib);
+    target.await(
+        new ChangeStep.Wait(id + " to settle without the ban", primitives, limit, List.of(goal)));
+    return route;
+  }
+
+  @Override
+  public boolean isRepeatable() {
+    return true;
+  }
+}

@@ -1,0 +1,72 @@
+package io.systole.admin.actions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Cibs;
+import io.systole.admin.SimulatedCluster;
+import io.systole.admin.plan.Course;
+import io.systole.admin.status.Running;
+import io.systole.scheduler.Origin;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Moves without a destination, and for a time. */
+final class MoveTest {
+
+  private final Instant now = Instant.now();
+
+  private ResourceControl.Term term(String text) throws AdminException {
+    return ResourceControl.Term.parse(now, Optional.of(text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"90, 90", "30min, 1800", "1H, 3600", "2d, 172800", "1 day, 86400", "PT5M, 300"})
+  void aBanEndsAfterItsTime(String text, long seconds) throws Exception {
+    SimulatedCluster cluster =
+        SimulatedCluster.running(
+            "<p id='a'/>", Cibs.constraints("<rsc_location rsc='a' node='n1' score='5'/>"));
+    cluster.apply(ResourceControl.moveAway("a", term(text)));
+    long end = now.getEpochSecond() + seconds;
+    assertEquals(
+        List.of("n2"), Running.places(Course.of(cluster.root(), end - 1, Origin.LIVE).rest(), "a"));
+    assertEquals(
+        List.of("n1"), Running.places(Course.of(cluster.root(), end + 1, Origin.LIVE).rest(), "a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0", "-1h", "soon", "367d", "99999999999999999999d"})
+  void aWrongTimeIsRefused(String text) {
+    assertThrows(AdminException.class, () -> term(text));
+  }
+
+  @Test
+  void aLaterMoveReplacesTheTimeOfAnEarlierOne() throws Exception {
+    SimulatedCluster cluster = SimulatedCluster.running("<p id='a'/>");
+    cluster.apply(ResourceControl.place(false, "a", "n2", now));
+    Element lasting = cluster.configured();
+    cluster.apply(ResourceControl.place(true, "a", "n2", term("1h")));
+    cluster.apply(ResourceControl.place(false, "a", "n2", term("1h")));
+    cluster.exports("+date_expression", "-cli-ban");
+    cluster.apply(ResourceControl.place(false, "a", "n2", now));
+    assertEquals(lasting, cluster.configured());
+  }
+
+  @Test
+  void aMoveAwayNeverStopsAResource() throws Exception {
+    SimulatedCluster cluster =
+        SimulatedCluster.running(
+            "<p id='a'/><p id='off'><meta target-role='Stopped'/></p><clone id='c'><p id='b'/></clone>");
+    cluster.apply(ResourceControl.moveAway("a", term("1h")));
+    cluster.refuses(ResourceControl.moveAway("a", term("1h")), "no other node can run it");
+    cluster.refuses(ResourceControl.moveAway("off", term("1h")), "runs nowhere");
+    cluster.refuses(ResourceControl.moveAway("c", term("1h")), "runs on n1, n2");
+  }
+}
