@@ -49,6 +49,7 @@ class Node(Machine):
     def __init__(self, name: str, address: str, tree: Path, network: str) -> None:
         super().__init__(name, address, network)
         self.tree = tree
+        self.switch_seconds = 0.0  # from its power switch's answer to `off` until the effect
 
     def install(self, debian: Path, files: Sequence[Path]) -> None:
         """Makes a disk that begins as a copy of a tree, with files in root's home."""
@@ -72,6 +73,14 @@ class Node(Machine):
     def entering(self, *command: str) -> list[str]:
         return [NODE_TOOL, "exec", str(self.tree), *command]
 
+    def has_address(self, address: str) -> bool:
+        """Reads the kernel's table, so it works without a cable."""
+        try:
+            first = int(Path(f"{self.tree}.pid").read_text())
+            return f"-- {address}\n" in Path(f"/proc/{first}/net/fib_trie").read_text()
+        except (OSError, ValueError):  # it is off, or just coming on
+            return False
+
     def keep_logs(self, folder: Path) -> None:
         shutil.copytree(self.tree / "var/log", folder, ignore_dangling_symlinks=True)
         shutil.copy(f"{self.tree}.console", folder / "console.log")
@@ -91,8 +100,11 @@ class Node(Machine):
         if verb not in IPMI:
             return f"Invalid chassis power command: {verb}"
         steps, answer = IPMI[verb]
-        for step in steps:
-            self.power(step)
+        if verb == "off" and self.switch_seconds:
+            threading.Timer(self.switch_seconds, self.power, steps).start()
+        else:
+            for step in steps:
+                self.power(step)
         return f"Chassis Power Control: {answer}"
 
 

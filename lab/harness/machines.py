@@ -139,6 +139,12 @@ class Rack(Backend, Generic[AnyMachine]):
         else:
             self.node(node).cable({"cut": "down", "heal": "up"}[verb])
 
+    def separate(self, *ports: str, apart: bool = True) -> None:
+        """These ports of the bridge no longer reach each other, but still all others."""
+        for port in ports:
+            call("bridge", "-n", self.network, "link", "set", "dev", port, "isolated",
+                 "on" if apart else "off")
+
     def power_cuts(self) -> int:
         return sum(node.power_cuts for node in self.nodes)
 

@@ -38,26 +38,40 @@ def cached(name: str, make: Callable[[Path], object]) -> Path:
     return file
 
 
+def pack(tree: Path, archive: Path) -> None:
+    call("tar", "-cf", str(archive), "-C", str(tree), ".")
+    shutil.rmtree(tree)
+
+
 def debian_archive(needed: str, work: Path, without: str = "") -> Path:
     """A clean Debian 12 with the packages that are needed."""
     wishes = [needed, f"Conflicts: {without}"] if without else [needed]
     tree = work / "debian"
 
-    def pack(archive: Path) -> None:
-        call("tar", "-cf", str(archive), "-C", str(tree), ".")
-        shutil.rmtree(tree)
-
     def bootstrap(archive: Path) -> None:
         call(NODE_TOOL, "tree", str(tree), "openssh-server", seconds=INSTALLATION_SECONDS)
-        pack(archive)
+        pack(tree, archive)
 
     def install(archive: Path) -> None:
         unpack(cached("debian/bare.tar", bootstrap), tree)
         call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", *wishes,
              seconds=INSTALLATION_SECONDS)
-        pack(archive)
+        pack(tree, archive)
 
     key = hashlib.sha256((needed + without + PREPARATION).encode()).hexdigest()[:12]
+    return cached(f"debian/{key}.tar", install)
+
+
+def archive_after(base: Path, script: str, work: Path) -> Path:
+    """The Debian of another archive, after a script that may install packages."""
+    def install(archive: Path) -> None:
+        tree = work / "debian"
+        unpack(base, tree)
+        call(NODE_TOOL, "prepare", str(tree), "sh", "-euc",
+             f"apt-get update -qq\n{script}\napt-get clean", seconds=INSTALLATION_SECONDS)
+        pack(tree, archive)
+
+    key = hashlib.sha256((base.name + script).encode()).hexdigest()[:12]
     return cached(f"debian/{key}.tar", install)
 
 

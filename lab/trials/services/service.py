@@ -11,14 +11,14 @@ from harness.namespaces import ADDRESS, Namespaces
 DATA = "/var/lib/pacemaker/services"
 
 
-def request(port: int, *command: str) -> str | None:
+def request(port: int, *command: str, host: str = ADDRESS, seconds: float = 2) -> str | None:
     """The output of a client program, or None if the service did not answer."""
     try:
         # Client programs wait whole seconds for a connection, which would blur the outage.
-        socket.create_connection((ADDRESS, port), timeout=0.1).close()
+        socket.create_connection((host, port), timeout=0.1).close()
     except OSError:
         return None
-    result = run(*command, timeout=2)
+    result = run(*command, timeout=seconds)
     return result.stdout if result.returncode == 0 else None
 
 

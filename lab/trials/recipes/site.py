@@ -1,0 +1,99 @@
+"""Debian nodes at the point where a recipe begins: a cluster that has only its fence devices."""
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+from harness.client import Client
+from harness.commands import TOP, call, in_namespace
+from harness.debian import NODE_TOOL, Machines, unpack
+from harness.promises import Observer
+from harness.software import archive_after, debian_archive, make_packages
+from harness.waiting import Failure, expect
+from harness.web_cluster import WEB, WebCluster
+from machines.pages import debian_packages
+from recipes.page import Page
+from services.service import request
+
+AGENTS = "resource-agents, fence-agents, ipmitool"  # as in docs/install.md
+FAILURES = TOP / "target/trials/recipes"
+REQUEST_PAUSE, LOOK_PAUSE = 0.1, 0.2
+REQUEST_SECONDS = 5
+STEP_SECONDS = 480  # the longest is the start of three databases on a busy machine
+
+
+def installed_tree(page: Page, work: Path) -> Path:
+    """The disk of a machine with our package and with those that the page installs."""
+    package = make_packages(work)[0]
+    base = debian_archive(f"{debian_packages(package, [])}, {AGENTS}", work)
+    tree = work / "installed"
+    unpack(archive_after(base, "\n".join(page.installations()), work), tree)
+    package.rename(tree / "root/systole.deb")
+    call(NODE_TOOL, "prepare", str(tree), "dpkg", "--install", "/root/systole.deb", seconds=900)
+    return tree
+
+
+class RecipeSite(WebCluster):
+    repeat_seconds = 1
+
+    def __init__(self, machines: Machines, page: Page) -> None:
+        self.page, self.debian = page, installed_tree(page, machines.work)
+        machines.wait_seconds = machines.command_seconds = STEP_SECONDS
+        machines.start(self.debian, [])
+        super().__init__(machines, units="corosync")
+        self.form("corosync systole")
+
+    def follow(self, *sections: str) -> None:
+        self.page.follow(self.backend, *sections)
+
+    def ask(self, host: str, port: int, command: Sequence[str]) -> str | None:
+        """Runs one of Debian's client programs outside the nodes. None if it gets no answer."""
+        return in_namespace(self.backend.network, lambda: request(
+            port, "chroot", str(self.debian), *command, host=host, seconds=REQUEST_SECONDS))
+
+    def with_address(self) -> list[str]:
+        return [node.name for node in self.nodes if node.has_address(WEB)]
+
+    @contextmanager
+    def watched(self, write: Callable[[int], bool],
+                *single: Callable[[], list[str]]) -> Iterator[Client]:
+        """Runs a client. The address, and what each further function finds, must be on one node."""
+        def twice() -> list[str]:
+            # The nodes are asked one after the other, and a service may move in between.
+            return [f"{look.__name__} {found}" for look in (self.with_address, *single)
+                    if len(found := look()) > 1 and look() == found]
+
+        with (Client(write, REQUEST_PAUSE, STEP_SECONDS) as client,
+              Observer(twice, LOOK_PAUSE) as observer):
+            yield client
+        observer.check()
+
+    @contextmanager
+    def fencing(self, *victims: str) -> Iterator[None]:
+        """Exactly these nodes lose their power once during the block."""
+        before = [node.power_cuts for node in self.nodes]
+
+        def cut() -> list[str]:
+            return [node.name for node, cuts in zip(self.nodes, before, strict=True)
+                    for _ in range(node.power_cuts - cuts)]
+
+        yield
+        self.wait(lambda: len(cut()) >= len(victims), f"the fencing of {victims}")
+        expect(cut(), list(victims), "the nodes that lost their power")
+
+    def await_fencing(self, node: str) -> None:
+        """Returns when a node that is still on has been switched off and has booted again."""
+        machine = self.backend.node(node)
+        cuts = machine.power_cuts
+        self.wait(lambda: machine.power_cuts > cuts and machine.is_on(), f"the fencing of {node}")
+        machine.await_boot()
+
+    def check_healthy(self) -> None:
+        self.await_members()
+        self.settle()
+        if "Failed Resource Actions" in (status := self.run("crm_mon -1")):
+            raise Failure(f"an operation has failed\n{status}")
+
+    def keep_failure(self, node: str) -> None:
+        """Saves the CIB of this moment, as an example for those who work on the displays."""
+        FAILURES.mkdir(parents=True, exist_ok=True)
+        (FAILURES / f"{self.page.recipe}-failure.xml").write_text(self.must(node, "cibadmin", "-Q"))
