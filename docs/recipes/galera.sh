@@ -9,8 +9,7 @@ set -e
 systole resource create db ocf:heartbeat:galera wsrep_cluster_address=gcomm://node1,node2,node3 \
   check_user=root --op 'promote timeout=600s' \
   --op 'monitor interval=11s timeout=60s' --op 'monitor interval=10s timeout=60s role=Promoted' \
-  --promotable
-systole resource update db-clone --meta promoted-max=3
+  --promotable --meta promoted-max=3
 
 systole resource create db-address ocf:heartbeat:IPaddr2 ip=192.0.2.100
 systole constraint add colocation db-address with db-clone with-rsc-role=Promoted

@@ -12,8 +12,7 @@ systole resource create db ocf:heartbeat:pgsql rep_mode=sync 'node_list=node1 no
   socketdir=/var/run/postgresql tmpdir=/var/lib/postgresql/agent \
   logfile=/var/log/postgresql/postgresql-15-main.log \
   --op 'monitor interval=6s timeout=60s' --op 'monitor interval=5s timeout=60s role=Promoted' \
-  --promotable
-systole resource update db-clone --meta notify=true
+  --promotable --meta notify=true
 
 systole resource create db-address ocf:heartbeat:IPaddr2 ip=192.0.2.100
 systole constraint add colocation db-address with db-clone with-rsc-role=Promoted

@@ -47,11 +47,16 @@ public final class FileCluster {
             + "<member node='node1' id='1' address='127.0.0.1' port='7801'/></engine>"
             + "<agents ocf='ocf' fence='fence'/></systole>");
     for (Map.Entry<String, String> agent : AGENTS.entrySet()) {
-      Path script = folder.resolve(agent.getKey());
-      Files.createDirectories(script.getParent());
-      Files.writeString(script, "#!/bin/sh\necho \"" + metadata(agent.getValue()) + "\"\n");
-      assertTrue(script.toFile().setExecutable(true));
+      addAgent(agent.getKey(), agent.getValue());
     }
+  }
+
+  /** Writes an agent at a path below the folder. The words are its parameters and actions. */
+  public void addAgent(String path, String words) throws IOException {
+    Path script = folder.resolve(path);
+    Files.createDirectories(script.getParent());
+    Files.writeString(script, "#!/bin/sh\necho \"" + metadata(words) + "\"\n");
+    assertTrue(script.toFile().setExecutable(true));
   }
 
   /** A word with ! is a required parameter, one with + an action. */

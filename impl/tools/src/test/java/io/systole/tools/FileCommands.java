@@ -21,6 +21,11 @@ public final class FileCommands {
     return cluster.file();
   }
 
+  /** See {@link FileCluster#addAgent}. */
+  public void addAgent(String path, String words) throws IOException {
+    cluster.addAgent(path, words);
+  }
+
   /** Runs a command line as a shell would split it. */
   public Invocation.Answer answer(String line) throws AdminException {
     return answer(CommandFile.parse(line).getFirst().words());
