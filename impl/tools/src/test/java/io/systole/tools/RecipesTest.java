@@ -61,7 +61,7 @@ final class RecipesTest {
     apply(recipe);
     assertTrue(cluster.commands().containsAll(before));
     assertTrue(cluster.commands().size() > before.size());
-    String findings = cluster.run("verify -x " + cluster.file());
+    String findings = cluster.run("verify " + cluster.file());
     assertFalse(findings.contains("warning:"), findings);
     cluster.run("apply --add --check " + file(recipe));
     assertTrue(
@@ -109,8 +109,10 @@ final class RecipesTest {
     assertEquals(List.of("db promote on node1"), act());
   }
 
-  private static Path file(String recipe) {
-    return RECIPES.resolve(recipe + ".sh");
+  /** A copy with an agent in the place of each unit, since this machine may have no systemd. */
+  private Path file(String recipe) throws IOException {
+    String text = Files.readString(RECIPES.resolve(recipe + ".sh"));
+    return Files.writeString(folder.resolve(recipe), text.replace(" systemd:", " ocf:units:"));
   }
 
   private void apply(String recipe) throws Exception {
