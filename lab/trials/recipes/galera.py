@@ -30,6 +30,8 @@ class Database:
 def run(site: RecipeSite) -> None:
     database = Database(site)
     site.follow("Install", "Configure MariaDB", "Add it to the cluster")
+    # The address has started on any node, and the switchover must be a real one.
+    site.run("systole resource move db-address node3 --wait; systole resource clear db-address")
     with site.watched(database.write) as client:
         with site.fencing(), client.outage("galera, switchover"):
             site.follow("Switch over")
