@@ -51,6 +51,7 @@ def lose_node(site: RecipeSite, client: Client) -> None:
     with site.fencing("node2"), client.outage("galera, failover"):
         site.switch("cut", "node2")
         site.follow("Lose a node")
+    site.keep_failure("node1")
     with site.fencing(), client.outage("galera, the node returns"):
         site.switch("heal", "node2")
         site.follow("Bring the node back")

@@ -62,6 +62,8 @@ def lose_primary(site: RecipeSite, client: Client) -> None:
     with site.fencing("node2"), client.outage("postgresql, failover"):
         split(site)
         site.follow("Lose a node")
+    # The fencing was slow enough: the old primary had given its replica up.
+    site.script("node2", "grep 'walsender.*replication timeout' /var/log/postgresql/*.log")
     site.until("crm_mon -1 | grep 'My data may be inconsistent'")
     site.keep_failure("node1")
     with site.fencing(), client.outage("postgresql, the node returns"):
