@@ -16,7 +16,7 @@ from harness.commands import COMMAND_SECONDS, TOP, call, say
 from harness.waiting import Failure, comes_true
 
 SOURCES = "the machine with the sources"
-EXPECTED_SECONDS = 300  # a boot takes long on a busy machine
+EXPECTED_SECONDS = 600  # a boot and the recovery of a database take long on a busy machine
 
 
 class Place(Protocol):

@@ -145,7 +145,8 @@ final class RecipesTest {
   /** Runs the next transition. Returns its actions in their order, without those that only look. */
   private List<String> act() throws Exception {
     List<String> actions = new ArrayList<>();
-    for (String line : cluster.run("simulate -S --in-place -x " + cluster.file()).lines().toList()) {
+    for (String line :
+        cluster.run("simulate -S --in-place -x " + cluster.file()).lines().toList()) {
       if (line.matches(".*Resource action: +(db|proxy)\\S* +(start|stop|promote|demote) .*")) {
         List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(line);
         actions.add(String.join(" ", words.subList(3, words.size())));
