@@ -1,5 +1,6 @@
 package io.systole.admin;
 
+import com.google.common.base.Ticker;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
@@ -11,6 +12,7 @@ import io.systole.admin.access.ShadowCopy;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.actions.ChangeAdvice;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.status.ProgressLines;
 import io.systole.agents.AgentSettings;
 import io.systole.ipc.Access;
 import io.systole.ipc.Credentials;
@@ -41,6 +43,7 @@ public class Session implements AutoCloseable {
   private final List<ClusterClient> clients = new ArrayList<>();
   private Optional<AgentCatalog> catalog = Optional.empty();
   private Optional<Duration> changeTimeout = Optional.empty();
+  private boolean showsProgress;
 
   /**
    * @param file the node's configuration
@@ -175,6 +178,13 @@ public class Session implements AutoCloseable {
     return Optional.empty();
   }
 
+  /** The name of the user whose access lists count. */
+  public String userName() {
+    return user()
+        .or(() -> Optional.of(environment(CibAccess.USER_VARIABLE)).filter(name -> !name.isEmpty()))
+        .orElseGet(() -> System.getProperty("user.name", ""));
+  }
+
   /**
    * Whether the user has fewer rights than this process. Such a session must not use the process's
    * rights to read private files or to reach other machines.
@@ -213,15 +223,36 @@ public class Session implements AutoCloseable {
   /** Waits until the cluster is idle and a condition holds, and returns the CIB. */
   public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
     try (ClusterClient client = cluster()) {
-      return WaitForIdle.until(client, limit, condition);
+      return WaitForIdle.until(client, limit, condition, observer());
     }
   }
 
   /** Waits until nothing is left to do for some primitives, and returns the CIB. */
   public Element settled(Set<String> primitives, Duration limit) throws AdminException {
     try (ClusterClient client = cluster()) {
-      return WaitForIdle.untilSettled(client, limit, primitives);
+      return WaitForIdle.untilSettled(client, limit, primitives, observer());
     }
+  }
+
+  /** Lets each wait report its progress as notices. */
+  public void showProgress() {
+    showsProgress = true;
+  }
+
+  /** Reports what a wait is for, if the caller wants progress. */
+  public void progress(String line) {
+    if (showsProgress) {
+      caller.notices().accept(line);
+    }
+  }
+
+  private WaitForIdle.Observer observer() throws AdminException {
+    if (!showsProgress) {
+      return _ -> {};
+    }
+    ProgressLines lines = new ProgressLines(this::progress, Ticker.systemTicker());
+    CibAccess access = cib();
+    return cib -> lines.see(access, cib);
   }
 
   /** Runs a task if INT, TERM or HUP ends the process. The result takes that order back. */

@@ -29,7 +29,7 @@ public final class ActionSyntax {
         usage.flag(field.option(), field.help());
       } else if (List.of(withLetter).contains(field)) {
         usage.lettered(field.option(), field.placeholder(), field.help());
-      } else if (!field.isArgument()) {
+      } else if (field.syntax() == Syntax.OPTION) {
         usage.value(field.option(), field.placeholder(), field.help());
       }
     }
@@ -57,6 +57,10 @@ public final class ActionSyntax {
             case ARGUMENT, ARGUMENTS -> argument(places, places.indexOf(field), arguments);
             case OWN_NODE -> List.of(ownNode(context, line));
             case OPTION -> option(action, field, arguments);
+            case INPUT ->
+                line.hasOption(ChangeOutput.DRY_RUN)
+                    ? List.of()
+                    : List.of(SecretInput.read(field.placeholder()));
             case CHOICE_OPTIONS -> choice(field, arguments);
           });
     }

@@ -18,6 +18,7 @@ public final class ChangeOutput {
 
   public static final String DRY_RUN = "dry-run";
   public static final String WAIT = "wait";
+  static final String PROGRESS = "progress";
 
   private static final int MAX_NOTES = 20;
 
@@ -27,6 +28,9 @@ public final class ChangeOutput {
     return List.of(
         dryRunOption(),
         LongOptions.flag(WAIT, "Wait for the result. The status is 1 if a service does not run."),
+        LongOptions.flag(
+            PROGRESS,
+            "Report running and waiting operations on standard error, also without a terminal."),
         LongOptions.value("timeout", "SECONDS", "How long each wait may take (default: 600)."));
   }
 

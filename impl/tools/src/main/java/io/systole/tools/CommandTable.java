@@ -12,11 +12,15 @@ import io.systole.tools.cib.CibLogCommand;
 import io.systole.tools.cib.CibQueryCommand;
 import io.systole.tools.cib.CibShowCommand;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.configuration.AclCommands;
 import io.systole.tools.configuration.ApplyCommand;
 import io.systole.tools.configuration.ConstraintCommands;
 import io.systole.tools.configuration.ExportCommand;
 import io.systole.tools.configuration.FenceLevelCommands;
+import io.systole.tools.configuration.SecretCommands;
 import io.systole.tools.configuration.SettingCommands;
+import io.systole.tools.configuration.TagCommands;
+import io.systole.tools.configuration.TicketCommands;
 import io.systole.tools.console.ConsoleCommands;
 import io.systole.tools.coordination.StoreTool;
 import io.systole.tools.metrics.MetricsCommand;
@@ -94,6 +98,10 @@ final class CommandTable {
             .addAll(ResourceEditCommands.all())
             .addAll(ConstraintCommands.all())
             .addAll(SettingCommands.all())
+            .addAll(TagCommands.all())
+            .addAll(TicketCommands.all())
+            .addAll(AclCommands.all())
+            .addAll(SecretCommands.all())
             .addAll(FenceLevelCommands.all())
             .add(new ExportCommand(), new ApplyCommand())
             .add(new MetricsCommand())

@@ -80,7 +80,10 @@ final class Completion {
   }
 
   private static String kinds(Command command) {
-    return Stream.of("RESOURCE", "NODE")
+    if (command.usage().words().matches("constraint (update|delete)")) {
+      return "constraint";
+    }
+    return Stream.of("RESOURCE", "NODE", "TAG", "TICKET")
         .filter(command.usage().arguments()::contains)
         .map(Ascii::toLowerCase)
         .collect(Collectors.joining(" "));

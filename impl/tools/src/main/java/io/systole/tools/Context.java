@@ -65,7 +65,12 @@ public final class Context extends Session {
     Path otherwise =
         fromEnvironment.isEmpty() ? DefaultConfiguration.FILE : Path.of(fromEnvironment);
     String named = line.getOptionValue("config");
-    return new Context(named == null ? otherwise : Path.of(named), terminal, environment, request);
+    Context context =
+        new Context(named == null ? otherwise : Path.of(named), terminal, environment, request);
+    if (request.isEmpty() && (terminal.interactive() || line.hasOption(ChangeOutput.PROGRESS))) {
+      context.showProgress();
+    }
+    return context;
   }
 
   /** The whole command line, which results for programs repeat. */

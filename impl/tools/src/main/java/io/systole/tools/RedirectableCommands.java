@@ -11,6 +11,11 @@ final class RedirectableCommands {
   /** They read and change the CIB through {@link io.systole.admin.access.CibAccess} alone. */
   static final ImmutableSet<String> ON_ANY_CIB =
       ImmutableSet.of(
+          "acl delete",
+          "acl group",
+          "acl list",
+          "acl role",
+          "acl user",
           "alert create",
           "alert delete",
           "alert list",
@@ -26,6 +31,7 @@ final class RedirectableCommands {
           "constraint add",
           "constraint delete",
           "constraint list",
+          "constraint update",
           "diagram",
           "export",
           "fence-level add",
@@ -37,6 +43,7 @@ final class RedirectableCommands {
           "node ready",
           "node standby",
           "node unstandby",
+          "options",
           "options set",
           "options unset",
           "plan",
@@ -63,6 +70,14 @@ final class RedirectableCommands {
           "rule",
           "simulate",
           "status",
+          "tag delete",
+          "tag list",
+          "tag set",
+          "ticket activate",
+          "ticket grant",
+          "ticket list",
+          "ticket revoke",
+          "ticket standby",
           "why");
 
   /** They use neither the CIB of a cluster nor its nodes and resources. */
@@ -74,7 +89,6 @@ final class RedirectableCommands {
           "commit",
           "elect",
           "lock",
-          "options",
           "ready",
           "remote account",
           "trace conform",

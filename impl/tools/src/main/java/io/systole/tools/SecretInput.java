@@ -42,7 +42,7 @@ public final class SecretInput {
       throw new AdminException(
           Kind.NO_INPUT,
           "standard input can't be read: " + e,
-          "Give the secret there, as in: cibsecret set web password < FILE");
+          "Give the secret there, as in: systole secret set web password < FILE");
     }
   }
 }

@@ -41,9 +41,17 @@ public final class WaitForIdle {
   /** The first CIB in which the cluster is idle and a condition holds. */
   public static Element until(ClusterClient cluster, Duration longest, Predicate<Element> condition)
       throws AdminException {
+    return until(cluster, longest, condition, _ -> {});
+  }
+
+  /** The same. The observer sees each CIB in which work is left, and again each second. */
+  public static Element until(
+      ClusterClient cluster, Duration longest, Predicate<Element> condition, Observer observer)
+      throws AdminException {
     return watch(
         cluster,
         longest,
+        observer,
         cib -> condition.test(cib) ? work(cluster, cib, Optional.empty()) : Work.CERTAIN);
   }
 
@@ -54,8 +62,9 @@ public final class WaitForIdle {
    * @param primitives their ids in the configuration
    */
   public static Element untilSettled(
-      ClusterClient cluster, Duration longest, Set<String> primitives) throws AdminException {
-    return watch(cluster, longest, cib -> work(cluster, cib, Optional.of(primitives)));
+      ClusterClient cluster, Duration longest, Set<String> primitives, Observer observer)
+      throws AdminException {
+    return watch(cluster, longest, observer, cib -> work(cluster, cib, Optional.of(primitives)));
   }
 
   static boolean onlyOthersAreBusy(Element cib, Set<String> primitives) {
@@ -65,16 +74,24 @@ public final class WaitForIdle {
         && Collections.disjoint(Forecast.busy(cib, SavedCib.now(cib)), primitives);
   }
 
+  /** Sees the CIB during a wait. */
+  @FunctionalInterface
+  public interface Observer {
+    void see(Element cib) throws AdminException;
+  }
+
   private interface WorkLeft {
     Work in(Element cib) throws AdminException;
   }
 
-  private static Element watch(ClusterClient cluster, Duration longest, WorkLeft workLeft)
+  private static Element watch(
+      ClusterClient cluster, Duration longest, Observer observer, WorkLeft workLeft)
       throws AdminException {
     BlockingQueue<Optional<Element>> changes = new LinkedBlockingQueue<>();
     cluster.watchCib(cib -> changes.add(Optional.of(cib)), () -> changes.add(Optional.empty()));
     long end = System.nanoTime() + longest.toNanos();
     Optional<Element> inDoubt = Optional.empty();
+    Optional<Element> last = Optional.empty();
     do {
       long left = end - System.nanoTime();
       Optional<Element> cib = latest(changes, Math.min(left, STILL.toNanos()));
@@ -87,9 +104,13 @@ public final class WaitForIdle {
       } else if (inDoubt.isPresent() && dcRests(cluster, inDoubt.get())) {
         return inDoubt.get();
       }
+      last = cib.isPresent() ? cib : last;
+      if (last.isPresent()) {
+        observer.see(last.get());
+      }
     } while (end - System.nanoTime() > 0);
     throw new AdminException(
-        Kind.TIMEOUT, "the cluster has still work to do", "See what with: crm_mon");
+        Kind.TIMEOUT, "the cluster has still work to do", "See what with: systole status");
   }
 
   public static boolean isIdle(ClusterClient cluster, Element cib) throws AdminException {

@@ -2,12 +2,15 @@ package io.systole.admin.actions;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
+import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Goal;
+import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Target;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.status.Running;
@@ -90,7 +93,19 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
     CibVersion _ = target.release(hold, cib -> cib);
     target.await(
         new ChangeStep.Wait(id + " to settle without the ban", primitives, limit, List.of(goal)));
+    target.call(() -> reportFailures(session, before, id));
     return route;
+  }
+
+  /** Some agents leave the former primary stopped, for the administrator to check. */
+  private static void reportFailures(Session session, ClusterState before, String id)
+      throws AdminException {
+    Expectation clone = new Expectation(ImmutableSet.of(id), ImmutableList.of());
+    List<String> known = Outcome.of(before, clone).failures();
+    Outcome.of(Services.present(session.cib().query("")), clone).failures().stream()
+        .filter(failure -> !known.contains(failure))
+        .forEach(
+            failure -> session.caller().notices().accept("note: failed meanwhile: " + failure));
   }
 
   @Override

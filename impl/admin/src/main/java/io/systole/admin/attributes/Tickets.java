@@ -1,8 +1,11 @@
 package io.systole.admin.attributes;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.values.Values;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,6 +15,10 @@ public record Tickets(Element cib) {
 
   /** The element in which the state of a ticket is stored. */
   public static final String STATE = "ticket_state";
+
+  public static final String GRANTED = "granted";
+  public static final String STANDBY = "standby";
+  public static final String LAST_GRANTED = "last-granted";
 
   /** Where the state of a ticket is in the CIB. */
   public static String path(String id) {
@@ -53,5 +60,27 @@ public record Tickets(Element cib) {
         .stream()
         .filter(constraint -> id.isEmpty() || constraint.attribute("ticket", "").equals(id))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** The edit that sets and removes attributes of a ticket; empty if there is nothing to remove. */
+  public Optional<Element> edit(
+      String id, Map<String, String> set, List<String> remove, Instant now) {
+    Optional<Element> stored = stored(id);
+    if (stored.isEmpty() && set.isEmpty()) {
+      return Optional.empty();
+    }
+    Element before = stored.orElse(Element.of(STATE, "id", id));
+    Element.Builder after = before.toBuilder();
+    remove.forEach(after::remove);
+    set.forEach(after::attribute);
+    if (Values.isTrue(set.getOrDefault(GRANTED, ""))
+        && !Values.isTrue(before.attribute(GRANTED, ""))) {
+      after.attribute(LAST_GRANTED, now.getEpochSecond());
+    }
+    return Optional.of(
+        stored.isPresent() && !remove.isEmpty()
+            ? Element.of("replace", "xpath", path(id)).plus(after.build())
+            : Element.of("modify", "section", "status", "create", "true")
+                .plus(Element.of("tickets").plus(after.build())));
   }
 }

@@ -41,7 +41,9 @@ public record ActionField(
     OWN_NODE,
     OPTION,
     /** Each choice but the default is an option without a value. */
-    CHOICE_OPTIONS
+    CHOICE_OPTIONS,
+    /** A secret. It is typed or read from standard input, and never shown. */
+    INPUT
   }
 
   static ActionField argument(String name, Shape shape, String placeholder, String help) {
@@ -70,7 +72,7 @@ public record ActionField(
   }
 
   public boolean isArgument() {
-    return syntax != Syntax.OPTION && syntax != Syntax.CHOICE_OPTIONS;
+    return syntax != Syntax.OPTION && syntax != Syntax.CHOICE_OPTIONS && syntax != Syntax.INPUT;
   }
 
   public boolean isPairs() {
@@ -99,6 +101,7 @@ public record ActionField(
     return switch (syntax) {
       case ARGUMENT, ARGUMENTS, OWN_NODE -> List.of(value);
       case OPTION -> shape == Shape.FLAG ? List.of("--" + option) : List.of("--" + option, value);
+      case INPUT -> List.of();
       case CHOICE_OPTIONS -> List.of("--" + value);
     };
   }

@@ -10,6 +10,7 @@ import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.SetOptions;
+import io.systole.admin.edits.UpdateConstraint;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,6 +35,10 @@ public final class ClusterEdits {
   private static final ActionField CONSTRAINT =
       ActionField.argument("constraint", Shape.REQUIRED, "ID", "The id of the constraint.")
           .as(Syntax.ARGUMENTS);
+  private static final ActionField ONE_CONSTRAINT = CONSTRAINT.as(Syntax.ARGUMENT);
+  private static final ActionField CHANGED =
+      ActionField.argument(
+          "setting", Shape.PAIRS, "SETTING=VALUE", "Attributes of the constraint.");
   private static final ActionField SCOPE =
       ActionField.option(
               "scope", Shape.OPTIONAL, "", "These defaults are meant, and not the cluster options.")
@@ -57,6 +62,15 @@ public final class ClusterEdits {
           List.of(TYPE, SUBJECT, RULE, SETTING, SCORE),
           ClusterEdits::constraint);
 
+  public static final ActionDescription<UpdateConstraint> UPDATE_CONSTRAINT =
+      new ActionDescription<>(
+          "update-constraint",
+          "constraint update",
+          "Change a constraint",
+          List.of(ONE_CONSTRAINT, CHANGED, RULE),
+          values ->
+              new UpdateConstraint(
+                  values.one(ONE_CONSTRAINT), values.pairs(CHANGED), values.optional(RULE)));
   public static final ActionDescription<DeleteObjects> DELETE_CONSTRAINT =
       new ActionDescription<>(
           "delete-constraint",

@@ -2,12 +2,12 @@ package io.systole.admin.change;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
-import io.systole.admin.access.ClusterClient;
-import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.CibQuestion;
@@ -22,6 +22,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -35,6 +37,8 @@ public record Outcome(
 
   /** How long a command waits unless it is given a time. */
   public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
+
+  private static final Duration LAST_LOOK = Duration.ofSeconds(5);
 
   /**
    * A top-level resource.
@@ -55,13 +59,42 @@ public record Outcome(
     }
   }
 
-  /** Waits until the cluster has formed and is idle. */
+  /**
+   * Waits until the cluster has formed and is idle, and agents have had time to give promotion
+   * scores.
+   */
   public static Outcome await(Session session, Expectation expectation, Duration limit)
       throws AdminException {
-    try (ClusterClient client = session.cluster()) {
-      return new CibQuestion.Reached(expectation)
-          .ask(session.cib(), WaitForIdle.until(client, limit, Outcome::hasFormed));
+    Stopwatch spent = Stopwatch.createStarted();
+    Element cib = session.idle(Outcome::hasFormed, limit);
+    List<AwaitedPromotion> awaited = AwaitedPromotion.in(Services.present(cib), expectation);
+    while (!awaited.isEmpty()) {
+      List<AwaitedPromotion> before = awaited;
+      before.forEach(one ->
+          session.progress("Waiting for the agent of " + one.id() + " to give a promotion score"));
+      Duration patience =
+          before.stream()
+              .map(AwaitedPromotion::patience)
+              .max(Comparator.naturalOrder())
+              .orElseThrow();
+      try {
+        cib =
+            session.idle(
+                now -> !AwaitedPromotion.in(Services.present(now), expectation).equals(before),
+                Comparators.min(patience, limit.minus(spent.elapsed())));
+        awaited = AwaitedPromotion.in(Services.present(cib), expectation);
+      } catch (AdminException e) {
+        if (e.kind() != AdminException.Kind.TIMEOUT) {
+          throw e;
+        }
+        // The agent has had its time. A promotion that has begun meanwhile may still end.
+        cib =
+            session.idle(
+                Outcome::hasFormed, Comparators.max(LAST_LOOK, limit.minus(spent.elapsed())));
+        awaited = List.of();
+      }
     }
+    return new CibQuestion.Reached(expectation).ask(session.cib(), cib);
   }
 
   /** A cluster that lists no node yet has nothing to do. Access lists may hide the nodes. */

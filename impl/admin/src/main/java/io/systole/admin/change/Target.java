@@ -37,6 +37,7 @@ public final class Target {
   private HiddenParts hidden = HiddenParts.NONE;
   private Expectation expectation = Expectation.NONE;
   private Predicate<Finding> tolerated = _ -> false;
+  private boolean revealsSecret;
 
   Target(Session session, Element cib, boolean live) throws AdminException {
     this.session = session;
@@ -197,6 +198,15 @@ public final class Target {
   /** Accepts some new errors of {@code verify}, with a note. */
   public void tolerate(Predicate<Finding> errors) {
     tolerated = tolerated.or(errors);
+  }
+
+  /** Accepts that the action puts the value of a stored secret into the CIB. */
+  public void revealSecret() {
+    revealsSecret = true;
+  }
+
+  boolean revealsSecret() {
+    return revealsSecret;
   }
 
   /** The version in the answer to a change. */

@@ -43,7 +43,10 @@ public final class Verification {
     }
     Element before = target.cib();
     Element after = target.copy().root();
-    keepSecrets(before, after);
+    if (!target.revealsSecret()) {
+      keepSecrets(before, after);
+    }
+    AccessWarnings.check(target);
     Optional<Errors> filtered =
         new CibQuestion.NewErrors(Element.of("change").withChildren(target.copy().edits()))
             .askIfRestricted(target.session().cib());
@@ -128,11 +131,11 @@ public final class Verification {
                   + " of "
                   + id
                   + " is a secret, and this would put its value into the CIB",
-              "Nothing was changed. Use 'cibsecret set "
+              "Nothing was changed. Use 'systole secret set "
                   + id
                   + " "
                   + name
-                  + " -', or run 'cibsecret unstash' first.");
+                  + "', or run 'systole secret unstash' first.");
         }
       }
     }

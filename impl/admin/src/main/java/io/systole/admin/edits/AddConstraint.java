@@ -45,8 +45,8 @@ public record AddConstraint(
     this(type, subjects, rule, settings, true);
   }
 
-  private static final String SCORE = "score";
-  private static final String SCORE_ATTRIBUTE = "score-attribute";
+  static final String SCORE = "score";
+  static final String SCORE_ATTRIBUTE = "score-attribute";
 
   /** On a command line, these words may stand between the subjects. */
   private static final ImmutableSet<String> FILLERS =
@@ -74,6 +74,14 @@ public record AddConstraint(
           .orElseThrow(() ->
               AdminException.noSuch(
                   "kind of constraint", word, Stream.of(values()).map(Type::word).toList()));
+    }
+
+    void requireSettings(Set<String> names) throws AdminException {
+      for (String name : names) {
+        if (!settings.contains(name)) {
+          throw AdminException.noSuch("setting of this constraint named", name, settings);
+        }
+      }
     }
 
     public String word() {
@@ -200,17 +208,13 @@ public record AddConstraint(
     if (Set.copyOf(resources).size() < resources.size()) {
       throw AdminException.usage("a resource is named twice", "Name different resources.");
     }
-    for (String name : settings.keySet()) {
-      if (!type.settings.contains(name)) {
-        throw AdminException.noSuch("setting of this constraint named", name, type.settings);
-      }
-    }
-    checkScore();
+    type.requireSettings(settings.keySet());
+    checkScore(settings, rule.isPresent());
   }
 
-  private void checkScore() throws AdminException {
+  static void checkScore(Map<String, String> settings, boolean hasRule) throws AdminException {
     if (settings.containsKey(SCORE_ATTRIBUTE)) {
-      if (rule.isEmpty() || settings.get(SCORE_ATTRIBUTE).isBlank()) {
+      if (!hasRule || settings.get(SCORE_ATTRIBUTE).isBlank()) {
         throw AdminException.usage(
             "score-attribute needs a rule and the name of a node attribute",
             "Write it as in: --rule 'defined pingd' score-attribute=pingd");

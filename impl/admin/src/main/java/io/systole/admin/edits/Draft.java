@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class Draft {
 
   static final String RESOURCES = "resources";
+  static final String TAGS = "tags";
   static final String CONSTRAINTS = "constraints";
 
   private static final ImmutableSet<String> REQUIRED =

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Keeps access lists in force when resources get other names or places. */
 final class Permissions {
 
-  private static final String SECTION = "acls";
+  static final String SECTION = "acls";
 
   private Permissions() {}
 

@@ -21,7 +21,7 @@ public record RenameResource(String from, String to) implements ConfigurationEdi
       throw new AdminException(
           Kind.UNSAFE,
           "the secrets of " + from + " are stored under its id",
-          "Run cibsecret unstash for each, rename it, and run cibsecret stash.");
+          "Run 'systole secret unstash' for each, rename it, and run 'systole secret stash'.");
     }
     if (AgentCatalog.nameOf(draft.referencesOf(resource).withTemplate(resource)).isConnection()) {
       throw new AdminException(

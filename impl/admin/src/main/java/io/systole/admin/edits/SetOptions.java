@@ -46,7 +46,7 @@ public record SetOptions(Scope scope, ImmutableMap<String, String> values, boole
       return section;
     }
 
-    OptionScope options() {
+    public OptionScope options() {
       return options;
     }
 

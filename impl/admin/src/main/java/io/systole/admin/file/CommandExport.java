@@ -8,6 +8,7 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.AddElement;
 import io.systole.admin.edits.AddFenceLevel;
+import io.systole.admin.edits.AssignRoles;
 import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.CreateAlert;
@@ -16,8 +17,10 @@ import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.GroupPosition;
 import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.edits.SetAclRole;
 import io.systole.admin.edits.SetNodeAttributes;
 import io.systole.admin.edits.SetOptions;
+import io.systole.admin.edits.SetTag;
 import io.systole.admin.edits.UpdateResource;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.Equivalence;
@@ -25,6 +28,7 @@ import io.systole.cib.resources.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,7 +58,10 @@ public final class CommandExport {
     for (String section : ConfigurationFile.SECTIONS) {
       List<Element> objects =
           exported.at("configuration", section).map(Element::children).orElse(ImmutableList.of());
-      for (Element object : objects) {
+      // Users and groups refer to roles.
+      for (Element object :
+          ImmutableList.sortedCopyOf(
+              Comparator.comparing((Element one) -> !one.is("acl_role")), objects)) {
         export.add(section, object, objects.size() == 1);
       }
     }
@@ -108,6 +115,9 @@ public final class CommandExport {
       case "resources" -> resource(object, Optional.empty(), force);
       case "constraints" -> List.of(constraint(object));
       case "fencing-topology" -> List.of(AddFenceLevel.of(object));
+      case "tags" -> List.of(SetTag.of(object));
+      case "acls" ->
+          List.of(object.is("acl_role") ? SetAclRole.of(object) : AssignRoles.of(object));
       case "alerts" -> List.of(CreateAlert.of(object));
       default -> throw inexpressible(object);
     };

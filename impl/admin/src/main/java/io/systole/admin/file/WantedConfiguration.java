@@ -118,6 +118,12 @@ public interface WantedConfiguration {
     if (lines.isEmpty()) {
       throw empty();
     }
+    if (text.matches("(?s)#!/bin/sh\r?\nset -e.*[^\n]")) {
+      throw new AdminException(
+          Kind.DATA,
+          "the last line has no end, so this export may be cut off",
+          "Nothing was changed. If the file is whole, add a line end.");
+    }
     for (CommandFile.Line line : lines) {
       List<String> words = line.words();
       try {

@@ -42,7 +42,7 @@ public final class NodeAddition {
   private static final String EMBEDDED_STEPS =
       "Add a <member> to systole.xml on all nodes, and raise expected-votes if it is given. Drain"
           + " and restart one node after another. Copy systole.xml and the key to the new node, set"
-          + " its attribute 'node', and start it. Then run: cibsecret sync";
+          + " its attribute 'node', and start it. Then run: systole secret sync";
 
   private final Session session;
   private final NodeMachine.Finder machines;

@@ -98,7 +98,7 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
       throw new AdminException(
           Kind.UNSAFE,
           name + " is unclean: it may still run resources",
-          "Fence it. If you are sure that it is off: stonith_admin --confirm " + name);
+          "Fence it. If you are sure that it is off: systole fence-confirm " + name);
     }
   }
 

@@ -2,14 +2,25 @@ package io.systole.admin.options;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.edits.SetOptions;
+import io.systole.admin.settings.EffectiveSettings;
+import io.systole.admin.settings.Setting;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionFacts;
 import io.systole.cib.options.OptionScope;
+import io.systole.xml.Element;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Rows of the table of options, in its order. */
 public record OptionList(ImmutableList<Entry> options) {
@@ -21,6 +32,7 @@ public record OptionList(ImmutableList<Entry> options) {
    * @param defaultValue empty if the default depends on something else
    * @param since the version of Pacemaker that had it first
    * @param hasEffect false if it is only accepted
+   * @param present empty if no CIB was read, or if each fence device has its own value
    */
   public record Entry(
       OptionScope scope,
@@ -36,7 +48,16 @@ public record OptionList(ImmutableList<Entry> options) {
       ImmutableList<String> olderNames,
       String since,
       boolean deprecated,
-      boolean hasEffect) {}
+      boolean hasEffect,
+      Optional<Present> present) {}
+
+  /**
+   * The value in a CIB: of a cluster option, or of the defaults of resources or operations.
+   *
+   * @param value empty if it is not set, so that the default applies
+   * @param origin where it is set, for people
+   */
+  public record Present(Optional<String> value, String origin) {}
 
   /**
    * Selects options.
@@ -44,6 +65,29 @@ public record OptionList(ImmutableList<Entry> options) {
    * @param words scopes, and present or older names; none for all options
    */
   public static OptionList of(List<String> words) throws AdminException {
+    return of(words, (_, _) -> Optional.empty());
+  }
+
+  /** The same with the values of a CIB. An option that access lists may hide has none. */
+  public static OptionList of(List<String> words, CibAccess access) throws AdminException {
+    Element cib = access.query("");
+    boolean restricted = new CibQuestion.Extent().askIfRestricted(access).isPresent();
+    EffectiveSettings settings = new EffectiveSettings(cib, SavedCib.now(cib));
+    Map<OptionScope, List<Setting>> given = new EnumMap<>(OptionScope.class);
+    for (SetOptions.Scope scope : SetOptions.Scope.values()) {
+      given.put(scope.options(), settings.ofSection(scope.section(), scope.kind()));
+    }
+    return of(
+        words,
+        (scope, facts) ->
+            Optional.ofNullable(given.get(scope))
+                .map(all -> present(facts, all))
+                .filter(one -> !restricted || one.value().isPresent()));
+  }
+
+  private static OptionList of(
+      List<String> words, BiFunction<OptionScope, OptionFacts, Optional<Present>> values)
+      throws AdminException {
     Set<String> known = new TreeSet<>();
     for (OptionScope scope : OptionScope.values()) {
       known.add(scope.word());
@@ -59,12 +103,24 @@ public record OptionList(ImmutableList<Entry> options) {
       List<CibOption> named = words.stream().map(scope::find).flatMap(Optional::stream).toList();
       scope.options().stream()
           .filter(one -> words.isEmpty() || words.contains(scope.word()) || named.contains(one))
-          .forEach(one -> entries.add(entry(scope, one.facts())));
+          .forEach(one -> entries.add(entry(scope, one.facts(), values.apply(scope, one.facts()))));
     }
     return new OptionList(entries.build());
   }
 
-  private static Entry entry(OptionScope scope, OptionFacts facts) {
+  /** The present name of an option wins over an older one. */
+  private static Present present(OptionFacts facts, List<Setting> given) {
+    return Stream.concat(Stream.of(facts.word()), facts.olderNames().stream())
+        .flatMap(name -> given.stream().filter(one -> one.name().equals(name)))
+        .findFirst()
+        .map(one ->
+            new Present(
+                Optional.of(one.value()),
+                (one.name().equals(facts.word()) ? "" : "as " + one.name() + ", ") + one.origin()))
+        .orElse(new Present(Optional.empty(), ""));
+  }
+
+  private static Entry entry(OptionScope scope, OptionFacts facts, Optional<Present> present) {
     return new Entry(
         scope,
         facts.word(),
@@ -79,6 +135,7 @@ public record OptionList(ImmutableList<Entry> options) {
         facts.olderNames(),
         facts.since(),
         facts.outworn(),
-        facts.obeyed());
+        facts.obeyed(),
+        present);
   }
 }

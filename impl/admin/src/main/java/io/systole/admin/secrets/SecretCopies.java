@@ -20,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +71,22 @@ public final class SecretCopies {
       """
       rm -f "$resource/$name" "$resource/$name.sign" "$resource/.$name.sign"
       [ ! -d "$resource" ] || rmdir --ignore-fail-on-non-empty "$resource"
+      """;
+
+  /**
+   * Prints each secret's file, with its digest if that fits. Pacemaker adds a line end to a value.
+   */
+  private static final String LIST =
+      """
+      [ -d "$folder" ] || exit 0
+      cd "$folder" || exit
+      for file in */*; do
+        case $file in *.sign) continue ;; esac
+        [ -f "$file" ] || continue
+        digest=; [ ! -f "$file.sign" ] || digest=$(tr -d ' \\n' <"$file.sign")
+        { md5sum <"$file"; head -c -1 "$file" | md5sum; } | grep -qxF -- "$digest  -" || digest=
+        echo "$file/$digest"
+      done
       """;
 
   private final Session session;
@@ -171,21 +189,44 @@ public final class SecretCopies {
     onAll(
         RECEIVE + assignment("kept", String.join("\n", kept)) + PRUNE,
         lines(secrets),
-        "Run cibsecret sync again when all nodes can be reached.");
+        "Run 'systole secret sync' again when all nodes can be reached.");
   }
 
   public void remove(String resource, String parameter) throws AdminException {
     onAll(
         assignment("resource", resource) + assignment("name", parameter) + REMOVE,
         "",
-        "The CIB no longer names the secret. Run cibsecret sync to remove the remaining files.");
+        "The CIB no longer names the secret. Run 'systole secret sync' to remove the remaining files.");
+  }
+
+  /**
+   * For each other node the digests of its secrets; an empty digest for a damaged one. A node that
+   * does not answer has no map, and the caller gets a warning.
+   */
+  Map<String, Optional<Map<Name, String>>> digests() {
+    Map<String, Optional<Map<Name, String>>> all = new LinkedHashMap<>();
+    for (String node : nodes) {
+      try {
+        Map<Name, String> digests = new HashMap<>();
+        run(node, LIST, "")
+            .lines()
+            .map(Splitter.on('/')::splitToList)
+            .filter(parts -> parts.size() == 3)
+            .forEach(parts -> digests.put(new Name(parts.get(0), parts.get(1)), parts.get(2)));
+        all.put(node, Optional.of(digests));
+      } catch (AdminException e) {
+        session.caller().notices().accept("warning: " + node + ": " + e.getMessage());
+        all.put(node, Optional.empty());
+      }
+    }
+    return all;
   }
 
   private void onAll(String script, String input, String remedy) throws AdminException {
     List<String> failures = new ArrayList<>();
     for (String node : nodes) {
       try {
-        run(node, script, input);
+        String _ = run(node, PREPARE + script, input);
       } catch (AdminException e) {
         failures.add(node + " did not get the secrets; " + e.getMessage());
       }
@@ -195,17 +236,18 @@ public final class SecretCopies {
     }
   }
 
-  private void run(String node, String script, String input) throws AdminException {
+  private String run(String node, String script, String input) throws AdminException {
     Optional<NodeConfiguration> neighbour = Neighbours.find(self, node);
     Path folder = Secrets.of(neighbour.orElse(self)).folder();
     Shell.Result result =
         (neighbour.isPresent() ? NodeShell.local(NodeShell.BRIEF) : remote(node))
-            .run(assignment("folder", folder.toString()) + PREPARE + script, Shell.bytes(input));
+            .run(assignment("folder", folder.toString()) + script, Shell.bytes(input));
     if (result.status() != 0) {
       List<String> lines = Splitter.on('\n').omitEmptyStrings().splitToList(result.err());
       throw new AdminException(
           Kind.ERROR, lines.isEmpty() ? "status " + result.status() : lines.getLast(), "");
     }
+    return result.out();
   }
 
   private NodeShell remote(String node) throws AdminException {

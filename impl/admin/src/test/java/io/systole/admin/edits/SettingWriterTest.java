@@ -144,7 +144,7 @@ final class SettingWriterTest {
           """)
   void aSecretStaysOutOfTheCib(String resources) throws Exception {
     SimulatedCluster cluster = saved(resources);
-    cluster.refuses(parameters("a", "fake=clear"), "cibsecret set a fake");
+    cluster.refuses(parameters("a", "fake=clear"), "systole secret set a fake");
     cluster.refuses(file(Cibs.of(resources.replace("lrm://", "clear"))), "is a secret");
     cluster.refuses(rename("a", "c"), "stored under its id");
     cluster.apply(parameters("a", "state=1"));

@@ -25,19 +25,27 @@ import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Revert;
 import io.systole.admin.actions.Switchover;
+import io.systole.admin.actions.TicketChange;
+import io.systole.admin.attributes.Tickets;
 import io.systole.admin.backup.Backup;
 import io.systole.admin.backup.ConfigurationRestore;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.AddFenceLevel;
+import io.systole.admin.edits.AssignRoles;
 import io.systole.admin.edits.CreateAlert;
+import io.systole.admin.edits.DeleteAcls;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.edits.LevelTarget;
 import io.systole.admin.edits.Pairs;
+import io.systole.admin.edits.SetAclRole;
 import io.systole.admin.edits.SetOptions;
+import io.systole.admin.edits.SetTag;
 import io.systole.admin.edits.Unclone;
 import io.systole.admin.edits.Ungroup;
+import io.systole.admin.edits.UpdateConstraint;
 import io.systole.admin.edits.UpdateResource;
 import io.systole.admin.file.Apply;
+import io.systole.admin.listing.TicketList;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;
@@ -54,6 +62,8 @@ import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +78,13 @@ record Deeds(Element cib, String id, String node, String other) {
 
   List<Deed> all() throws AdminException {
     return Stream.of(
-            controls(), operations(), ofSettings(), structure(), objects(), ofWholeCluster())
+            controls(),
+            operations(),
+            siteObjects(),
+            ofSettings(),
+            structure(),
+            objects(),
+            ofWholeCluster())
         .flatMap(List::stream)
         .toList();
   }
@@ -155,6 +171,56 @@ record Deeds(Element cib, String id, String node, String other) {
             "fence-confirm",
             NodeFencing.confirmation(lost),
             cluster -> !requireNonNull(cluster.state().node(lost)).unclean()));
+  }
+
+  private List<Deed> siteObjects() throws AdminException {
+    Optional<Element> weighed =
+        cib.at("configuration", "constraints").stream()
+            .flatMap(all -> all.children().stream())
+            .filter(one -> one.is("rsc_location") || one.is("rsc_colocation"))
+            .findFirst();
+    String constraint = weighed.map(Element::id).orElse("none");
+    String ticket = new Tickets(cib).all().stream().map(Element::id).findFirst().orElse("fresh");
+    String role = cib.at("configuration", "acls", "acl_role").map(Element::id).orElse("none");
+    Predicate<SimulatedCluster> sameConfiguration =
+        cluster -> Optional.of(cluster.configured()).equals(cib.child("configuration"));
+    List<Deed> deeds = new ArrayList<>();
+    for (TicketChange.Verb verb : TicketChange.Verb.values()) {
+      deeds.add(
+          Deed.of(
+              "ticket " + verb.word(),
+              new TicketChange(verb, ticket, true),
+              sameConfiguration.and(cluster ->
+                  TicketList.of(cluster.root()).tickets().stream()
+                      .filter(one -> one.id().equals(ticket))
+                      .anyMatch(one ->
+                          switch (verb) {
+                            case GRANT -> one.granted();
+                            case REVOKE -> !one.granted();
+                            case STANDBY -> one.standby();
+                            case ACTIVATE -> !one.standby();
+                          }))));
+    }
+    Collections.addAll(
+        deeds,
+        Deed.of(
+            "reweigh",
+            new UpdateConstraint(constraint, pairs("score=-77"), Optional.empty()),
+            cluster ->
+                cluster.find(constraint).stream()
+                    .flatMap(Element::descendants)
+                    .anyMatch(one -> one.attribute("score", "").equals("-77"))),
+        Deed.of(
+            "rule",
+            new UpdateConstraint(constraint, pairs(""), Optional.of("#uname ne " + node)),
+            cluster ->
+                cluster.find(constraint).flatMap(one -> one.at("rule", "expression")).isPresent()),
+        Deed.of("tag", new SetTag("fresh", words(id)), has("fresh")),
+        Deed.of("acl role", new SetAclRole("fresh", words("deny=id:" + id)), has("fresh")),
+        Deed.of("acl user", new AssignRoles(false, "fresh", words(role)), has("fresh")),
+        Deed.of("acl delete", new DeleteAcls(words(role)), has(role).negate())
+            .changing(key -> key.kind().equals("right")));
+    return deeds;
   }
 
   private List<Deed> ofSettings() throws AdminException {

@@ -48,6 +48,7 @@ final class DrawnCib {
           one(
                   "",
                   "<rsc_order first='A' then='B'/>",
+                  "<rsc_ticket rsc='B' ticket='east'/>",
                   "<rsc_colocation rsc='B' with-rsc='A' score='INFINITY'/>",
                   "<rsc_location id='cli-prefer-B' rsc='B' node='n2' score='INFINITY'/>")
               .replace("A'", tops.get(random.nextInt(at)) + "'")

@@ -50,7 +50,7 @@ public final class ActionType {
 
   /** Whether the client has to send the node's name in the field {@link #CONFIRM}. */
   public boolean needsConfirmation() {
-    return described.equals(ControlActions.FENCE);
+    return described.equals(ControlActions.FENCE) || described.equals(ControlActions.FENCE_CONFIRM);
   }
 
   /** The words that name its command, such as {@code resource move}. */

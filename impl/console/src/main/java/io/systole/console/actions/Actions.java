@@ -4,10 +4,12 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.catalog.ResourceEdits;
+import io.systole.admin.catalog.SiteActions;
 import java.util.stream.Stream;
 
 /** The actions that the console offers. */
@@ -24,20 +26,39 @@ public final class Actions {
               ControlActions.UNMANAGE,
               ControlActions.RESTART,
               ControlActions.CLEANUP,
+              ControlActions.REFRESH,
+              ControlActions.SWITCHOVER,
               ControlActions.STANDBY,
               ControlActions.UNSTANDBY,
               ControlActions.MAINTENANCE,
               ControlActions.READY,
               ControlActions.DRAIN,
               ControlActions.FENCE,
+              ControlActions.FENCE_CONFIRM,
               ResourceEdits.CREATE,
               ResourceEdits.UPDATE,
               ResourceEdits.DELETE,
               ClusterEdits.ADD_CONSTRAINT,
+              ClusterEdits.UPDATE_CONSTRAINT,
               ClusterEdits.DELETE_CONSTRAINT,
               ClusterEdits.SET_OPTIONS,
               ClusterEdits.UNSET_OPTIONS,
-              ClusterEdits.REVERT)
+              ClusterEdits.REVERT,
+              SiteActions.GRANT,
+              SiteActions.REVOKE,
+              SiteActions.STANDBY,
+              SiteActions.ACTIVATE,
+              SiteActions.SET_TAG,
+              SiteActions.DELETE_TAG,
+              AccessActions.SET_ROLE,
+              AccessActions.SET_USER,
+              AccessActions.SET_GROUP,
+              AccessActions.DELETE_ACL,
+              AccessActions.SET_SECRET,
+              AccessActions.STASH_SECRET,
+              AccessActions.UNSTASH_SECRET,
+              AccessActions.DELETE_SECRET,
+              AccessActions.SYNC_SECRETS)
           .map(ActionType::new)
           .collect(toImmutableList());
 

@@ -10,15 +10,19 @@ import io.systole.admin.checks.CheckResults;
 import io.systole.admin.checks.ClusterCheck;
 import io.systole.admin.file.Export;
 import io.systole.admin.incidents.Incidents;
+import io.systole.admin.listing.AclList;
 import io.systole.admin.listing.AlertList;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.listing.FenceLevelList;
+import io.systole.admin.listing.TagList;
+import io.systole.admin.listing.TicketList;
 import io.systole.admin.options.OptionList;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.rules.RuleCheck;
 import io.systole.admin.rules.RuleResults;
 import io.systole.admin.secrets.Redaction;
+import io.systole.admin.secrets.SecretList;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.NodeList;
@@ -81,11 +85,16 @@ final class Questions {
               "/fence-history",
               "fence-history",
               request -> FenceHistory.of(request.session().cluster())),
+          Question.of("/tags", "tag list", request -> TagList.of(cib(request))),
+          Question.of("/tickets", "ticket list", request -> TicketList.of(cib(request))),
+          Question.of("/acls", "acl list", request -> AclList.of(request.session().cib())),
+          Question.of(
+              "/secrets", "secret list", request -> SecretList.ofThisNode(request.session())),
           Question.of("/alerts", "alert list", request -> AlertList.of(cib(request))),
           Question.of(
               "/options",
               "options",
-              request -> OptionList.of(request.fields().all("name")),
+              request -> OptionList.of(request.fields().all("name"), request.session().cib()),
               "name"),
           Question.of(
               "/agents",

@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  */
 final class ActionForm {
   private static final String FIRST = "was-";
-  private static final String FURTHER = "further-";
+  static final String FURTHER = "further-";
   private static final String RESOURCE = "resource";
 
   /** These actions need more values than a link has. */
@@ -71,7 +71,7 @@ final class ActionForm {
   }
 
   boolean asks() {
-    return ASKING.contains(type.name());
+    return ASKING.contains(type.name()) || PlainForm.isOf(type);
   }
 
   /** Whether the agent has to be chosen before the other fields are known. */
@@ -84,6 +84,9 @@ final class ActionForm {
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (ActionField field : type.fields()) {
       String name = field.name();
+      if (field.syntax() == ActionField.Syntax.INPUT) {
+        continue;
+      }
       if (field.isPairs()) {
         visit
             .fields()
@@ -101,7 +104,7 @@ final class ActionForm {
       } else {
         values.putAll(
             name,
-            field.shape() == ActionField.Shape.LIST && !field.isArgument()
+            field.shape() == ActionField.Shape.LIST && (!field.isArgument() || PlainForm.isOf(type))
                 ? lines(name)
                 : visit.values(name));
       }
@@ -114,12 +117,15 @@ final class ActionForm {
 
   Html controls() throws AdminException {
     return switch (type.name()) {
-      case "move", "ban" -> all(kept(RESOURCE), node());
+      case "move", "ban" -> all(kept(RESOURCE), node(), described("for"));
       case "create-resource" -> lacksAgent() ? agents() : create();
       case "update-resource" -> update();
       case "add-constraint" -> constraint();
       case "set-options" -> options();
-      default -> all(type.fields().stream().map(this::control));
+      default ->
+          PlainForm.isOf(type)
+              ? new PlainForm(visit, type).controls(this::control)
+              : all(type.fields().stream().map(this::control));
     };
   }
 
@@ -189,14 +195,20 @@ final class ActionForm {
             .map(one -> (Set<String>) one.places().keySet())
             .orElse(Set.of());
     boolean ban = type.name().equals("ban");
-    return select(
-        "node",
-        "Node",
+    Stream<String> nodes =
         visit.now().status().nodes().values().stream()
             .sorted(
                 Comparator.comparing(node -> !node.online() || active.contains(node.name()) != ban))
-            .map(ClusterStatus.Node::name)
-            .toList());
+            .map(ClusterStatus.Node::name);
+    return Inputs.field(
+        "node",
+        "Node",
+        "",
+        Inputs.select(
+            "node",
+            Stream.concat(nodes, ban ? Stream.of() : Stream.of("")).toList(),
+            visit.value("node"),
+            "any other node"));
   }
 
   private Html agents() throws AdminException {

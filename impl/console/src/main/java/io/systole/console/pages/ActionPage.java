@@ -208,8 +208,11 @@ final class ActionPage {
             Inputs.field(
                 ActionType.CONFIRM,
                 "Type " + visit.value("node") + " to confirm",
-                "The node loses its power at once. Its services are not stopped in order.",
+                type.name().equals("fence")
+                    ? "The node loses its power at once. Its services are not stopped in order."
+                    : "Do it only if you have seen that the node is without power.",
                 tag("input", Inputs.named(ActionType.CONFIRM), attr("autocomplete", "off")))),
+        new PlainForm(visit, type).secret(),
         cards.apply(fences ? "button.primary.danger" : "button.primary", further));
   }
 
@@ -237,6 +240,7 @@ final class ActionPage {
             request,
             previewed()
                 .fields()
+                .plus(new PlainForm(visit, type).typedSecret())
                 .plus(
                     Fields.of(
                         ActionType.BASIS,

@@ -71,6 +71,7 @@ final class ConfigurationPage {
                 filter.form("Filter by name or agent")),
             resources(resources),
             constraints(constraints),
+            new SiteCards(visit).cards(),
             tag("div.columns", options(), Parts.card("History", visit.later("/parts/history")))));
   }
 
@@ -81,7 +82,10 @@ final class ConfigurationPage {
         .forEach(top -> top.primitives().forEach(one -> tops.put(one.id(), top.id())));
     return Parts.cardWith(
         "Resources",
-        Parts.button(Links.action("create-resource"), "Create resource"),
+        tag(
+            "div.buttons",
+            Parts.button(Links.action("cleanup"), "Clean up all"),
+            Parts.button(Links.action("create-resource"), "Create resource")),
         filter.table(
             "Resources",
             List.of("Resource", "Agent", "Part of", ""),
@@ -118,6 +122,10 @@ final class ConfigurationPage {
                     one.text(),
                     tag(
                         "div.buttons",
+                        labelled(
+                            Links.action("update-constraint", "constraint", one.id()),
+                            "Change",
+                            one.id()),
                         labelled(
                             Links.action("delete-constraint", "constraint", one.id()),
                             "Delete",

@@ -173,7 +173,13 @@ final class NodePage {
         node.maintenance()
             ? Parts.button(Links.onNode("ready", name), "End maintenance")
             : Parts.button(Links.onNode("maintenance", name), "Maintenance"),
-        tag("a.button.danger", attr("href", Links.onNode("fence", name)), "Fence"));
+        tag("a.button.danger", attr("href", Links.onNode("fence", name)), "Fence"),
+        Html.when(
+            node.unclean(),
+            tag(
+                "a.button.danger",
+                attr("href", Links.onNode("fence-confirm", name)),
+                "Confirm that it is off")));
   }
 
   private Html services() {

@@ -156,11 +156,16 @@ final class ServicePage {
                         Parts.link(Links.service(child.id()), child.id()))),
             when(!name.equals(id), ", in ", Parts.link(Links.service(name), name))),
         all(
+            when(
+                now.cluster().resources().stream()
+                    .anyMatch(one -> one.configId().equals(id) && one.outermost().promotable()),
+                Parts.button(Links.onResource("switchover", id), "Switch over")),
             Parts.button(Links.onResource("move", id), "Move"),
             stopped
                 ? Parts.button(Links.onResource("start", id), "Start")
                 : Parts.button(Links.onResource("stop", id), "Stop"),
             Parts.button(Links.onResource("restart", id), "Restart"),
+            Parts.button(Links.onResource("refresh", id), "Probe again"),
             Parts.button(Links.onResource("cleanup", id), "Clean up"),
             now.cluster().resources().stream()
                     .anyMatch(one ->

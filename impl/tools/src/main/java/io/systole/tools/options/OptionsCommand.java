@@ -3,6 +3,8 @@ package io.systole.tools.options;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.options.OptionList;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
@@ -23,7 +25,7 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
         "Show what a configuration may set, with defaults and meanings",
         "KIND is cluster, resource, operation or fencing. NAME is the name of an option, be it the"
             + " present or an older one. Without either all options are shown. The daemons take"
-            + " their defaults from the same table.",
+            + " their defaults from the same table. On a node, it also shows the present value of a cluster option, and of the defaults of resources and operations.",
         ImmutableList.of(
             new Example("systole options cluster", "shows all cluster options"),
             new Example("systole options stonith-enabled", "shows one, by its older name"),
@@ -38,7 +40,17 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
 
   @Override
   public OptionList ask(Context context, CommandLine line) throws AdminException {
-    return OptionList.of(line.getArgList());
+    OptionList table = OptionList.of(line.getArgList());
+    if (!context.isNode() && context.redirection().isEmpty()) {
+      return table;
+    }
+    try {
+      return OptionList.of(line.getArgList(), context.cib());
+    } catch (AdminException e) {
+      // The table is also of use while the cluster is down.
+      context.caller().notices().accept("note: the present values are unknown: " + e.getMessage());
+      return table;
+    }
   }
 
   @Override
@@ -56,6 +68,14 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
   private static void text(OptionList.Entry option, Terminal terminal) {
     terminal.line(terminal.bold(option.name()) + " (" + option.scope().noun() + ")");
     terminal.line("    " + option.meaning());
+    option
+        .present()
+        .ifPresent(now ->
+            terminal.line(
+                "    Value: "
+                    + now.value()
+                        .map(value -> value + " (" + now.origin() + ")")
+                        .orElse("not set")));
     terminal.line("    Default: " + option.defaultInWords());
     terminal.line("    Allowed: " + option.allowedInWords());
     if (!option.olderNames().isEmpty()) {

@@ -141,7 +141,7 @@ final class ReportText {
               + times
               + ". The cluster tries again at growing intervals.",
           "  last reason: " + PlainText.line(one.lastReason()),
-          "  Repair its device, or switch it off and run: stonith_admin --confirm " + one.node());
+          "  Repair its device, or switch it off and run: systole fence-confirm " + one.node());
     }
     for (DaemonStatus.WatchdogRefusal one : daemons.watchdogRefusals()) {
       add(

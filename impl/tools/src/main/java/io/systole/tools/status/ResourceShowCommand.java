@@ -3,6 +3,8 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ResourceDefinition;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.xml.Xml;
@@ -18,8 +20,11 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
         "resource show",
         "RESOURCE",
         "Print the configuration of a resource",
-        "Standard output has the XML. Standard error lists each value in effect, and its origin.",
-        ImmutableList.of(new Example("systole resource show web", "prints web's XML")),
+        "A terminal gets a summary. A pipe or a file gets the XML, and standard error then lists each value in effect with its origin. --output-as=summary or xml chooses one.",
+        ImmutableList.of(
+            new Example(
+                "systole resource show web", "prints web's settings, operations and constraints"),
+            new Example("systole resource show web --output-as=xml", "prints its XML")),
         new Options());
   }
 
@@ -35,7 +40,18 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
   }
 
   @Override
-  public void print(Context context, CommandLine line, ResourceDefinition result) {
+  public ImmutableList<String> formats() {
+    return ImmutableList.of("text", "summary", "xml");
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, ResourceDefinition result)
+      throws AdminException {
+    String format = line.getOptionValue("output-as", "text");
+    if (format.equals("summary") || (format.equals("text") && context.terminal().interactive())) {
+      new ResourceText(context.terminal()).print(result);
+      return;
+    }
     context.terminal().document(Xml.writeIndented(result.definition()));
     // Standard output stays one document, which can be edited and loaded again.
     result.settings().forEach(setting -> context.terminal().err().println(setting.text()));

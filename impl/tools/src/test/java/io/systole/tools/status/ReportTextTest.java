@@ -76,7 +76,7 @@ class ReportTextTest {
 
         Fencing of n2 has failed 2 times. The cluster tries again at growing intervals.
           last reason: no route
-          Repair its device, or switch it off and run: stonith_admin --confirm n2
+          Repair its device, or switch it off and run: systole fence-confirm n2
 
         Last alerts of this node
           log                     ok to /f on 2026-01-01 at 00:00:00

@@ -27,8 +27,8 @@ import org.apache.commons.cli.Options;
 /** {@code crm_ticket}: the tickets that decide which site of several may run a resource. */
 public final class TicketTool implements PacemakerCommand {
 
-  private static final String GRANTED = "granted";
-  private static final String STANDBY = "standby";
+  private static final String GRANTED = Tickets.GRANTED;
+  private static final String STANDBY = Tickets.STANDBY;
 
   @Override
   public String name() {
@@ -152,24 +152,10 @@ public final class TicketTool implements PacemakerCommand {
     if (!line.hasOption("force") && (set.containsKey(GRANTED) || remove.contains(GRANTED))) {
       throw Values.isTrue(set.getOrDefault(GRANTED, "")) ? granting(id) : revoking(id);
     }
-    Optional<Element> stored = tickets.stored(id);
-    if (stored.isEmpty() && set.isEmpty()) {
-      return answer.end(ExitCode.OK);
+    Optional<Element> edit = tickets.edit(id, set, remove, Instant.now());
+    if (edit.isPresent()) {
+      access.change(Element.of("change").plus(edit.get()));
     }
-    Element before = stored.orElse(Element.of(Tickets.STATE, "id", id));
-    Element.Builder after = before.toBuilder();
-    remove.forEach(after::remove);
-    set.forEach(after::attribute);
-    if (Values.isTrue(set.getOrDefault(GRANTED, ""))
-        && !Values.isTrue(before.attribute(GRANTED, ""))) {
-      after.attribute("last-granted", Instant.now().getEpochSecond());
-    }
-    Element edit =
-        stored.isPresent() && !remove.isEmpty()
-            ? Element.of("replace", "xpath", Tickets.path(id)).plus(after.build())
-            : Element.of("modify", "section", "status", "create", "true")
-                .plus(Element.of("tickets").plus(after.build()));
-    access.change(Element.of("change").plus(edit));
     return answer.end(ExitCode.OK);
   }
 

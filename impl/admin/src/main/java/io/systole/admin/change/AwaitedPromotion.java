@@ -1,0 +1,64 @@
+package io.systole.admin.change;
+
+import io.systole.admin.status.Running;
+import io.systole.cib.PromotionAttributes;
+import io.systole.cib.values.Score;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A clone that runs and lacks a promoted instance only because its agent has given no score yet.
+ * The agents of databases give one in a later monitor, while the cluster is idle.
+ *
+ * @param promoted how many instances are promoted so far
+ * @param patience how long the agent may take
+ */
+record AwaitedPromotion(String id, int promoted, Duration patience) {
+
+  private static final int MONITORS = 10;
+
+  /** Those among the services that an action concerns. */
+  static List<AwaitedPromotion> in(ClusterState cluster, Expectation expectation) {
+    return cluster.resources().stream()
+        .filter(one -> !one.orphan() && expectation.resources().contains(one.configId()))
+        .map(Resource::top)
+        .distinct()
+        .filter(Resource::promotable)
+        .flatMap(clone -> of(cluster, clone).stream())
+        .toList();
+  }
+
+  private static Optional<AwaitedPromotion> of(ClusterState cluster, Resource clone) {
+    int promoted = Running.promoted(cluster, clone.id()).size();
+    if (promoted >= clone.promotedMax()
+        || cluster.failedOperations().stream().anyMatch(one -> one.resource().isWithin(clone))) {
+      return Optional.empty();
+    }
+    return Running.primitives(clone)
+        .filter(AwaitedPromotion::lacksScore)
+        .flatMap(one -> one.operations().stream())
+        .filter(Operation::enabled)
+        .map(operation -> Duration.ofMillis(operation.intervalMillis()).multipliedBy(MONITORS))
+        .filter(Duration::isPositive)
+        .max(Comparator.naturalOrder())
+        .map(patience -> new AwaitedPromotion(clone.id(), promoted, patience));
+  }
+
+  private static boolean lacksScore(Resource primitive) {
+    return primitive.status().managed()
+        && primitive.status().role() != Role.PROMOTED
+        && !primitive.meta("target-role").orElse("").matches("(?i)unpromoted|slave|stopped")
+        && primitive.status().running().stream()
+            .anyMatch(node ->
+                Stream.of(primitive.id(), primitive.configId())
+                    .flatMap(id -> node.attribute(PromotionAttributes.score(id)).stream())
+                    .noneMatch(score -> Score.parse(score, 0) >= 0));
+  }
+}

@@ -1,0 +1,60 @@
+package io.systole.admin.listing;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.edits.AssignRoles;
+import io.systole.admin.edits.SetAclRole;
+import io.systole.admin.view.CibQuestion;
+import io.systole.cib.ClusterOptions;
+import io.systole.cib.options.ClusterOption;
+import io.systole.xml.Element;
+import java.util.Comparator;
+
+/**
+ * The access lists of a configuration.
+ *
+ * @param enabled whether they apply
+ */
+public record AclList(boolean enabled, ImmutableList<Entry> entries) {
+
+  /** The kinds of entries. */
+  public enum Kind {
+    ROLE,
+    USER,
+    GROUP
+  }
+
+  /**
+   * A role with its permissions, or a user or group with its roles.
+   *
+   * @param name of a user or group as the system has it; of a role its id
+   */
+  public record Entry(Kind kind, String id, String name, ImmutableList<String> grants) {}
+
+  /** A caller to whom the lists apply may not see the option that enables them. */
+  public static AclList of(CibAccess access) throws AdminException {
+    return of(access.query(""), new CibQuestion.Extent().askIfRestricted(access).isPresent());
+  }
+
+  public static AclList of(Element cib, boolean restricted) {
+    return new AclList(
+        restricted || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL),
+        cib.at("configuration", "acls").stream()
+            .flatMap(all -> all.children().stream())
+            .map(AclList::entry)
+            .sorted(Comparator.comparing(Entry::kind))
+            .collect(toImmutableList()));
+  }
+
+  private static Entry entry(Element element) {
+    if (element.is("acl_role")) {
+      return new Entry(Kind.ROLE, element.id(), element.id(), SetAclRole.of(element).permissions());
+    }
+    AssignRoles holder = AssignRoles.of(element);
+    return new Entry(
+        holder.group() ? Kind.GROUP : Kind.USER, element.id(), holder.name(), holder.roles());
+  }
+}

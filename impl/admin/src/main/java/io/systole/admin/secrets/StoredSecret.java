@@ -1,0 +1,244 @@
+package io.systole.admin.secrets;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.SettingWriter;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
+import io.systole.xml.Element;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One parameter whose value the nodes keep in files. {@code systole secret} and {@code cibsecret}
+ * both change it here.
+ */
+public final class StoredSecret {
+
+  private static final String SET = "instance_attributes";
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+  private final Session session;
+  private final Secrets files;
+  private final String resource;
+  private final String parameter;
+
+  /** Work on the files of this node. */
+  interface FileWork<R> {
+    R run() throws Secrets.SecretException;
+  }
+
+  public StoredSecret(Session session, String resource, String parameter) throws AdminException {
+    this.session = session;
+    this.files = files(session);
+    this.resource = onFiles(() -> Secrets.checkedName(resource));
+    this.parameter = onFiles(() -> Secrets.checkedName(parameter));
+  }
+
+  /** Gives the other nodes exactly the secrets of this one. Fails if this one lacks a secret. */
+  public static void sync(Session session) throws AdminException {
+    copies(session).replaceAll(SecretCopies.complete(files(session), session.cib().query("")));
+  }
+
+  /** The value on this node, whether its digest is right or not. */
+  public String value() throws AdminException {
+    return onFiles(() -> files.get(resource, parameter))
+        .orElseThrow(() ->
+            new AdminException(
+                Kind.NO_SUCH,
+                "this node has no secret " + name(),
+                "Set it, or run 'systole secret sync' on a node that has it."));
+  }
+
+  /** The value on this node. Fails unless it is the one that was set. */
+  public String checked() throws AdminException {
+    return onFiles(() -> files.checked(resource, parameter));
+  }
+
+  /** Writes the file of this node alone. */
+  public void setHere(String value) throws AdminException {
+    var _ =
+        onFiles(() -> {
+          files.set(resource, parameter, value);
+          return value;
+        });
+  }
+
+  /** Removes the file of this node alone. */
+  public void deleteHere() throws AdminException {
+    var _ =
+        onFiles(() -> {
+          files.delete(resource, parameter);
+          return parameter;
+        });
+  }
+
+  public void set(String value) throws AdminException {
+    requireNoPlainValue(cib());
+    hide(value);
+  }
+
+  /** Moves the value from the CIB into files. */
+  public void stash() throws AdminException {
+    hide(plainValue(cib()));
+  }
+
+  /** Moves the value from the files into the CIB. */
+  public void unstash() throws AdminException {
+    requireSecret(cib());
+    String value = checked();
+    SecretCopies copies = reachAll();
+    change(withValue(cib(), value));
+    removeFiles(copies);
+  }
+
+  /** Removes the parameter and its files. */
+  public void delete() throws AdminException {
+    SecretCopies copies = reachAll();
+    change(removal(cib()));
+    removeFiles(copies);
+  }
+
+  void requireNoPlainValue(Element cib) throws AdminException {
+    if (!inCib(cib).orElse(Secrets.ELSEWHERE).equals(Secrets.ELSEWHERE)) {
+      throw new AdminException(
+          Kind.EXISTS,
+          name() + " has a value in the CIB",
+          "Move it out of the CIB with 'systole secret stash' first.");
+    }
+  }
+
+  String plainValue(Element cib) throws AdminException {
+    String now = needed(cib);
+    if (now.equals(Secrets.ELSEWHERE)) {
+      throw new AdminException(Kind.EXISTS, name() + " is a secret already", "");
+    }
+    return now;
+  }
+
+  void requireSecret(Element cib) throws AdminException {
+    if (!needed(cib).equals(Secrets.ELSEWHERE)) {
+      throw new AdminException(Kind.NO_SUCH, name() + " is no secret", "");
+    }
+  }
+
+  /** The edits that give the parameter a value in the CIB. */
+  List<Element> withValue(Element cib, String value) throws AdminException {
+    Draft draft = new Draft(cib, Optional.empty());
+    SettingWriter.replaceParameter(draft, owner(cib), parameter, value);
+    return CibEditCodec.write(
+            CibChange.of(ImmutableList.copyOf(ConfigurationEdits.between(cib, draft.cib()))))
+        .children();
+  }
+
+  /** The edits that remove the parameter. The files of a deleted resource can still be removed. */
+  List<Element> removal(Element cib) throws AdminException {
+    Optional<Element> owner =
+        onFiles(files::names).containsKey(resource)
+            ? CibFragments.resource(cib, resource)
+            : Optional.of(owner(cib));
+    return owner.flatMap(one -> CibFragments.pair(one, SET, parameter)).stream()
+        .map(pair ->
+            Element.of("delete", "section", "resources")
+                .plus(Element.of("nvpair", "id", pair.id())))
+        .toList();
+  }
+
+  Optional<String> inCib(Element cib) throws AdminException {
+    return CibFragments.pair(owner(cib), SET, parameter).flatMap(pair -> pair.attribute("value"));
+  }
+
+  String name() {
+    return parameter + " of " + resource;
+  }
+
+  /** The files belong to the cluster's user, and access lists give no right to them. */
+  static Secrets files(Session session) throws AdminException {
+    if (session.actsForAnother()) {
+      throw new AdminException(
+          Kind.NOT_ALLOWED,
+          "only root and the cluster's user can work on secrets",
+          "Run 'systole secret' on a node.");
+    }
+    return Secrets.of(session.configuration());
+  }
+
+  /** The files are those of this node's cluster, so no other CIB may decide about them. */
+  static SecretCopies copies(Session session) throws AdminException {
+    NodeConfiguration node = session.configuration();
+    if (!session.isOfFile() || Files.exists(node.socket("cib"))) {
+      session.requireOwnCluster();
+    }
+    return new SecretCopies(session, node, session.cib().query(""));
+  }
+
+  static <R> R onFiles(FileWork<R> work) throws AdminException {
+    try {
+      return work.run();
+    } catch (Secrets.SecretException e) {
+      throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), "");
+    }
+  }
+
+  /** Any node may run the agent as soon as the CIB names the secret, so the CIB comes last. */
+  private void hide(String value) throws AdminException {
+    SecretCopies copies = reachAll();
+    setHere(value);
+    copies.send(new SecretCopies.Secret(resource, parameter, value));
+    change(withValue(cib(), Secrets.ELSEWHERE));
+  }
+
+  /** Monitors and the stop use the old parameters until the cluster has acted on the change. */
+  private void removeFiles(SecretCopies copies) throws AdminException {
+    if (session.cib().isLive()) {
+      try {
+        Element _ = session.idle(_ -> true, LONGEST_WAIT);
+      } catch (AdminException e) {
+        throw new AdminException(
+            e.kind(),
+            "the CIB is changed, but the files of the secret stay: " + e.getMessage(),
+            "When the cluster is idle, remove them: 'systole secret delete --local', then 'systole secret sync'.");
+      }
+    }
+    deleteHere();
+    copies.remove(resource, parameter);
+  }
+
+  private SecretCopies reachAll() throws AdminException {
+    SecretCopies copies = copies(session);
+    copies.checkReach();
+    return copies;
+  }
+
+  private String needed(Element cib) throws AdminException {
+    return inCib(cib)
+        .orElseThrow(() ->
+            new AdminException(
+                Kind.NO_SUCH, resource + " has no parameter " + parameter + " in the CIB", ""));
+  }
+
+  private Element owner(Element cib) throws AdminException {
+    return CibFragments.resource(cib, resource)
+        .orElseThrow(
+            () -> AdminException.noSuch("resource", resource, CibFragments.resourceIds(cib)));
+  }
+
+  private Element cib() throws AdminException {
+    return session.cib().query("");
+  }
+
+  private void change(List<Element> edits) throws AdminException {
+    if (!edits.isEmpty()) {
+      session.cib().edit(edits.toArray(Element[]::new));
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.flag;
+import static io.systole.console.pages.Html.tag;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.catalog.ActionField;
+import io.systole.console.actions.ActionType;
+import io.systole.console.http.Fields;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The form of an action whose arguments a person types or chooses. A link may give first values.
+ */
+record PlainForm(Visit visit, ActionType type) {
+
+  private static final ImmutableSet<String> ACTIONS =
+      ImmutableSet.of(
+          "switchover",
+          "update-constraint",
+          "set-tag",
+          "set-acl-role",
+          "set-acl-user",
+          "set-acl-group",
+          "set-secret",
+          "stash-secret");
+
+  static boolean isOf(ActionType type) {
+    return ACTIONS.contains(type.name());
+  }
+
+  /**
+   * @param options makes the control of a field that is no argument
+   */
+  Html controls(Function<ActionField, Html> options) {
+    return all(
+        type.fields().stream()
+            .filter(field -> field.syntax() != ActionField.Syntax.INPUT)
+            .map(field -> field.isArgument() ? argument(field) : options.apply(field)));
+  }
+
+  /** A secret is typed after the preview. So no page and no collected edit holds it. */
+  Html secret() {
+    return all(
+        inputs()
+            .map(field ->
+                Inputs.field(
+                    field.name(),
+                    field.placeholder(),
+                    "It goes to the files of the nodes, and is never shown.",
+                    tag(
+                        "input",
+                        Inputs.named(field.name()),
+                        attr("type", "password"),
+                        attr("autocomplete", "new-password")))));
+  }
+
+  /** The secret that was sent with the button that applies the action. */
+  Fields typedSecret() {
+    return inputs()
+        .map(field -> Fields.of(field.name(), visit.value(field.name())))
+        .reduce(Fields.of(), Fields::plus);
+  }
+
+  private Stream<ActionField> inputs() {
+    return type.fields().stream().filter(field -> field.syntax() == ActionField.Syntax.INPUT);
+  }
+
+  private Html argument(ActionField field) {
+    String name = field.name();
+    String label = Ascii.toUpperCase(name.substring(0, 1)) + name.substring(1);
+    if (field.isPairs()) {
+      return area(
+          ActionForm.FURTHER + name,
+          label,
+          "One NAME=VALUE per line, such as score=50. NAME= removes a setting.");
+    }
+    if (field.shape() == ActionField.Shape.LIST) {
+      return area(name, label, field.help() + " One per line.");
+    }
+    Html control =
+        switch (name) {
+          case "node" ->
+              Inputs.select(
+                  name,
+                  Stream.concat(Stream.of(""), visit.now().status().nodes().keySet().stream())
+                      .toList(),
+                  visit.value(name),
+                  "the best replica");
+          case "resource" ->
+              Inputs.select(
+                  name,
+                  CibFragments.resourceIds(visit.now().configuration()),
+                  visit.value(name),
+                  "");
+          default ->
+              tag(
+                  "input",
+                  Inputs.named(name),
+                  attr("value", visit.value(name)),
+                  flag("required", true));
+        };
+    return Inputs.field(name, label, field.help(), control);
+  }
+
+  private Html area(String name, String label, String help) {
+    return Inputs.field(
+        name,
+        label,
+        help,
+        tag(
+            "textarea",
+            Inputs.named(name),
+            attr("rows", 4),
+            String.join("\n", visit.values(name))));
+  }
+}

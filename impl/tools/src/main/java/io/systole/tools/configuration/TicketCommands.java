@@ -1,0 +1,91 @@
+package io.systole.tools.configuration;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.actions.TicketChange;
+import io.systole.admin.catalog.ActionDescription;
+import io.systole.admin.catalog.SiteActions;
+import io.systole.admin.change.Action;
+import io.systole.admin.listing.TicketList;
+import io.systole.tools.ActionSyntax;
+import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.ConfirmedCommand;
+import io.systole.tools.Context;
+import io.systole.tools.ListCommand;
+import io.systole.tools.UsageBuilder;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+
+/** {@code systole ticket ...}. */
+public final class TicketCommands {
+
+  private TicketCommands() {}
+
+  public static ImmutableList<Command> all() {
+    return ImmutableList.of(
+        new Change(
+            SiteActions.GRANT,
+            "is granted",
+            "The resources that need it start. This cluster cannot see whether another site has the ticket, so the command asks.",
+            Optional.of("Are you sure that no other site has it?")),
+        new Change(
+            SiteActions.REVOKE,
+            "is revoked",
+            "The loss-policy of its constraints applies at once: resources stop, or their nodes are fenced. The command shows the plan and asks.",
+            Optional.of("Revoke it?")),
+        new Change(
+            SiteActions.STANDBY,
+            "is in standby",
+            "They stop or are demoted, without a fencing. The site keeps the ticket.",
+            Optional.empty()),
+        new Change(
+            SiteActions.ACTIVATE,
+            "is active",
+            "Its resources start again if it is granted.",
+            Optional.empty()),
+        new ListCommand<>(
+            new UsageBuilder("ticket list", "", "List the tickets")
+                .example("", "prints each ticket with its state and its resources")
+                .build(),
+            TicketList.class,
+            session -> TicketList.of(session.cib().query("")),
+            list ->
+                list.tickets().stream()
+                    .map(
+                        one -> List.of(one.id(), one.state(), String.join(" ", one.resources())))));
+  }
+
+  private record Change(
+      ActionDescription<TicketChange> described,
+      String result,
+      String description,
+      Optional<String> asks)
+      implements ConfirmedCommand<String> {
+
+    @Override
+    public Usage usage() {
+      UsageBuilder usage =
+          ActionSyntax.usage(described)
+              .description(description)
+              .example("site-a", "site-a " + result + " afterwards");
+      return (asks.isPresent() ? usage.yes() : usage).build();
+    }
+
+    @Override
+    public Optional<String> question(CommandLine line) {
+      return asks;
+    }
+
+    @Override
+    public Action<String> action(Context context, CommandLine line) throws AdminException {
+      return ActionSyntax.action(described, context, line);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, String id) {
+      context.terminal().line(id + " " + result);
+    }
+  }
+}

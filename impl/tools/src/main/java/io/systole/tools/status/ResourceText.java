@@ -1,0 +1,118 @@
+package io.systole.tools.status;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.edits.Pairs;
+import io.systole.admin.listing.ConstraintList;
+import io.systole.admin.settings.Setting;
+import io.systole.admin.status.ResourceDefinition;
+import io.systole.cib.SecretRule;
+import io.systole.cib.resources.SetKind;
+import io.systole.tools.Terminal;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The configuration of a resource for people. It has no password. */
+final class ResourceText {
+
+  private static final String INDENT = "  ";
+
+  private final Terminal out;
+
+  ResourceText(Terminal out) {
+    this.out = out;
+  }
+
+  void print(ResourceDefinition resource) throws AdminException {
+    Element definition = resource.definition();
+    out.line(out.bold(definition.id()) + " (" + kind(definition) + ")");
+    definition.attribute("description").ifPresent(text -> out.line(INDENT + text));
+    settings("Parameters", resource, SetKind.PARAMETERS);
+    settings("Meta-attributes", resource, SetKind.OPTIONS);
+    settings("Utilization", resource, SetKind.UTILIZATION);
+    section("Operations", operations(definition).toList());
+    section("Members", members(definition).toList());
+    section(
+        "Constraints",
+        ConstraintList.of(
+                Element.of("cib")
+                    .plus(
+                        Element.of("configuration")
+                            .plus(Element.of("constraints").withChildren(resource.constraints()))),
+                Optional.empty())
+            .constraints()
+            .stream()
+            .map(one -> one.id() + ": " + one.text())
+            .toList());
+    section("Under way", resource.progress().sentences());
+  }
+
+  private void settings(String title, ResourceDefinition resource, SetKind kind) {
+    section(
+        title,
+        resource.settings().stream()
+            .filter(one -> one.kind() == kind)
+            .map(one ->
+                one.name() + "=" + one.value() + (isPlain(one) ? "" : " (" + one.origin() + ")"))
+            .toList());
+  }
+
+  private static boolean isPlain(Setting setting) {
+    return setting.source() == Setting.Source.OWN
+        && setting.rule().isEmpty()
+        && setting.nodes().isEmpty()
+        && !setting.isStoredSecret();
+  }
+
+  private void section(String title, List<String> lines) {
+    if (!lines.isEmpty()) {
+      out.line(INDENT + title + ":");
+      lines.forEach(line -> out.line(INDENT + INDENT + line));
+    }
+  }
+
+  private static Stream<String> members(Element container) {
+    return container.children().stream()
+        .filter(CibFragments::isResource)
+        .flatMap(member ->
+            Stream.concat(
+                Stream.of(
+                    member.id()
+                        + " ("
+                        + kind(member)
+                        + ")"
+                        + pairs(Pairs.of(member, SetKind.PARAMETERS))),
+                Stream.concat(operations(member), members(member)).map(INDENT::concat)));
+  }
+
+  private static Stream<String> operations(Element resource) {
+    return resource.children("operations").stream()
+        .flatMap(all ->
+            all.has("id-ref")
+                ? Stream.of("those of " + all.attribute("id-ref", ""))
+                : all.children("op").stream()
+                    .map(op ->
+                        op.attribute("name", "")
+                            + pairs(op.without("id").without("name").attributes())));
+  }
+
+  private static String pairs(Map<String, String> values) {
+    return values.entrySet().stream()
+        .map(one ->
+            " " + one.getKey() + "=" + SecretRule.STANDARD.value(one.getKey(), one.getValue()))
+        .collect(Collectors.joining());
+  }
+
+  private static String kind(Element resource) {
+    return resource
+        .attribute("template")
+        .map("from the template "::concat)
+        .orElseGet(() ->
+            resource.is("primitive") ? AgentCatalog.nameOf(resource).toString() : resource.name());
+  }
+}
