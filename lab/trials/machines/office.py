@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from types import ModuleType
 
-from harness.commands import TOP, say
+from harness.commands import TOP, call, say
 from harness.debian import Machines, Node
 from harness.machines import table
 from harness.software import debian_archive
@@ -46,6 +46,17 @@ class Office(Shop):
         """Replaces machines by freshly installed ones, with files in root's home."""
         self.backend.wipe(nodes, self.debian, files)
         self.name_machines(nodes)
+
+    def connect_second_network(self) -> None:
+        """Gives each node the cable eth1 to a second switch. It lasts until the node is off."""
+        link = ["ip", "-n", self.backend.network, "link"]
+        call(*link, "add", "br1", "up", "type", "bridge")
+        for node in self.nodes:
+            first = Path(f"{node.tree}.pid").read_text(encoding="utf-8").strip()
+            call(*link, "add", f"{node.name}-b", "up", "master", "br1", "type", "veth",
+                 "peer", "name", "eth1", "netns", first)
+            address = node.address.replace("192.0.2.", "198.51.100.")
+            node.run(f"ip address add {address}/24 dev eth1; ip link set eth1 up")
 
     def follow(self, page: str, *sections: str) -> None:
         """Runs the commands of sections of a page in docs/operate."""

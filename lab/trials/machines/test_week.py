@@ -262,7 +262,7 @@ def single(office: Office) -> None:
 
 def test_uninstall(office: Office) -> None:
     """It follows the step shrink."""
-    office.follow("nodes", "Stop the cluster", "Remove the package")
+    office.follow("nodes", "Uninstall")
     office.each("! pgrep 'java|corosync$|nginx' && ! grep -rs first-secret /etc /var/lib/systole"
                 " && ! ls -d /usr/lib/systole && ! ls /var/lib/pacemaker/cib/cib.xml")
     if office.backend.power_cuts() or office.holders():
