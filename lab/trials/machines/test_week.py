@@ -8,6 +8,7 @@ read anew from its file, or `NODE COMMAND`.
 import shutil
 import sys
 from argparse import ArgumentParser, Namespace
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -22,6 +23,7 @@ from machines.office import TABLE, Office, installed_tree
 from machines.shop import LEDGER, WEB_GROUP
 
 USAGE, UNSAFE = 64, 107
+RING = "corosync-quorumtool | grep 'Ring ID'"
 
 pytestmark = pytest.mark.steps
 
@@ -144,6 +146,63 @@ def test_failure(office: Office) -> None:
             raise Failure(f"job has not returned to {broken.name}")
         office.run("systole resource delete job --wait")
     office.each("systemctl start ssh")
+
+
+def test_token(office: Office) -> None:
+    """With the manual's token time, a pause that would have cost a fencing is not noticed."""
+    paused = office.other(office.holder("app"))
+    with office.work("the token time is raised"):
+        office.follow("corosync", "Change the token time")
+        rings = office.each(RING)
+        # The old token and consensus together are 11 s.
+        paused.run("systemctl kill -s STOP corosync; sleep 12;"
+                   "ps -C corosync -o state= | grep T; systemctl kill -s CONT corosync")
+    if office.each(RING) != rings:
+        raise Failure("the pause has made a new ring")
+    with office.work("the token time is lowered"):
+        office.each("sed -i 's/token: .*/token: 5000/' /etc/corosync/corosync.conf")
+        office.run("corosync-cfgtool -R")
+        office.until("corosync-cmapctl -g runtime.config.totem.token | grep '= 5000'")
+
+
+def test_links(office: Office) -> None:
+    """With the manual's second link, a node that loses its first cable goes on working."""
+    cut = next(node for node in office.nodes[1:] if node is not office.holder("app"))
+    office.connect_second_network()
+    with office.work("a link is added, and a cable is pulled"):
+        office.follow("corosync", "Add a second link")
+        office.each("ss -Huln | grep 198.51.100.*:5406")
+        office.run("! systole cluster check | grep -E 'single-link|links-shared|conf-'")
+        office.switch("cut", cut.name)
+        office.until("systole metrics | grep '^ha_cluster_corosync_ring_errors [1-9]'")
+        cut.run("systole options set batch-limit=9; systole options unset batch-limit")
+        office.switch("heal", cut.name)
+        for node in office.names:
+            office.until("corosync-cfgtool -n | grep -c 'enabled connected' | grep -x 4", node)
+    with office.work("a link is removed"):
+        office.follow("corosync", "Remove a link")
+        office.until("! corosync-cfgtool -n | grep 'LINK: 1'")
+
+
+def test_power(office: Office) -> None:
+    """All nodes are switched off and on. Each resource stops once and starts once."""
+    before, export = len(office.ledger()), office.run("systole export")
+    office.follow("maintenance", "Switch all nodes off")
+    office.wait(lambda: not office.up(), "all nodes to be off")
+    office.switch("on", *office.names)
+    for node in office.nodes:
+        node.await_boot()
+    office.each("! pgrep 'java|corosync$'")
+    office.follow("maintenance", "Start all nodes again")
+    office.settle()
+    office.each("systemctl is-enabled corosync; systemctl is-enabled systole")
+    changes = sorted((entry.change, entry.resource) for entry in office.ledger()[before:])
+    expected = sorted([("demote", "db"), ("promote", "db"),
+                       *product(("stop", "start"), (*WEB_GROUP, "db", "db", "db"))])
+    if changes != expected or office.backend.power_cuts():
+        raise Failure(f"a node was fenced, or the resources did this: {changes}")
+    if office.run("systole export") != export:
+        raise Failure("the configuration has changed")
 
 
 def test_grow(office: Office) -> None:

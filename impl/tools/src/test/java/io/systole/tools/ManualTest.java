@@ -18,9 +18,9 @@ final class ManualTest {
   private static final List<Part> PARTS =
       List.of(
           new Part("resources", "Create", "Units and init scripts"),
-          new Part("constraints", "Scores", "Tickets and several sites"),
-          new Part("fencing", "Fencing levels", "DRBD and DLM"),
-          new Part("monitoring", "Alerts", "Options"),
+          new Part("constraints", "Scores", "Rules with dates"),
+          new Part("fencing", "Fencing levels", "After a failure"),
+          new Part("monitoring", "Alerts", "Settings of an alert"),
           new Part("configuration", "The configuration as a file", "Values of agents"));
 
   /** An acceptance case runs these on a real cluster. */
