@@ -19,13 +19,16 @@ final class ManualTest {
       List.of(
           new Part("resources", "Create", "Units and init scripts"),
           new Part("constraints", "Scores", "Rules with dates"),
+          new Part("constraints", "Tickets and several sites", "Move a ticket with booth"),
           new Part("fencing", "Fencing levels", "After a failure"),
           new Part("monitoring", "Alerts", "Settings of an alert"),
-          new Part("configuration", "The configuration as a file", "Values of agents"));
+          new Part("configuration", "Options and defaults", "See a change first"),
+          new Part("configuration", "The configuration as a file", "Values of agents"),
+          new Part("access", "Access control lists", "Plans and states"));
 
   /** An acceptance case runs these on a real cluster. */
   private static final Pattern NEEDS_DAEMONS =
-      Pattern.compile("resource restart|alert test|--revert-unless-healthy");
+      Pattern.compile("resource (restart|switchover)|alert test|--revert-unless-healthy");
 
   @Test
   void eachCommandSucceeds(@TempDir Path folder) throws Exception {
