@@ -154,7 +154,8 @@ class ConsoleGuardsTest {
       }
     }
     // The controller does not run, so root would get the journal from its files.
-    for (String question : List.of("history", "timeline", "incidents")) {
+    for (String question :
+        List.of("history", "timeline", "incidents", "past/status", "past/resources/web/why")) {
       assertEquals(403, alice.get("/api/v1/" + question).status());
     }
     assertEquals(403, alice.get("/metrics").status());

@@ -41,7 +41,12 @@ public record Plan(
 
   /** The same plan, whose assignment also keeps what it did to scores and why. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
-    return of(ClusterState.read(cib, nowEpochSeconds, origin), Assignment::explained);
+    return explained(ClusterState.read(cib, nowEpochSeconds, origin));
+  }
+
+  /** The same from a state that has been read already. */
+  public static Plan explained(ClusterState cluster) {
+    return of(cluster, Assignment::explained);
   }
 
   /** A resource whose migration would never begin is stopped and started instead. */

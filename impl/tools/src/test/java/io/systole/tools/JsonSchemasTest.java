@@ -82,6 +82,9 @@ final class JsonSchemasTest {
       if (command instanceof ReadingCommand<?> reading) {
         expected.put(fileName(command.usage().words()), schema(reading));
       }
+      if (command instanceof LooksBack looking) {
+        expected.put(fileName(command.usage().words() + " at"), schema(looking.past()));
+      }
     }
     for (Map.Entry<String, String> one : expected.entrySet()) {
       Path file = FOLDER.resolve(one.getKey());

@@ -4,6 +4,7 @@ import com.fasterxml.aalto.stax.InputFactoryImpl;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -91,6 +92,11 @@ public final class Xml {
     StringBuilder out = new StringBuilder();
     XmlWriter.compact(root, out);
     return out.toString();
+  }
+
+  /** Writes the same in pieces, so that the text of a large tree is never in memory at once. */
+  public static void write(Element root, Writer out) throws IOException {
+    XmlWriter.inPieces(root, out);
   }
 
   /** The tree with a declaration, an element a line, indented by two spaces. */

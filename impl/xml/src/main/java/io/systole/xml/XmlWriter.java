@@ -1,11 +1,34 @@
 package io.systole.xml;
 
+import java.io.IOException;
+import java.io.Writer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes elements. */
 final class XmlWriter {
 
+  /** A tree with at most so many elements is one piece. */
+  private static final int PIECE_ELEMENTS = 200;
+
   private XmlWriter() {}
+
+  /** Writes the text of {@link #compact}. */
+  static void inPieces(Element element, Writer out) throws IOException {
+    StringBuilder piece = new StringBuilder();
+    if (element.size() <= PIECE_ELEMENTS) {
+      compact(element, piece);
+    } else {
+      open(element, piece);
+      escape(element.text(), false, piece.append('>'));
+      out.append(piece);
+      for (Element child : element.children()) {
+        inPieces(child, out);
+      }
+      piece.setLength(0);
+      close(element, piece);
+    }
+    out.append(piece);
+  }
 
   static void compact(Element element, StringBuilder out) {
     if (element.is(Xml.COMMENT)) {

@@ -1,6 +1,7 @@
 package io.systole.admin.incidents;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.past.Source;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.timeline.EventTexts;
@@ -20,6 +21,7 @@ import java.util.OptionalLong;
  * @param id of the event with which it began
  * @param noticed the time of that event
  * @param tasks the work that still needs a person
+ * @param plans those of its plans that a reachable node keeps, the oldest first
  */
 public record Incident(
     int number,
@@ -29,7 +31,8 @@ public record Incident(
     ImmutableList<Phase> phases,
     ImmutableList<Outage> outages,
     ImmutableList<Task> tasks,
-    ImmutableList<Timeline.Event> events) {
+    ImmutableList<Timeline.Event> events,
+    ImmutableList<Source> plans) {
 
   /** The action of the phase before the cluster noticed the failure. */
   public static final String DETECTION = "detection";
@@ -76,6 +79,10 @@ public record Incident(
 
   /** A problem that the cluster cannot solve, and a command or step that helps. */
   public record Task(String problem, String remedy) {}
+
+  Incident withPlans(ImmutableList<Source> kept) {
+    return new Incident(number, id, noticed, summary, phases, outages, tasks, events, kept);
+  }
 
   /** The phases and outages as bars on a time axis. */
   public TimeChart chart() {

@@ -91,7 +91,8 @@ final class IncidentDraft {
         ImmutableList.sortedCopyOf(Comparator.comparing(Incident.Phase::begin), phases),
         outages,
         all.addAll(tasks).build(),
-        ImmutableList.sortedCopyOf(Comparator.comparing(Timeline.Event::time), events));
+        ImmutableList.sortedCopyOf(Comparator.comparing(Timeline.Event::time), events),
+        ImmutableList.of());
   }
 
   private String summary() {

@@ -4,17 +4,40 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
+import io.systole.admin.past.Archive;
+import io.systole.admin.past.Kept;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.Timeline;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
+import java.util.List;
 import java.util.Optional;
 
 /** The incidents of a span of time, the newest first. */
 public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timeline.Gap> gaps) {
 
   public static Incidents read(Session session, Selection selection) throws AdminException {
-    return of(Timeline.read(session, selection), present(session));
+    Incidents found = of(Timeline.read(session, selection), present(session));
+    // The journal of a DC has its decisions, so each of these nodes has just answered.
+    List<String> nodes = IncidentPlans.nodes(found.incidents);
+    if (nodes.isEmpty()) {
+      return found;
+    }
+    Archive archive =
+        Archive.of(
+            session,
+            new Selection(
+                selection.span(),
+                nodes,
+                selection.hidden(),
+                selection.maxBytes(),
+                selection.ssh()));
+    List<Kept> kept = archive.list(IncidentPlans.query(found.incidents));
+    return new Incidents(
+        found.incidents.stream()
+            .map(one -> one.withPlans(IncidentPlans.of(one, kept)))
+            .collect(ImmutableList.toImmutableList()),
+        ImmutableList.<Timeline.Gap>builder().addAll(found.gaps).addAll(archive.gaps()).build());
   }
 
   /**

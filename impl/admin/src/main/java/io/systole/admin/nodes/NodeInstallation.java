@@ -29,7 +29,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
       """
       kept=$state/before-$(date -u +%Y%m%dT%H%M%S.%NZ)
       for old in "$state/cib" "$state/cib-history" "$state/executor" "$state/coordination" \\
-          "$state/coordination.mark" "$state/journal" "$state/secrets" \\
+          "$state/coordination.mark" "$state/journal" "$state/plans" "$state/secrets" \\
           "$copies"/cib.xml* "$copies"/cib-*.raw; do
         [ -e "$old" ] || continue
         (umask 077; mkdir -p "$kept"); mv "$old" "$kept/"

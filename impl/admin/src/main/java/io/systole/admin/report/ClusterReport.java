@@ -1,15 +1,21 @@
 package io.systole.admin.report;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.past.Archive;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.Timeline;
 import io.systole.kernel.NodeName;
+import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,20 +24,39 @@ import java.util.stream.Stream;
  * The material of a report.
  *
  * @param nodes the parts of all nodes, by their names
+ * @param plans the inputs of the plans of that time and their index, by their file names
  */
-public record ClusterReport(Timeline timeline, ImmutableSortedMap<String, Element> nodes) {
+public record ClusterReport(
+    Timeline timeline,
+    ImmutableSortedMap<String, Element> nodes,
+    ImmutableMap<String, String> plans) {
 
   public static ClusterReport collect(Session session, Selection selection, ReportSources sources)
       throws AdminException {
-    ImmutableSortedMap<String, Element> parts = parts(session, selection, sources);
-    return new ClusterReport(Timeline.read(session, selection), parts);
+    Redaction redaction = selection.redaction();
+    ImmutableSortedMap<String, Element> parts = parts(session, selection, sources, redaction);
+    Timeline timeline = Timeline.read(session, selection);
+    Path secrets = Secrets.of(session.configuration()).folder();
+    if (Files.isReadable(secrets)) {
+      redaction.learnFiles(secrets);
+    }
+    Archive archive = new Archive(session, selection.names(session), Optional.of(sources::shell));
+    return new ClusterReport(
+        timeline,
+        parts,
+        PlanInputs.collect(archive, selection.span(), redaction, selection.maxBytes() / 2));
   }
 
   /** Collects each node's logs and files. Other nodes are asked by ssh. */
   public static ImmutableSortedMap<String, Element> parts(
       Session session, Selection selection, ReportSources sources) throws AdminException {
+    return parts(session, selection, sources, selection.redaction());
+  }
+
+  private static ImmutableSortedMap<String, Element> parts(
+      Session session, Selection selection, ReportSources sources, Redaction redaction)
+      throws AdminException {
     String self = session.configuration().node().value();
-    Redaction redaction = selection.redaction();
     Map<String, Element> nodes = new TreeMap<>();
     for (String name : selection.names(session)) {
       Shell shell = sources.shell(name, self);

@@ -63,11 +63,12 @@ public final class ReportFiles {
         files.put(plain(node.getKey()) + "/" + plain(part.attribute("name", "")), part.text());
       }
     }
+    report.plans().forEach((name, text) -> files.put("plans/" + name, text));
     return files;
   }
 
   /** No name from another node leads out of the archive's folder. */
-  private static String plain(String name) {
+  static String plain(String name) {
     return name.replaceAll("^\\.|^$|[^\\w.-]", "_");
   }
 }

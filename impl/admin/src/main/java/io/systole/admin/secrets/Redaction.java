@@ -1,5 +1,6 @@
 package io.systole.admin.secrets;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.SecretNames;
@@ -21,6 +22,10 @@ import java.util.stream.Stream;
 public final class Redaction {
   /** Shorter values would hide ordinary words and numbers. */
   private static final int SHORTEST = 4;
+
+  /** The attributes of a CIB in which people and agents may repeat a secret. */
+  private static final ImmutableList<String> FREE_TEXTS =
+      ImmutableList.of("value", "exit-reason", "description", "options", "run-command");
 
   private final Set<String> values =
       new TreeSet<>(
@@ -63,8 +68,28 @@ public final class Redaction {
 
   /** A CIB without its secrets, which are learned, and without the digests that include them. */
   public Element of(Element element) {
-    element.descendants().flatMap(part -> rule.secrets(part).stream()).forEach(this::learn);
+    learnAll(element);
     return hidden(element);
+  }
+
+  /** Learns the secrets of a CIB. */
+  public void learnAll(Element element) {
+    element.descendants().flatMap(part -> rule.secrets(part).stream()).forEach(this::learn);
+  }
+
+  /**
+   * A CIB that can still be planned, without the secrets in its parameters and free texts. The
+   * caller has to replace its digests. Ids and names stay, also if a password is the same word.
+   */
+  public Element values(Element cib) {
+    learnAll(cib);
+    return hiddenValues(cib, false);
+  }
+
+  /** A CIB that keeps its secrets, but does not repeat them in the reasons of failures. */
+  public Element exitReasons(Element cib) {
+    learnAll(cib);
+    return hiddenReasons(cib);
   }
 
   public String of(String text) {
@@ -73,6 +98,27 @@ public final class Redaction {
       open = open.replace(value, SecretNames.HIDDEN);
     }
     return rule.text(open);
+  }
+
+  private Element hiddenReasons(Element element) {
+    Element open =
+        element.withChildren(element.children().stream().map(this::hiddenReasons).toList());
+    return open.attribute("exit-reason")
+        .map(reason -> open.with("exit-reason", of(reason)))
+        .orElse(open);
+  }
+
+  private Element hiddenValues(Element element, boolean inSet) {
+    boolean set = element.is("instance_attributes");
+    Element open =
+        rule.attributes(element)
+            .withChildren(element.children().stream().map(one -> hiddenValues(one, set)).toList());
+    for (String name : FREE_TEXTS) {
+      if (open.has(name) && (inSet || open.is("recipient") || !name.equals("value"))) {
+        open = open.with(name, of(open.attribute(name, "")));
+      }
+    }
+    return open.text().isEmpty() ? open : open.toBuilder().text(of(open.text())).build();
   }
 
   private Element hidden(Element element) {

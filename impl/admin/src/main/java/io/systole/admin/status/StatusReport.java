@@ -73,6 +73,11 @@ public record StatusReport(
     return of(new StatusSummary(cib, Instant.now().getEpochSecond()), missingControllers);
   }
 
+  /** The status of a CIB that a node had at an earlier time. */
+  public static StatusReport at(Element cib, long nowEpochSeconds) {
+    return of(new StatusSummary(cib, nowEpochSeconds), List.of());
+  }
+
   private static StatusReport of(StatusSummary summary, List<String> missingControllers) {
     ClusterState cluster = summary.cluster();
     return new StatusReport(

@@ -10,9 +10,15 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The time that a report is about. */
 public record TimeSpan(Instant from, Instant to) {
+
+  /** The part of a second, as the timeline prints it. */
+  private static final Pattern FRACTION = Pattern.compile("(?<=:\\d\\d:\\d\\d)[.,](\\d+)");
+
   /** Reads both ends; see {@link #time}. */
   public static TimeSpan of(String from, String to, ZonedDateTime now) throws AdminException {
     TimeSpan span = new TimeSpan(time(from, now), time(to, now));
@@ -30,18 +36,21 @@ public record TimeSpan(Instant from, Instant to) {
     if (ago.isPresent()) {
       return now.toInstant().minus(ago.get());
     }
+    Matcher fraction = FRACTION.matcher(text);
+    long millis = fraction.find() ? Long.parseLong((fraction.group(1) + "00").substring(0, 3)) : 0;
     String whole =
-        Ascii.toUpperCase(text.strip())
+        Ascii.toUpperCase(fraction.replaceFirst("").strip())
             .replaceFirst("^(?=\\d:)", "0")
             .replaceFirst("^(?=\\d\\d:)", now.toLocalDate() + " ")
             .replaceFirst("([ T]\\d\\d:\\d\\d)(?![:\\d])", "$1:00");
     Instant read =
         Instant.ofEpochSecond(
-            Dates.parse(whole)
-                .orElseThrow(() ->
-                    AdminException.usage(
-                        "'" + text + "' is no time",
-                        "Write it as 30min, 14:05 or 2026-12-24 14:05:00.")));
+                Dates.parse(whole)
+                    .orElseThrow(() ->
+                        AdminException.usage(
+                            "'" + text + "' is no time",
+                            "Write it as 30min, 14:05 or 2026-12-24 14:05:00.")))
+            .plusMillis(millis);
     return whole.matches(".*:.*[Z+-].*")
         ? read
         : read.atZone(ZoneOffset.UTC).withZoneSameLocal(now.getZone()).toInstant();

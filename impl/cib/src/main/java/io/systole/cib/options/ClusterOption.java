@@ -271,18 +271,21 @@ public enum ClusterOption implements CibOption {
   PE_ERROR_SERIES_MAX(
       number("pe-error-series-max", -1)
           .atLeast(-1)
-          .notObeyed()
-          .means("How many scheduler inputs that led to errors are kept; -1 is all.")),
+          .means(
+              "How many inputs of plans that found a fault for a person each node keeps; -1 is any"
+                  + " number.")),
   PE_WARN_SERIES_MAX(
       number("pe-warn-series-max", 5000)
           .atLeast(-1)
-          .notObeyed()
-          .means("How many scheduler inputs that led to warnings are kept; -1 is all.")),
+          .means(
+              "How many inputs of plans for a lost node or a failed resource each node keeps; -1"
+                  + " is any number.")),
   PE_INPUT_SERIES_MAX(
       number("pe-input-series-max", 4000)
           .atLeast(-1)
-          .notObeyed()
-          .means("How many other scheduler inputs are kept; -1 is all.")),
+          .means(
+              "How many inputs of other plans each node keeps, and how many states; -1 is any"
+                  + " number.")),
   NODE_HEALTH_STRATEGY(
       choice(
               "node-health-strategy",

@@ -57,7 +57,7 @@ final class OpenApi {
   }
 
   static String schemaFile(Question question) {
-    return question.command().replace(' ', '-') + ".json";
+    return question.command().replaceAll(" -*", "-") + ".json";
   }
 
   private static Object schemas() {

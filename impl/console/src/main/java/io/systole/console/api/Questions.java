@@ -17,6 +17,9 @@ import io.systole.admin.listing.FenceLevelList;
 import io.systole.admin.listing.TagList;
 import io.systole.admin.listing.TicketList;
 import io.systole.admin.options.OptionList;
+import io.systole.admin.past.LookBack;
+import io.systole.admin.past.PastReasons;
+import io.systole.admin.past.PastStatus;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.rules.RuleCheck;
@@ -122,6 +125,15 @@ final class Questions {
               request -> Incidents.read(request.session(), journals(request, "168h")),
               "from",
               "to"),
+          Question.of("/past/status", "status --at", request -> PastStatus.of(past(request)), "at"),
+          Question.of(
+              "/past/resources/{id}/why",
+              "why --at",
+              request ->
+                  PastReasons.of(
+                      past(request), request.segment("id"), request.fields().optional("node")),
+              "at",
+              "node"),
           Question.of("/check", "cluster check", Questions::check),
           Question.of("/plan", "plan", Questions::plan),
           Question.of("/diagram", "diagram", Questions::diagram, "resource"),
@@ -205,6 +217,13 @@ final class Questions {
             fields.optional("to").orElse("0s"),
             ZonedDateTime.now(ZoneId.systemDefault()));
     return new Selection(span, List.of(), List.of(), MAX_JOURNAL_BYTES, false);
+  }
+
+  private static LookBack past(Request request) throws AdminException {
+    String time = request.fields().optional("at").orElse("0s");
+    return LookBack.at(
+        request.session(),
+        LookBack.when(time, ZonedDateTime.now(ZoneId.systemDefault()), List.of(), false));
   }
 
   private static CheckResults check(Request request) throws AdminException {

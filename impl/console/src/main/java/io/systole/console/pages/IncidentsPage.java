@@ -127,7 +127,8 @@ final class IncidentsPage {
                             attr(
                                 "href", Links.with("/incidents", "hours", one.getKey().toString())),
                             "Last ",
-                            one.getValue())))),
+                            one.getValue())),
+                Parts.button(PastPage.PATH, "Look back"))),
         found.gaps().stream()
             .limit(Parts.MAX_ITEMS)
             .map(gap ->
@@ -246,6 +247,7 @@ final class IncidentsPage {
                             tag("div", Parts.sentence(task.problem())),
                             tag("pre", task.remedy()))))),
         Parts.card("Recovery", Parts.picture("The phases of the recovery", one.chart().svg())),
+        PastPage.plans(one.plans()),
         Parts.cardWith(
             "Chain of causes",
             when(

@@ -48,6 +48,8 @@ public final class Pages {
             page(visit -> new NodePage(visit, visit.request().segment("name")).page())),
         Route.get("/incidents", inTurn(inquiries, page(visit -> new IncidentsPage(visit).page())))
             .as(Route.Kind.LONG),
+        Route.get(PastPage.PATH, inTurn(inquiries, page(visit -> new PastPage(visit).page())))
+            .as(Route.Kind.LONG),
         Route.get("/what-if", page(visit -> new WhatIfPage(visit).page())),
         Route.get("/resilience", page(ResiliencePage::page)),
         Route.get(ResiliencePage.STREAM, ResiliencePage::stream).as(Route.Kind.LONG),

@@ -9,6 +9,7 @@ import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.Subscribers;
+import io.systole.daemons.snapshots.StateKeeper;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
@@ -55,6 +56,7 @@ final class ControllerShell implements AutoCloseable {
   private final EventJournal journal;
   private final EventRecorder events;
   private final RevertWatch revert;
+  private final StateKeeper states;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
@@ -101,6 +103,7 @@ final class ControllerShell implements AutoCloseable {
     this.journal = context.platform().journal(ControllerRole.NAME);
     this.events = new EventRecorder(context, journal);
     this.revert = new RevertWatch(context, journal, this::isDc);
+    this.states = new StateKeeper(context, () -> machine.state().join().dc());
     this.services = new DaemonClients(context, this::handle, alerts, events);
     this.startState = new OwnStartState(context, services.cib());
     this.groups =
@@ -175,6 +178,7 @@ final class ControllerShell implements AutoCloseable {
     votes.close();
     nodeList.close();
     revert.close();
+    states.close();
     journal.close();
   }
 
@@ -195,6 +199,7 @@ final class ControllerShell implements AutoCloseable {
         nodeList.viewChanged(changed.view());
       } else if (next.event() instanceof ControllerEvent.CibChanged changed) {
         revert.cibChanged(changed.cib());
+        states.cibChanged(changed.cib());
       }
       alerts.stepped(before, next.event(), machine.state(), nodeList.last());
     }

@@ -4,6 +4,9 @@ import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.disk.Disk;
 import io.systole.node.journal.JournalFiles;
+import io.systole.node.snapshots.SnapshotAnswers;
+import io.systole.node.snapshots.SnapshotFiles;
+import io.systole.node.snapshots.SnapshotQuery;
 import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -23,8 +26,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Answers the questions of {@link Inquiries} beside the event loop. A question chooses no program,
- * argument or file.
+ * Answers the questions of {@link Inquiries} beside the event loop. A question chooses no program
+ * or argument, and no file other than a snapshot.
  */
 public final class LocalAnswers implements Inquiries.Answerer {
 
@@ -51,22 +54,32 @@ public final class LocalAnswers implements Inquiries.Answerer {
   public void answer(Element question, Consumer<Element> receiver) {
     switch (question.name()) {
       case "journal" -> readJournal(question, receiver);
+      case SnapshotQuery.TAG, SnapshotAnswers.PIECE -> readSnapshots(question, receiver);
       case "check" -> check(receiver);
       default -> receiver.accept(Inquiries.failure("it does not know <" + question.name() + ">"));
     }
   }
 
   private void readJournal(Element question, Consumer<Element> receiver) {
-    if (readings >= MAX_READINGS) {
-      receiver.accept(Inquiries.failure("it reads its journal for " + readings + " others"));
-      return;
-    }
-    readings++;
     JournalFiles files = new JournalFiles(context.configuration().state());
     Instant from = time(question, "from-millis");
     Instant to = time(question, "to-millis");
+    readFiles(() -> files.read(from, to, MAX_ANSWER_BYTES), receiver);
+  }
+
+  private void readSnapshots(Element question, Consumer<Element> receiver) {
+    SnapshotFiles files = new SnapshotFiles(disk, context.configuration().state());
+    readFiles(() -> new SnapshotAnswers(files).answer(question), receiver);
+  }
+
+  private void readFiles(Disk.Work<Element> reading, Consumer<Element> receiver) {
+    if (readings >= MAX_READINGS) {
+      receiver.accept(Inquiries.failure("it reads its files for " + readings + " others"));
+      return;
+    }
+    readings++;
     aside(
-        () -> disk.inTime(() -> files.read(from, to, MAX_ANSWER_BYTES)),
+        () -> disk.inTime(reading),
         answer -> {
           readings--;
           receiver.accept(answer);

@@ -25,6 +25,10 @@ final class KeptCib {
     this.cib = cib;
   }
 
+  Cib cib() {
+    return cib;
+  }
+
   boolean isOf(long other) {
     return client == other;
   }

@@ -14,6 +14,8 @@ import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.daemons.snapshots.PlanKeeper;
+import io.systole.ipc.Access;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
@@ -63,6 +65,7 @@ public final class SchedulerRole implements Role {
   private Optional<RoleContext> context = Optional.empty();
   private Optional<CommandHost> commands = Optional.empty();
   private EventJournal journal = EventJournal.NONE;
+  private Optional<PlanKeeper> plans = Optional.empty();
 
   /** The clients that have asked for their CIB to be kept. */
   private final Set<Long> keepers = new HashSet<>();
@@ -86,6 +89,7 @@ public final class SchedulerRole implements Role {
     context = Optional.of(newContext);
     worker = Optional.of(newContext.platform().worker(NAME + "-worker"));
     journal = newContext.platform().journal(NAME);
+    plans = Optional.of(new PlanKeeper(newContext));
     commands = Optional.of(new CommandHost(newContext));
   }
 
@@ -124,6 +128,7 @@ public final class SchedulerRole implements Role {
   public void stop() {
     stopped = true;
     worker.ifPresent(Platform.Worker::close);
+    plans.ifPresent(PlanKeeper::close);
     journal.close();
   }
 
@@ -146,15 +151,14 @@ public final class SchedulerRole implements Role {
     if (stopped) {
       return;
     }
-    Plan plan;
+    LivePlan live;
     Element graph;
     try {
       if (given.is(PatchCodec.DIFF) && !patch(request, given)) {
         request.fail(OTHER_CIB);
         return;
       }
-      LivePlan live = plan(request, given, now);
-      plan = live.plan();
+      live = plan(request, given, now);
       graph = live.graph().toXml();
     } catch (CibException e) {
       request.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
@@ -172,9 +176,20 @@ public final class SchedulerRole implements Role {
     }
     request.reply(graph);
     if (request.peer().role().equals("controller")) {
-      reportDecisions(plan);
+      keepInput(request, live, graph);
+      reportDecisions(live.plan());
     }
-    reportOptions(plan.cluster().cib());
+    reportOptions(live.plan().cluster().cib());
+  }
+
+  /** Any user may ask for a plan and call itself a controller, but only a daemon is the DC. */
+  private void keepInput(IpcRequest request, LivePlan live, Element graph) {
+    if (Values.isTrue(request.body().attribute("ledger", ""))
+        && Access.ownerAndRoot().allows(request.peer().credentials())
+        && (request.body().child("cib").isEmpty()
+            || Values.isTrue(request.body().attribute("keep", "")))) {
+      plans.orElseThrow().planned(kept.orElseThrow().cib(), live, graph);
+    }
   }
 
   private boolean patch(IpcRequest request, Element diff) throws CibException {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -41,6 +42,7 @@ public final class ManualNode implements RoleContext, Platform {
   private final Logger log = Logger.getAnonymousLogger();
   private final List<String> logged = new CopyOnWriteArrayList<>();
   private final Map<String, PlayedRole> roles = new ConcurrentHashMap<>();
+  private Function<String, Worker> workers = name -> new LinuxPlatform(this).worker(name);
 
   /** Makes the node {@code n1}, whose {@code systole.xml} has this content. */
   public ManualNode(Path folder, String content) throws IOException, ConfigurationException {
@@ -67,6 +69,11 @@ public final class ManualNode implements RoleContext, Platform {
     return IntStream.rangeClosed(first, last)
         .mapToObj(i -> "node {\nnodeid: %d\nname: n%d\n}\n".formatted(i, i))
         .collect(Collectors.joining("", "nodelist {\n", "}\n"));
+  }
+
+  /** Replaces the threads of later workers, by their names. */
+  public void useWorkers(Function<String, Worker> byName) {
+    workers = byName;
   }
 
   public ManualLoop driver() {
@@ -194,7 +201,7 @@ public final class ManualNode implements RoleContext, Platform {
 
   @Override
   public Worker worker(String name) {
-    return new LinuxPlatform(this).worker(name);
+    return workers.apply(name);
   }
 
   @Override

@@ -13,6 +13,11 @@ public interface Disk {
 
   boolean exists(Path path);
 
+  /** The free room on the disk of a folder that exists. */
+  default long freeBytes(Path folder) throws IOException {
+    return Long.MAX_VALUE;
+  }
+
   /** Whether two paths lead to one folder. False if that can't be found out. */
   default boolean isSame(Path one, Path other) {
     return one.equals(other);

@@ -85,6 +85,11 @@ public final class LocalDisk implements Disk {
   }
 
   @Override
+  public long freeBytes(Path folder) {
+    return folder.toFile().getUsableSpace();
+  }
+
+  @Override
   public boolean isSame(Path one, Path other) {
     try {
       return one.equals(other) || inTime(() -> Files.isSameFile(one, other));

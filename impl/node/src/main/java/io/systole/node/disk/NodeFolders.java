@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.journal.JournalFiles;
+import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,8 @@ public final class NodeFolders {
 
   /** The entries that the daemons keep in the state folder. */
   private static final ImmutableSet<String> OURS =
-      ImmutableSet.of("cib", "cib-history", "executor", JournalFiles.FOLDER, "secrets");
+      ImmutableSet.of(
+          "cib", "cib-history", "executor", JournalFiles.FOLDER, SnapshotFiles.FOLDER, "secrets");
 
   /** Not for us, but in the root of each file system. */
   private static final String LOST_AND_FOUND = "lost+found";

@@ -50,7 +50,8 @@ public final class PlanDifference {
         .toList();
   }
 
-  private static String line(Change change) {
+  /** One of {@link #lines}. */
+  public static String line(Change change) {
     return change.text(new Change.Widths(0, 0)).replaceAll(" +", " ");
   }
 

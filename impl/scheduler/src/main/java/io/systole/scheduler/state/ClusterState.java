@@ -222,6 +222,10 @@ public final class ClusterState {
     return failedOperations;
   }
 
+  public FailureAges failureAges() {
+    return failCounts.ages;
+  }
+
   public FailureHistory failCounts() {
     return failCounts;
   }

@@ -155,7 +155,7 @@ public final class Digests {
   /**
    * The parameters a change of which no reload can take over: all, unless the history lists them.
    */
-  private static Map<String, String> strict(Map<String, String> all, HistoryEntry entry) {
+  public static Map<String, String> strict(Map<String, String> all, HistoryEntry entry) {
     Optional<String> listed = entry.xml().attribute("op-force-restart");
     if (listed.isEmpty()) {
       return all;

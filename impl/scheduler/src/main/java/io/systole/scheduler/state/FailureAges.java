@@ -23,6 +23,9 @@ public final class FailureAges {
   /** Takes each age from the recorded date, as for a saved CIB. */
   public static final FailureAges BY_DATE = new FailureAges(ImmutableMap.of(), Duration.ZERO);
 
+  /** The age of the failures that have one date on a node. */
+  public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
+
   /** A failure's entries and its attribute {@code last-failure} have the same date. */
   private record Date(String nodeId, long seconds) {}
 
@@ -37,6 +40,28 @@ public final class FailureAges {
     this.failedAt = ImmutableMap.copyOf(failedAt);
     this.elapsed = elapsed;
     failedAt.forEach((failure, at) -> latest.merge(failure.date(), at, Comparators::max));
+  }
+
+  /** The ages that {@link #all} has given, for planning the same CIB again. */
+  public static FailureAges of(List<Age> ages) {
+    Map<Failure, Duration> failedAt = new LinkedHashMap<>();
+    for (Age age : ages) {
+      failedAt.put(
+          new Failure(new Date(age.nodeId(), age.dateSeconds()), "", 0),
+          Duration.ofSeconds(-age.ageSeconds()));
+    }
+    return new FailureAges(failedAt, Duration.ZERO);
+  }
+
+  /** All that a plan reads of these ages. */
+  public List<Age> all() {
+    return latest.entrySet().stream()
+        .map(one ->
+            new Age(
+                one.getKey().nodeId(),
+                one.getKey().seconds(),
+                elapsed.minus(one.getValue()).toSeconds()))
+        .toList();
   }
 
   /**

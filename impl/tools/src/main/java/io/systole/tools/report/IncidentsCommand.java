@@ -6,9 +6,11 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.incidents.Incidents;
+import io.systole.admin.past.Source;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline;
+import io.systole.kernel.PlainText;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.PictureFile;
@@ -102,6 +104,11 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
         rows);
     section(
         terminal,
+        "Plans (explain one with: systole why NAME --at TIME)",
+        incident.plans().stream().map(IncidentsCommand::text).toList(),
+        rows);
+    section(
+        terminal,
         "Needs a person",
         incident.tasks().stream().map(task -> task.problem() + "; " + task.remedy()).toList(),
         rows);
@@ -116,6 +123,11 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
       terminal.line(
           "    and " + (lines.size() - most) + " more; give the incident's number for all");
     }
+  }
+
+  private static String text(Source plan) {
+    return EventTexts.TIME.format(plan.time())
+        + PlainText.line(" " + plan.name() + " of " + plan.dc() + ": " + plan.stepsText());
   }
 
   private static String text(Incident.Outage outage) {

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.past.Archive;
 import io.systole.admin.report.ClusterReport;
 import io.systole.admin.report.ReportFiles;
 import io.systole.admin.report.ReportSources;
@@ -14,7 +15,9 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -72,7 +75,10 @@ public final class ReportCommand implements Command, PacemakerCommand {
             LongOptions.value(
                 "dest", "NAME", "The archive, without .tar.bz2; the same as the argument."))
         .addOption(
-            LongOptions.flag("part", "Print each node's part as XML. Nodes ask each other so."));
+            LongOptions.flag("part", "Print each node's part as XML. Nodes ask each other so."))
+        .addOption(
+            LongOptions.value(
+                "plans-part", "XML", "Answer a question about this node's kept plans, likewise."));
   }
 
   @Override
@@ -81,7 +87,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
         "report",
         "[NAME]",
         summary(),
-        "Writes NAME.tar.bz2 with a timeline and each node's logs, CIB, fencing"
+        "Writes NAME.tar.bz2 with a timeline, the inputs of the plans, and each node's logs, CIB, fencing"
             + " history and configuration files. Keys are left out. Secrets are"
             + " hidden if cibsecret keeps them or their names show what they are."
             + " Other nodes are asked by ssh.",
@@ -98,6 +104,11 @@ public final class ReportCommand implements Command, PacemakerCommand {
           "--cts is for Pacemaker's own test suite", "Give the times with --from and --to.");
     }
     context.requireOwnCluster();
+    if (line.hasOption("plans-part")) {
+      Element question = question(line.getOptionValue("plans-part"));
+      context.terminal().document(Xml.writeIndented(Archive.answer(context, question)));
+      return ExitCode.OK;
+    }
     ReportSources sources =
         new ReportSources(
             LongOptions.values(line, "logfile"),
@@ -132,5 +143,14 @@ public final class ReportCommand implements Command, PacemakerCommand {
     }
     context.terminal().line("Collected results are available in " + file.toAbsolutePath());
     return ExitCode.OK;
+  }
+
+  private static Element question(String text) throws AdminException {
+    try {
+      return Xml.parse(text);
+    } catch (XmlException e) {
+      throw AdminException.usage(
+          "--plans-part has no XML: " + e.getMessage(), "To read plans, use: systole why --at");
+    }
   }
 }

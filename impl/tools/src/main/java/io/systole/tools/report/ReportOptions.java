@@ -78,11 +78,16 @@ final class ReportOptions {
     List<String> nodes =
         line.hasOption("single-node")
             ? List.of(context.configuration().node().value())
-            : Splitter.onPattern("[ ,]")
-                .omitEmptyStrings()
-                .splitToList(String.join(" ", LongOptions.values(line, "nodes")));
+            : nodes(line);
     return new Selection(
         span, nodes, LongOptions.values(line, "hide"), limit(line), !line.hasOption("no-ssh"));
+  }
+
+  /** The names in {@code --nodes}; none for all nodes. */
+  static List<String> nodes(CommandLine line) {
+    return Splitter.onPattern("[ ,]")
+        .omitEmptyStrings()
+        .splitToList(String.join(" ", LongOptions.values(line, "nodes")));
   }
 
   private static long limit(CommandLine line) throws AdminException {

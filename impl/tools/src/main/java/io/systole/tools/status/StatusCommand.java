@@ -11,9 +11,11 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.JsonOutput;
+import io.systole.tools.LooksBack;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
+import io.systole.tools.report.PastOptions;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -29,7 +31,7 @@ import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
 
 /** {@code systole status}: what runs where. */
-public final class StatusCommand implements ReadingCommand<StatusReport> {
+public final class StatusCommand implements ReadingCommand<StatusReport>, LooksBack {
   /** How often {@code --watch} renews the times of running operations. */
   private static final Duration REDRAW = Duration.ofSeconds(5);
 
@@ -43,6 +45,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
         ImmutableList.of(
             new Example("systole status", "shows the cluster once"),
             new Example("systole status --watch", "shows it anew at each change, until Ctrl-C"),
+            new Example("systole status --at 14:05", "shows it as it was then"),
             new Example("systole status --output-as=xml", "shows it for programs")),
         new Options()
             .addOption(OutputFormat.option())
@@ -50,7 +53,8 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
                 Option.builder("w")
                     .longOpt("watch")
                     .desc("Go on showing the status at each change, until Ctrl-C.")
-                    .get()));
+                    .get())
+            .addOptions(PastOptions.all()));
   }
 
   @Override
@@ -75,8 +79,16 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
   }
 
   @Override
+  public ReadingCommand<?> past() {
+    return new PastStatusCommand(usage());
+  }
+
+  @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
+    if (PastOptions.isAsked(line, "watch")) {
+      return past().run(context, line);
+    }
     if (!line.hasOption("watch")) {
       return ReadingCommand.super.run(context, line);
     }

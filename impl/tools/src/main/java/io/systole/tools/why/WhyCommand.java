@@ -8,7 +8,10 @@ import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.LooksBack;
 import io.systole.tools.ReadingCommand;
+import io.systole.tools.report.PastOptions;
 import io.systole.tools.simulate.CibSource;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,7 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole why RESOURCE [on NODE]}: why a resource is where it is, or is not. */
-public final class WhyCommand implements ReadingCommand<Reasons> {
+public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
 
   static final Option CIB =
       Option.builder()
@@ -41,8 +44,10 @@ public final class WhyCommand implements ReadingCommand<Reasons> {
             new Example("systole why web", "explains why web is where it is"),
             new Example("systole why web on node2", "explains why web is, or is not, on node2"),
             new Example("systole why node2", "explains why node2 is, or is not, to be fenced"),
+            new Example(
+                "systole why web --at 14:05", "explains where web was then, and its last move"),
             new Example("systole why web --cib saved.xml", "asks about a saved CIB")),
-        new Options().addOption(CIB));
+        new Options().addOption(CIB).addOptions(PastOptions.all()));
   }
 
   @Override
@@ -51,7 +56,19 @@ public final class WhyCommand implements ReadingCommand<Reasons> {
   }
 
   @Override
-  public Reasons ask(Context context, CommandLine line) throws AdminException {
+  public ReadingCommand<?> past() {
+    return new PastWhyCommand(usage());
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    return PastOptions.isAsked(line, CIB.getLongOpt())
+        ? past().run(context, line)
+        : ReadingCommand.super.run(context, line);
+  }
+
+  /** Checks the arguments, and returns the node after {@code on}. */
+  static Optional<String> onNode(CommandLine line) throws AdminException {
     List<String> words = line.getArgList();
     boolean onNode = words.size() == 3 && words.get(1).equals("on");
     if (words.size() != 1 && !onNode) {
@@ -59,15 +76,16 @@ public final class WhyCommand implements ReadingCommand<Reasons> {
           words.isEmpty() ? "RESOURCE is missing" : "'" + String.join(" ", words) + "' is unclear",
           "Write: systole why RESOURCE, or: systole why RESOURCE on NODE");
     }
+    return onNode ? Optional.of(words.get(2)) : Optional.empty();
+  }
 
+  @Override
+  public Reasons ask(Context context, CommandLine line) throws AdminException {
+    Optional<String> onNode = onNode(line);
     Origin origin = CibSource.origin(line);
     List<String> missing = origin == Origin.LIVE ? Progress.missingControllers(context) : List.of();
     CibQuestion.Why question =
-        new CibQuestion.Why(
-            words.getFirst(),
-            onNode ? Optional.of(words.get(2)) : Optional.empty(),
-            origin,
-            missing);
+        new CibQuestion.Why(line.getArgList().getFirst(), onNode, origin, missing);
     return origin == Origin.LIVE
         ? question.ask(context.cib())
         : question.answer(CibView.of(CibSource.named(context, line)));

@@ -37,6 +37,8 @@ final class ReportTest {
     "9:05, 2026-07-01T07:05:00Z",
     "2026-01-02 03:04, 2026-01-02T02:04:00Z",
     "2026-01-02t03:04:05z, 2026-01-02T03:04:05Z",
+    "2026-01-02T03:04:05.067Z, 2026-01-02T03:04:05.067Z",
+    "9:05:01.5, 2026-07-01T07:05:01.500Z",
     "2026-01-02, 2026-01-01T23:00:00Z"
   })
   void timesAreReadAsPeopleTypeThem(String text, Instant time) throws Exception {

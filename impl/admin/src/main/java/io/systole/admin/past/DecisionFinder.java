@@ -1,0 +1,179 @@
+package io.systole.admin.past;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableRangeSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.Progress;
+import io.systole.admin.why.Reasons;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotQuery;
+import io.systole.node.snapshots.SnapshotQuery.Order;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.why.Why;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the plan that has last decided on a resource or a node, and explains it. */
+final class DecisionFinder {
+
+  /** The most plans of each node among which the beginning of a change is sought. */
+  private static final int MAX_SEARCHED = 50;
+
+  private static final int MAX_LISTED = 5;
+  private static final int MAX_STEPS = 20;
+  private static final int MAX_DEPARTURES = 3;
+
+  /** A plan that follows later than this is a new decision, even with the same goal. */
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
+
+  private final LookBack past;
+  private final Optional<String> onNode;
+  private final Replay then;
+  private final String subject;
+  private final List<String> notes = new ArrayList<>();
+
+  DecisionFinder(LookBack past, String name, Optional<String> onNode) {
+    this.past = past;
+    this.onNode = onNode;
+    this.then = Replay.of(past.snapshot());
+    Node node = then.explained().cluster().node(name);
+    this.subject = node == null || Why.find(then.explained(), name) != null ? name : node.name();
+  }
+
+  PastReasons reasons() throws AdminException {
+    long millis = past.time().toEpochMilli();
+    List<Kept> plans = plans(SnapshotQuery.span(0, millis), Order.NEWEST_FIRST, MAX_SEARCHED);
+    Optional<Source> next =
+        plans(SnapshotQuery.span(millis + 1, Long.MAX_VALUE), Order.OLDEST_FIRST, 1).stream()
+            .findFirst()
+            .map(Kept::source);
+    Optional<PastReasons.Decision> decision = decision(plans);
+    Source basis = past.kept().source();
+    boolean told =
+        decision
+            .map(PastReasons.Decision::plan)
+            .filter(plan -> plan.node().equals(basis.node()) && plan.name().equals(basis.name()))
+            .isPresent();
+    Optional<Reasons> state = Optional.empty();
+    if (!knows(then.explained()) && (decision.isPresent() || next.isPresent())) {
+      notes.add("The configuration of that time has no '" + subject + "'.");
+    } else if (!told) {
+      state = Optional.of(explain(past.snapshot(), then.explained(), onNode));
+      noteIfUnfaithful(then, basis);
+    }
+    ImmutableList<Source> listed =
+        plans.stream().limit(MAX_LISTED).map(Kept::source).collect(toImmutableList());
+    return new PastReasons(past.moment(notes), state, decision, listed.reverse(), next);
+  }
+
+  /**
+   * The number of the newest plans that carry out one change. A move whose fencing or stop has
+   * ended is planned again as a mere start, and that plan no longer shows why it moves. A restart
+   * or a fencing has its reason in each plan.
+   *
+   * @param plans at least one, the newest first, with only the decisions on one subject
+   */
+  static int lengthOfChange(List<Kept> plans) {
+    int length = 1;
+    while (length < plans.size() && continues(plans.get(length - 1), plans.get(length))) {
+      length++;
+    }
+    return length;
+  }
+
+  private static boolean continues(Kept later, Kept earlier) {
+    Set<String> goals = goals(later);
+    return !goals.contains("")
+        && !goals.contains(Snapshot.Decision.FENCED)
+        && goals(earlier).containsAll(goals)
+        && Duration.between(earlier.time(), later.time()).compareTo(LONGEST_PAUSE) <= 0;
+  }
+
+  private static Set<String> goals(Kept plan) {
+    return plan.summary().decisions().stream()
+        .map(Snapshot.Decision::goal)
+        .collect(Collectors.toSet());
+  }
+
+  private List<Kept> plans(ImmutableRangeSet<Long> millis, Order order, int limit)
+      throws AdminException {
+    return past.archive()
+        .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
+  }
+
+  /** If the first plan of the change is damaged, the next one serves. */
+  private Optional<PastReasons.Decision> decision(List<Kept> plans) throws AdminException {
+    if (plans.isEmpty()) {
+      return Optional.empty();
+    }
+    for (Kept plan : plans.subList(0, lengthOfChange(plans)).reversed()) {
+      Optional<Snapshot> read = past.archive().read(plan);
+      if (read.isPresent()) {
+        Replay replay = Replay.of(read.get());
+        noteIfUnfaithful(replay, plan.source());
+        return knows(replay.explained())
+            ? Optional.of(decision(plan, read.get(), replay.explained()))
+            : Optional.empty();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private PastReasons.Decision decision(Kept kept, Snapshot snapshot, Plan plan)
+      throws AdminException {
+    Optional<String> on = onNode.filter(name -> plan.cluster().node(name) != null);
+    Reasons reasons = explain(snapshot, plan, on);
+    List<String> left =
+        reasons.steps().stream()
+            .filter(step -> reasons.resource().isPresent() && !step.from().equals(step.to()))
+            .filter(step -> step.to().isPresent() && step.kind() != Step.Kind.FENCE)
+            .flatMap(step -> step.from().stream())
+            .distinct()
+            .limit(MAX_DEPARTURES)
+            .toList();
+    ImmutableList.Builder<String> departure = ImmutableList.builder();
+    for (String node : left) {
+      explain(snapshot, plan, Optional.of(node)).answer().stream()
+          .filter(sentence -> !reasons.answer().contains(sentence))
+          .forEach(departure::add);
+    }
+    return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
+  }
+
+  /** The fencings of a plan are often the reason for its other steps. */
+  private Source withFencings(Kept kept, Snapshot snapshot) {
+    ImmutableList<Snapshot.Decision> shown =
+        snapshot.summary().decisions().stream()
+            .filter(one -> one.isFencing() || one.subjects().contains(subject))
+            .limit(MAX_STEPS)
+            .collect(toImmutableList());
+    return new Kept(kept.node(), kept.name(), snapshot.summary().shortened(shown)).source();
+  }
+
+  private boolean knows(Plan plan) {
+    return Why.find(plan, subject) != null || plan.cluster().node(subject) != null;
+  }
+
+  private Reasons explain(Snapshot snapshot, Plan plan, Optional<String> on) throws AdminException {
+    return Reasons.of(
+        plan, Progress.of(Replay.dated(snapshot), Origin.LIVE, List.of()), subject, on);
+  }
+
+  private void noteIfUnfaithful(Replay replay, Source plan) {
+    if (!replay.faithful()) {
+      notes.add(
+          "This version plans otherwise than the DC did in "
+              + plan.name()
+              + ". The steps are those of the DC, and the reasons those of this version.");
+    }
+  }
+}

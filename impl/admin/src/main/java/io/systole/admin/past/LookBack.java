@@ -1,0 +1,202 @@
+package io.systole.admin.past;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.Timeline;
+import io.systole.kernel.NodeName;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotQuery;
+import io.systole.node.snapshots.SnapshotQuery.Order;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the snapshot that shows the cluster at an earlier time. */
+public final class LookBack {
+
+  /** From each node, since the newest one may prove to be damaged. */
+  private static final int CANDIDATES = 3;
+
+  private static final int MAX_EVENTS = 10;
+  private static final long MAX_JOURNAL_BYTES = 1_000_000;
+
+  /** A time that another node has recorded may be ahead of this clock. */
+  private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(1);
+
+  private final Session session;
+  private final Selection selection;
+  private final Archive archive;
+  private final Kept kept;
+  private final Snapshot snapshot;
+  private final List<String> notes = new ArrayList<>();
+
+  private record Found(Kept kept, Snapshot snapshot) {}
+
+  private LookBack(Session session, Selection selection, Archive archive, Found found) {
+    this.session = session;
+    this.selection = selection;
+    this.archive = archive;
+    this.kept = found.kept();
+    this.snapshot = found.snapshot();
+  }
+
+  /**
+   * The question for a time in any spelling of {@link TimeSpan#time}.
+   *
+   * @param nodes those to ask; empty for all
+   * @param ssh whether ssh may reach a node that does not answer otherwise
+   */
+  public static Selection when(String time, ZonedDateTime now, List<String> nodes, boolean ssh)
+      throws AdminException {
+    Instant at = TimeSpan.time(time, now);
+    if (at.isAfter(now.toInstant().plus(CLOCK_DIFFERENCE))) {
+      throw AdminException.usage(
+          "'" + time + "' is " + EventTexts.TIME.format(at) + ", which is still to come",
+          "For an earlier day give the date too, as in 2026-12-24 14:05.");
+    }
+    return new Selection(new TimeSpan(Instant.EPOCH, at), nodes, List.of(), MAX_JOURNAL_BYTES, ssh);
+  }
+
+  /** Asks the nodes for the last snapshot until the end of the selection. */
+  public static LookBack at(Session session, Selection selection) throws AdminException {
+    Archive archive = Archive.of(session, selection);
+    Instant at = selection.span().to();
+    List<Kept> candidates =
+        archive.list(
+            new SnapshotQuery(
+                SnapshotQuery.span(0, at.toEpochMilli()),
+                true,
+                Optional.empty(),
+                Order.NEWEST_FIRST,
+                CANDIDATES));
+    List<Kept> cutOff = cutOff(candidates);
+    for (Kept one : candidates) {
+      if (cutOff.stream().noneMatch(apart -> apart.node().equals(one.node()))) {
+        Optional<Snapshot> read = archive.read(one);
+        if (read.isPresent()) {
+          LookBack found = new LookBack(session, selection, archive, new Found(one, read.get()));
+          cutOff.forEach(found::noteCutOff);
+          return found;
+        }
+      }
+    }
+    throw nothing(archive, at);
+  }
+
+  Instant time() {
+    return selection.span().to();
+  }
+
+  Archive archive() {
+    return archive;
+  }
+
+  Kept kept() {
+    return kept;
+  }
+
+  Snapshot snapshot() {
+    return snapshot;
+  }
+
+  /** The basis, with the gaps of all questions so far and with further notes. */
+  Moment moment(List<String> more) throws AdminException {
+    ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
+    String dc = kept.summary().dc();
+    if (archive.reached().stream().noneMatch(node -> NodeName.same(node, dc))) {
+      all.add("The plans of " + dc + ", which was the DC then, are not part of this answer.");
+    }
+    return new Moment(time(), kept.source(), since(), all.addAll(more).build(), archive.gaps());
+  }
+
+  /**
+   * The last snapshots of the nodes that were apart from the others. They may be newer than any of
+   * the partition that went on, but do not show what the cluster did.
+   *
+   * @param candidates the newest first
+   */
+  static List<Kept> cutOff(List<Kept> candidates) {
+    Map<String, Kept> newest = new LinkedHashMap<>();
+    candidates.forEach(one -> newest.putIfAbsent(one.node(), one));
+    return newest.values().stream()
+        .filter(one -> newest.values().stream().anyMatch(other -> excludes(other, one)))
+        .toList();
+  }
+
+  /** Whether a partition with quorum went on without the node of another snapshot. */
+  private static boolean excludes(Kept majority, Kept other) {
+    return majority.summary().quorate()
+        && !other.summary().quorate()
+        && majority.summary().members().stream().noneMatch(one -> NodeName.same(one, other.node()));
+  }
+
+  private void noteCutOff(Kept apart) {
+    notes.add(
+        apart.node()
+            + " was apart from the others, without quorum, at "
+            + EventTexts.TIME.format(apart.time())
+            + ". To see its side, add: --nodes "
+            + apart.node());
+  }
+
+  private ImmutableList<Timeline.Event> since() throws AdminException {
+    Instant from = kept.time().plusMillis(1);
+    if (from.isAfter(time()) || archive.reached().isEmpty()) {
+      return ImmutableList.of();
+    }
+    Selection between =
+        new Selection(
+            new TimeSpan(from, time()),
+            archive.reached(),
+            selection.hidden(),
+            selection.maxBytes(),
+            selection.ssh());
+    List<Timeline.Event> events =
+        Timeline.read(session, between).events().stream().filter(LookBack::changesState).toList();
+    return events.stream().skip(Math.max(0, events.size() - MAX_EVENTS)).collect(toImmutableList());
+  }
+
+  private static boolean changesState(Timeline.Event event) {
+    return !event.fromMinority()
+        && !(event.facts() instanceof ClusterEvent.Decided)
+        && !(event.facts() instanceof ClusterEvent.ProblemLogged);
+  }
+
+  private static AdminException nothing(Archive archive, Instant at) throws AdminException {
+    Optional<Kept> first =
+        archive
+            .list(
+                new SnapshotQuery(
+                    SnapshotQuery.span(at.toEpochMilli() + 1, Long.MAX_VALUE),
+                    true,
+                    Optional.empty(),
+                    Order.OLDEST_FIRST,
+                    1))
+            .stream()
+            .findFirst();
+    String gaps =
+        archive.gaps().stream()
+            .map(gap -> " (" + gap.node() + ": " + gap.reason() + ")")
+            .collect(Collectors.joining());
+    return new AdminException(
+        archive.reached().isEmpty() ? Kind.UNAVAILABLE : Kind.NO_SUCH,
+        "no plan or state is kept of " + EventTexts.TIME.format(at) + " or before" + gaps,
+        first
+            .map(one -> "The oldest one is of " + EventTexts.TIME.format(one.time()) + ".")
+            .orElse("Ask when the other nodes run, and see: systole options pe-input-series-max"));
+  }
+}

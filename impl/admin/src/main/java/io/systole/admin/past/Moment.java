@@ -1,0 +1,21 @@
+package io.systole.admin.past;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.timeline.Timeline;
+import java.time.Instant;
+
+/**
+ * The basis of an answer about an earlier time.
+ *
+ * @param at the time that was asked for
+ * @param source the last plan or state until then
+ * @param since the last events between the two times, which the source does not show
+ * @param notes sentences on what else limits the answer
+ * @param gaps the nodes that could not be asked, and the files that could not be read
+ */
+public record Moment(
+    Instant at,
+    Source source,
+    ImmutableList<Timeline.Event> since,
+    ImmutableList<String> notes,
+    ImmutableList<Timeline.Gap> gaps) {}

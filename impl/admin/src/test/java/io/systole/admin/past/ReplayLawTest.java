@@ -1,0 +1,180 @@
+package io.systole.admin.past;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.plan.Forecast;
+import io.systole.cib.Cib;
+import io.systole.cib.PatchCodec;
+import io.systole.cib.Patchset;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cluster.EngineException;
+import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.scheduler.SchedulerRole;
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.IpcClient;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.LocalDisk;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotCodec;
+import io.systole.node.snapshots.SnapshotFiles;
+import io.systole.node.snapshots.SnapshotName;
+import io.systole.scheduler.Origin;
+import io.systole.testing.Laws;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A kept input, planned again, gives the graph that the real scheduler has sent to the DC. */
+final class ReplayLawTest {
+
+  private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+  private NodeConfiguration node;
+  private RoleHost host;
+  private IpcClient controller;
+  private WatchService watch;
+  private SnapshotFiles files;
+  private Optional<Cib> sent = Optional.empty();
+  private int kept;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    node =
+        NodeConfiguration.read(
+            Files.writeString(
+                folder.resolve("systole.xml"),
+                "<systole cluster='c' node='node-a' state='state' run='run' log='log'>"
+                    + "<engine type='jgroups' expected-votes='1'>"
+                    + "<member node='node-a' id='1' address='127.0.0.1' port='7801'/>"
+                    + "</engine></systole>"));
+    host =
+        RoleHost.start(
+            new SchedulerRole(),
+            new RoleHost.Surroundings(
+                node,
+                (_, _, _) -> {
+                  throw new EngineException("the scheduler needs no engine");
+                },
+                "test",
+                fatal::add));
+    controller =
+        IpcClient.connect(ClientOptions.of(node.socket("scheduler"), "controller", "test"));
+    files = new SnapshotFiles(new LocalDisk(), node.state());
+    watch = folder.getFileSystem().newWatchService();
+    Files.createDirectories(node.state().resolve(SnapshotFiles.FOLDER))
+        .register(watch, StandardWatchEventKinds.ENTRY_MODIFY);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    controller.close();
+    host.close();
+    watch.close();
+    assertEquals(List.of(), fatal);
+  }
+
+  @Test
+  void aKeptInputGivesThePlanThatWasCarriedOut() throws Exception {
+    int needAges = 0;
+    int needTime = 0;
+    int needLedger = 0;
+    for (int seed = 0; seed < (Laws.inFull() ? 1000 : 60); seed++) {
+      Element cib = DrawnInput.of(seed);
+      Element graph = schedule(Cib.of(cib));
+      if (!acts(graph)) {
+        continue;
+      }
+      Snapshot snapshot = next();
+      Replay replay = Replay.of(snapshot);
+      assertEquals(graph, Replay.live(snapshot).graph().toXml(), "seed " + seed);
+      assertTrue(replay.faithful(), "seed " + seed);
+      assertTrue(Replay.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
+      Element byDate = graph(cib, DrawnInput.NOW);
+      needAges += byDate.children().equals(graph.children()) ? 0 : 1;
+      needTime += byDate.children().equals(graph(cib, 0).children()) ? 0 : 1;
+      needLedger += byDate.equals(graph(RunningOperations.removed(cib), DrawnInput.NOW)) ? 0 : 1;
+    }
+    assertTrue(
+        needAges > 5 && needTime > 5 && needLedger > 5,
+        needAges + " " + needTime + " " + needLedger);
+  }
+
+  @Test
+  void aPlanOfAnotherVersionIsRecognised() throws Exception {
+    Element _ = schedule(Cib.of(DrawnInput.of(0)));
+    assertFalse(Replay.of(new Snapshot(next().summary(), DrawnInput.of(1))).faithful());
+  }
+
+  @Test
+  void aPlanThatIsNotForTheDcIsNotKept() throws Exception {
+    Element question =
+        Element.of("schedule", "now", "1", "keep", "true", "ledger", "true").plus(DrawnInput.of(1));
+    try (IpcClient command =
+        IpcClient.connect(ClientOptions.of(node.socket("scheduler"), "systole", "test"))) {
+      assertTrue(acts(command.request(question)));
+    }
+    assertTrue(acts(controller.request(question.without("ledger"))));
+    assertTrue(acts(controller.request(question.without("keep"))));
+    Element _ = schedule(Cib.of(DrawnInput.of(0)));
+    assertEquals(DrawnInput.of(0), next().cib());
+  }
+
+  private static Element graph(Element cib, long now) {
+    return Forecast.live(cib, now, Origin.LIVE).graph().toXml();
+  }
+
+  private static boolean acts(Element graph) {
+    return graph.children("synapse").stream()
+        .flatMap(synapse -> synapse.children("action_set").stream())
+        .flatMap(set -> set.children().stream())
+        .anyMatch(
+            one -> !one.is("pseudo_event") && !one.attribute("operation", "").equals("await"));
+  }
+
+  /** Asks as the controller does: first with the whole CIB, then with its changes. */
+  private Element schedule(Cib cib) throws Exception {
+    Element.Builder request =
+        Element.builder("schedule").attribute("now", DrawnInput.NOW).attribute("ledger", "true");
+    if (sent.isEmpty()) {
+      request.attribute("keep", "true").child(cib.root());
+    } else {
+      request
+          .attribute("digest", cib.digest().toString())
+          .child(PatchCodec.write(Patchset.between(sent.get(), cib)));
+    }
+    sent = Optional.of(cib);
+    return controller.request(request.build());
+  }
+
+  /** Waits for the file after the last one that was read. */
+  private Snapshot next() throws Exception {
+    while (true) {
+      List<SnapshotName> names = files.list();
+      if (names.size() > kept) {
+        SnapshotName name = names.get(kept);
+        Path file = node.state().resolve(SnapshotFiles.FOLDER).resolve(name.file());
+        if (Files.size(file) == name.bytes()) {
+          kept++;
+          return SnapshotCodec.unpack(files.read(name));
+        }
+      }
+      WatchKey key = watch.poll(1, TimeUnit.MINUTES);
+      assertTrue(key != null, "the plan was not kept");
+      var _ = key.pollEvents();
+      key.reset();
+    }
+  }
+}

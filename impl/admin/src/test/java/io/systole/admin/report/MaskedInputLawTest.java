@@ -1,0 +1,92 @@
+package io.systole.admin.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.past.DrawnInput;
+import io.systole.admin.plan.Forecast;
+import io.systole.admin.plan.Step;
+import io.systole.admin.secrets.Redaction;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.testing.Laws;
+import io.systole.testing.SampleCluster;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The input of a plan in a report has no secret, and gives the steps of the real one. */
+final class MaskedInputLawTest {
+
+  static IntStream seeds() {
+    return IntStream.range(0, Laws.inFull() ? 500 : 30);
+  }
+
+  static Stream<String> cibs() throws IOException {
+    return Laws.cibs().filter(name -> !name.startsWith("seed "));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void hidingInventsNoRestartAndHidesNone(int seed) throws Exception {
+    for (Element real : List.of(DrawnInput.settled(seed), DrawnInput.of(seed))) {
+      Element masked = masked(real, _ -> false);
+      assertEquals(
+          Step.of(Forecast.live(real, DrawnInput.NOW, Origin.LIVE).plan()),
+          Step.of(Forecast.live(masked, SavedCib.now(masked), Origin.SAVED).plan()));
+      String text = Xml.write(masked);
+      for (String password : List.of(DrawnInput.PASSWORD, DrawnInput.OLD_PASSWORD)) {
+        Stream.of(password, DrawnInput.digest(password), DrawnInput.restartDigest(password))
+            .forEach(secret -> assertFalse(text.contains(secret), secret));
+      }
+    }
+  }
+
+  /** These names are common in the suite, so that many of its digests have to be replaced. */
+  @ParameterizedTest
+  @MethodSource("cibs")
+  void theSuiteGivesTheSameSteps(String name) throws Exception {
+    Element real = Laws.cib(name);
+    Element masked = masked(real, hidden -> hidden.matches("ip|ipaddr|login|fake|device|config"));
+    assertEquals(steps(real, Origin.LIVE), steps(masked, Origin.SAVED));
+  }
+
+  @Test
+  void aPasswordThatIsAlsoANameLeavesTheCibValid() throws Exception {
+    Element real = SampleCluster.cib("parameter password=node & parameter args=-pnode");
+    Element masked = masked(real, _ -> false);
+    assertEquals(List.of(), SavedCib.refusal(masked).stream().toList());
+    assertTrue(Xml.write(masked).contains("value=\"-p(hidden)\""));
+  }
+
+  private static List<Step> steps(Element cib, Origin origin) {
+    return Step.of(Plan.of(EffectiveCib.of(cib), DrawnInput.NOW, origin));
+  }
+
+  private static Element masked(Element cib, Predicate<String> further) {
+    Snapshot.Summary summary =
+        new Snapshot.Summary(
+            DrawnInput.NOW,
+            "",
+            "",
+            true,
+            ImmutableList.of(),
+            "",
+            ImmutableList.of(),
+            0,
+            ImmutableList.of());
+    return PlanInputs.masked(new Snapshot(summary, cib), new Redaction(further));
+  }
+}

@@ -1,0 +1,269 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.past.LookBack;
+import io.systole.admin.past.Moment;
+import io.systole.admin.past.PastReasons;
+import io.systole.admin.past.PastStatus;
+import io.systole.admin.past.Source;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.why.Reasons;
+import io.systole.admin.why.ScoreTable;
+import io.systole.cib.values.Score;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cluster at an earlier time, and the reasons for the place that a resource had then. */
+final class PastPage {
+
+  static final String PATH = "/past";
+
+  private static final String AT = "at";
+  private static final String ABOUT = "about";
+  private static final int MAX_RESOURCES = 500;
+
+  private final Visit visit;
+  private final String time;
+  private final String about;
+
+  PastPage(Visit visit) {
+    this.visit = visit;
+    this.time = visit.value(AT).strip();
+    this.about = visit.value(ABOUT).strip();
+  }
+
+  /** A card with links to some plans, for the page of their incident. */
+  static Html plans(List<Source> plans) {
+    return when(!plans.isEmpty(), Parts.card("Plans", planRows(plans, "")));
+  }
+
+  Page page() throws AdminException {
+    if (time.isEmpty()) {
+      return page(Tone.NEUTRAL, "Choose a time to see the cluster as it was.", "", Html.NONE);
+    }
+    try {
+      LookBack past =
+          LookBack.at(
+              visit.session(),
+              LookBack.when(time, ZonedDateTime.now(ZoneOffset.UTC), List.of(), false));
+      return about.isEmpty()
+          ? status(PastStatus.of(past))
+          : reasons(PastReasons.of(past, about, Optional.empty()));
+    } catch (AdminException e) {
+      if (e.kind() != Kind.USAGE && e.kind() != Kind.NO_SUCH) {
+        throw e;
+      }
+      return page(Tone.WARNING, Parts.sentence(e.getMessage()), e.remedy(), Html.NONE);
+    }
+  }
+
+  private Page page(Tone tone, String sentence, Object detail, Html body) {
+    Html form =
+        tag(
+            "form.card.body",
+            attr("action", PATH),
+            tag(
+                "div.columns",
+                input(AT, "Time", "Such as 30min, 14:05 or 2026-12-24 14:05; in UTC.", time),
+                input(ABOUT, "Resource or node", "Empty for the whole cluster.", about)),
+            tag("button.primary", "Show"));
+    return Page.fixed(
+        "Look back",
+        all(
+            Parts.answer(tone, sentence, detail, Parts.button("/incidents", "Incidents")),
+            body,
+            form));
+  }
+
+  private static Html input(String name, String label, String help, String value) {
+    return Inputs.field(name, label, help, tag("input", Inputs.named(name), attr("value", value)));
+  }
+
+  private Page status(PastStatus past) {
+    Moment moment = past.moment();
+    ClusterStatus cluster = past.status().cluster();
+    List<ClusterStatus.Resource> resources =
+        cluster.resources().stream().flatMap(PastPage::leaves).toList();
+    Html nodes =
+        Parts.table(
+            "Nodes",
+            List.of("Node", "State"),
+            cluster.nodes().values().stream()
+                .map(one ->
+                    Parts.row(
+                        link(moment.at(), one.name()),
+                        Parts.state(Words.tone(one), Words.condition(one)))));
+    Html places =
+        Parts.table(
+            "Resources",
+            List.of("Resource", "State"),
+            resources.stream()
+                .limit(MAX_RESOURCES)
+                .map(one -> Parts.row(link(moment.at(), one.id()), place(one))));
+    return page(
+        Tone.NEUTRAL,
+        "The cluster as it was" + (cluster.quorate() ? "." : ", without quorum."),
+        basis(moment),
+        all(
+            limits(moment),
+            when(
+                moment.source().kind() == Source.Kind.PLAN, steps("Planned then", moment.source())),
+            tag(
+                "div.columns",
+                Parts.cardWith(
+                    "Resources",
+                    tag(
+                        "span.quiet",
+                        when(resources.size() > MAX_RESOURCES, "The first ", MAX_RESOURCES, ". "),
+                        "Choose one to see why."),
+                    places),
+                Parts.card("Nodes", nodes)),
+            failures(cluster.failures())));
+  }
+
+  private Page reasons(PastReasons past) {
+    Moment moment = past.moment();
+    String first =
+        past.then()
+            .or(() -> past.decision().map(PastReasons.Decision::reasons))
+            .flatMap(reasons -> reasons.answer().stream().findFirst())
+            .orElse(about + " was not configured then.");
+    return page(
+        Tone.NEUTRAL,
+        first,
+        all(basis(moment), " ", Parts.link(address(moment.at(), ""), "The whole cluster then")),
+        all(
+            limits(moment),
+            past.then().map(then -> explanation("Why, at that time", List.of(), then)),
+            past.decision()
+                .map(one ->
+                    all(
+                        steps("The last decision", one.plan()),
+                        explanation("Why it was decided", one.departure(), one.reasons()))),
+            when(
+                !past.plans().isEmpty(),
+                Parts.card("The last plans", planRows(past.plans(), about))),
+            past.next().map(next -> Parts.card("The next plan", planRows(List.of(next), about)))));
+  }
+
+  private static Html basis(Moment moment) {
+    return all(Parts.time(moment.at()), ", by ", moment.source().text(), ".");
+  }
+
+  private static Html limits(Moment moment) {
+    return all(
+        Stream.concat(
+                moment.gaps().stream().map(gap -> gap.node() + ": " + Parts.sentence(gap.reason())),
+                moment.notes().stream())
+            .limit(Parts.MAX_ITEMS)
+            .map(sentence -> tag("p.notice.tone-warning", sentence)),
+        when(
+            !moment.since().isEmpty(),
+            Parts.card(
+                "Later events that this does not show",
+                Parts.rows(
+                    moment.since(),
+                    "",
+                    one -> all(tag("div", Journals.text(one)), Parts.time(one.time()))))));
+  }
+
+  private static Html steps(String title, Source plan) {
+    return Parts.cardWith(
+        title,
+        tag("span.quiet", plan.name(), " of the DC ", plan.dc(), ", ", Parts.time(plan.time())),
+        Parts.rows(
+            plan.steps(), "It had only probes, monitors or clean-ups.", one -> tag("div", one)),
+        when(
+            plan.otherSteps() > 0,
+            Parts.empty("and ", Parts.count(plan.otherSteps(), "other step"))));
+  }
+
+  private static Html explanation(String title, List<String> first, Reasons reasons) {
+    List<String> sentences = Stream.concat(first.stream(), reasons.answer().stream()).toList();
+    return all(
+        Parts.card(
+            title,
+            Parts.rows(sentences, "", one -> tag("div", one)),
+            reasons.scores().stream().limit(Parts.MAX_ITEMS).map(PastPage::scores)),
+        failures(reasons.failures()));
+  }
+
+  /** The elements are no links, since the configuration may have lost them. */
+  private static Html scores(ScoreTable table) {
+    return Parts.table(
+        "Scores of " + table.resource(),
+        List.of("Node", "Score of " + table.resource(), "Reasons"),
+        table.nodes().stream()
+            .map(row ->
+                Parts.row(
+                    all(row.node(), when(row.chosen(), " ", Parts.state(Tone.GOOD, "chosen"))),
+                    row.allowed() ? Score.text(row.total()) : "not allowed",
+                    all(
+                        row.obstacle().map(obstacle -> tag("p", "the node ", obstacle)),
+                        row.parts().stream()
+                            .map(part ->
+                                tag(
+                                    "p",
+                                    Score.text(part.score()) + " " + part.reason(),
+                                    part.element().map(id -> all(" ", tag("code", id)))))))));
+  }
+
+  private static Html failures(List<ClusterStatus.Failure> failures) {
+    return when(
+        !failures.isEmpty(),
+        tag("section.card", Parts.rows(failures, "", one -> tag("div", "Failed: ", one.text()))));
+  }
+
+  private static Html planRows(List<Source> plans, String name) {
+    return Parts.rows(
+        plans,
+        "",
+        plan ->
+            tag(
+                "div",
+                Parts.link(address(plan.time(), name), plan.stepsText()),
+                tag(
+                    "p.quiet",
+                    plan.name(),
+                    " of the DC ",
+                    plan.dc(),
+                    ", ",
+                    Parts.time(plan.time()))));
+  }
+
+  private static Stream<ClusterStatus.Resource> leaves(ClusterStatus.Resource resource) {
+    return resource.children().isEmpty() || !resource.active().isEmpty()
+        ? Stream.of(resource)
+        : resource.children().stream().flatMap(PastPage::leaves);
+  }
+
+  private static String place(ClusterStatus.Resource resource) {
+    return resource.states().isEmpty()
+        ? "Stopped"
+        : resource.states().entrySet().stream()
+            .map(one -> one.getValue() + " on " + one.getKey())
+            .collect(Collectors.joining(", "));
+  }
+
+  private static Html link(Instant at, String name) {
+    return tag("a.name", attr("href", address(at, name)), name);
+  }
+
+  private static String address(Instant at, String name) {
+    String exact = EventTexts.TIME.format(at);
+    return name.isEmpty() ? Links.with(PATH, AT, exact) : Links.with(PATH, AT, exact, ABOUT, name);
+  }
+}

@@ -1,0 +1,144 @@
+package io.systole.daemons.snapshots;
+
+import io.systole.cib.Cib;
+import io.systole.cib.options.OptionValues;
+import io.systole.daemons.runtime.Platform;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.snapshots.Series;
+import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotCodec;
+import io.systole.node.snapshots.SnapshotFiles;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
+
+/**
+ * Stores snapshots. One worker packs them, and another one writes them. So a disk that hangs holds
+ * back a bounded number of bytes, and no CIB. A snapshot that finds no room is dropped. No method
+ * blocks or fails, and each is safe for any thread.
+ */
+final class SnapshotWriter implements AutoCloseable {
+
+  /** The most CIBs that wait to be packed. They share most of their elements. */
+  static final int MAX_UNPACKED = 16;
+
+  /** The most bytes that wait for the disk, and so also the largest file. */
+  static final int MAX_WAITING_BYTES = 8 << 20;
+
+  /** The least that a task for the disk counts, which bounds their number. */
+  static final int TASK_BYTES = 16 << 10;
+
+  private final Logger log;
+  private final SnapshotFiles files;
+  private final Platform.Worker packer;
+  private final Platform.Worker disk;
+  private final AtomicInteger unpacked = new AtomicInteger();
+  private final AtomicLong waitingBytes = new AtomicLong();
+
+  /** Since the last file that was written. */
+  private final AtomicLong lost = new AtomicLong();
+
+  /** Guarded by this. */
+  private boolean closed;
+
+  @FunctionalInterface
+  private interface Task {
+    void run() throws IOException;
+  }
+
+  SnapshotWriter(RoleContext context) {
+    Platform platform = context.platform();
+    this.log = context.log();
+    this.files = new SnapshotFiles(platform.disk(), context.configuration().state());
+    this.packer = platform.worker("snapshot-pack");
+    this.disk = platform.worker("snapshot-disk");
+  }
+
+  /**
+   * Keeps a CIB, within the limits that its own options set.
+   *
+   * @param millis its time since 1970
+   * @param summary called later on one thread, in the order of these calls. If it is empty, the CIB
+   *     is not worth keeping
+   */
+  synchronized void offer(
+      Series series, long millis, Cib cib, Supplier<Optional<Snapshot.Summary>> summary) {
+    if (closed) {
+      return;
+    }
+    if (unpacked.get() >= MAX_UNPACKED) {
+      lose("they come faster than they are packed");
+      return;
+    }
+    unpacked.incrementAndGet();
+    packer.execute(() -> {
+      attempt(() -> pack(series, millis, cib, summary.get()));
+      unpacked.decrementAndGet();
+    });
+  }
+
+  /** The snapshots that wait are still written, if the process lasts long enough. */
+  @Override
+  public synchronized void close() {
+    if (!closed) {
+      closed = true;
+      packer.execute(disk::close);
+      packer.close();
+    }
+  }
+
+  private void pack(Series series, long millis, Cib cib, Optional<Snapshot.Summary> summary)
+      throws IOException {
+    if (summary.isEmpty()) {
+      return;
+    }
+    OptionValues options = cib.options(summary.get().nowSeconds());
+    if (options.number(series.limit()) == 0) {
+      enqueue(0, () -> files.prune(options));
+      return;
+    }
+    byte[] packed = SnapshotCodec.pack(new Snapshot(summary.get(), cib.root()));
+    enqueue(
+        packed.length,
+        () -> {
+          files.add(series, millis, packed, options);
+          long missing = lost.getAndSet(0);
+          if (missing > 0) {
+            log.info("plans and states are kept again; " + missing + " are missing");
+          }
+        });
+  }
+
+  private void enqueue(int bytes, Task task) throws IOException {
+    int weight = Math.max(TASK_BYTES, bytes);
+    if (weight > MAX_WAITING_BYTES) {
+      throw new IOException("the packed CIB exceeds " + (MAX_WAITING_BYTES >> 20) + " MB");
+    }
+    if (waitingBytes.get() + weight > MAX_WAITING_BYTES) {
+      throw new IOException("the disk is too slow");
+    }
+    waitingBytes.addAndGet(weight);
+    disk.execute(() -> {
+      attempt(task);
+      waitingBytes.addAndGet(-weight);
+    });
+  }
+
+  /** No fault here may end the process, which has more important work. */
+  private void attempt(Task task) {
+    try {
+      task.run();
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      lose(e.toString());
+    }
+  }
+
+  private void lose(String reason) {
+    if (lost.getAndIncrement() == 0) {
+      log.warning("plans and states are not kept, so 'why --at' will lack them: " + reason);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.systole.daemons.snapshots;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.cib.values.Values;
+import io.systole.node.snapshots.Snapshot;
+
+/** Reads the facts of a summary that a CIB has. */
+final class Summaries {
+
+  private Summaries() {}
+
+  /** The part of a summary that only a plan has. */
+  record Planned(
+      String graph,
+      ImmutableList<Snapshot.Decision> decisions,
+      ImmutableList<Snapshot.FailureAge> ages) {
+
+    static final Planned NOTHING = new Planned("", ImmutableList.of(), ImmutableList.of());
+  }
+
+  static Snapshot.Summary of(Cib cib, long nowSeconds, String dc, Planned planned) {
+    return new Snapshot.Summary(
+        nowSeconds,
+        cib.version().toString(),
+        dc,
+        Values.isTrue(cib.root().attribute("have-quorum", "")),
+        cib.status().children("node_state").stream()
+            .filter(state -> new NodeState(state).isMember())
+            .map(state -> state.attribute("uname", ""))
+            .collect(toImmutableList()),
+        planned.graph(),
+        planned.decisions(),
+        0,
+        planned.ages());
+  }
+}

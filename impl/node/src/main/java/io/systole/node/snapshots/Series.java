@@ -1,0 +1,39 @@
+package io.systole.node.snapshots;
+
+import io.systole.cib.options.ClusterOption;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The kinds of snapshots. A node keeps a bounded number of each. */
+public enum Series {
+  /** The input of a plan that found a fault which needs a person. */
+  ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
+  /** The input of a plan that reacts to a lost node or a failed resource. */
+  WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
+  /** The input of any other plan with actions. */
+  INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
+  /** The CIB of any node after a change. */
+  STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);
+
+  private final String word;
+  private final ClusterOption limit;
+
+  Series(String word, ClusterOption limit) {
+    this.word = word;
+    this.limit = limit;
+  }
+
+  /** The beginning of the names of its files. */
+  public String word() {
+    return word;
+  }
+
+  /** The option that has the most snapshots of this series; -1 means any number. */
+  public ClusterOption limit() {
+    return limit;
+  }
+
+  static Optional<Series> of(String word) {
+    return Stream.of(values()).filter(one -> one.word.equals(word)).findFirst();
+  }
+}

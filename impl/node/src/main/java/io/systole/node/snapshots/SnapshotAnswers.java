@@ -1,0 +1,149 @@
+package io.systole.node.snapshots;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Answers the questions about the snapshots of one node, each with a bounded amount of work and
+ * text. The answers have secrets.
+ */
+public final class SnapshotAnswers {
+
+  /** The question for a piece of a file, and its answer. */
+  public static final String PIECE = "snapshot-piece";
+
+  static final int MAX_PIECE_BYTES = 192 << 10;
+  static final int MAX_PAGE_FILES = 500;
+  private static final int MAX_PAGE_CHARS = 192 << 10;
+  private static final int MAX_PAGE_READ_BYTES = 16 << 20;
+
+  /** The most decisions that a list has of one plan. */
+  static final int MAX_DECISIONS = 20;
+
+  private final SnapshotFiles files;
+
+  public SnapshotAnswers(SnapshotFiles files) {
+    this.files = files;
+  }
+
+  /** The question for the bytes of a file from an offset on. */
+  public static Element pieceQuestion(SnapshotName name, int offset) {
+    return Element.builder(PIECE)
+        .attribute("file", name.file())
+        .attribute("offset", offset)
+        .build();
+  }
+
+  /** The bytes in the answer to that question. */
+  public static byte[] bytesOf(Element piece) throws IOException {
+    try {
+      return Base64.getDecoder().decode(piece.attribute("data", ""));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("a piece of it is garbled", e);
+    }
+  }
+
+  /** May block. */
+  public Element answer(Element question) throws IOException {
+    return switch (question.name()) {
+      case SnapshotQuery.TAG -> page(SnapshotQuery.of(question)).toXml();
+      case PIECE -> piece(question);
+      default -> throw new IOException("<" + question.name() + "> is no question about plans");
+    };
+  }
+
+  private Element piece(Element question) throws IOException {
+    String file = question.attribute("file", "");
+    byte[] packed =
+        files.read(
+            SnapshotName.parse(file)
+                .orElseThrow(() -> new IOException("'" + file + "' is no name of a kept plan")));
+    int from = Math.clamp(SnapshotCodec.number(question, "offset"), 0, packed.length);
+    byte[] piece =
+        Arrays.copyOfRange(packed, from, Math.min(packed.length, from + MAX_PIECE_BYTES));
+    return Element.of(PIECE, "data", Base64.getEncoder().encodeToString(piece));
+  }
+
+  /** A page ends only between two milliseconds, since the next one is asked for by its time. */
+  private SnapshotPage page(SnapshotQuery query) throws IOException {
+    List<SnapshotName> names =
+        files.list().stream()
+            .filter(name -> query.millis().contains(name.millis()))
+            .filter(name -> query.states() || name.series() != Series.STATE)
+            .sorted(Comparator.comparingLong(SnapshotName::millis))
+            .toList();
+    PageDraft draft = new PageDraft(query);
+    long last = -1;
+    for (SnapshotName name :
+        query.order() == SnapshotQuery.Order.OLDEST_FIRST ? names : names.reversed()) {
+      if (draft.entries.size() >= query.limit()) {
+        break;
+      }
+      if (draft.isFull() && name.millis() != last) {
+        return draft.page(Optional.of(name.millis()));
+      }
+      last = name.millis();
+      draft.add(name);
+    }
+    return draft.page(Optional.empty());
+  }
+
+  /** A page whose files are still being read. */
+  private final class PageDraft {
+    final List<SnapshotPage.Entry> entries = new ArrayList<>();
+    private final List<SnapshotName> damaged = new ArrayList<>();
+    private final SnapshotQuery query;
+    private int opened;
+    private long readBytes;
+    private long chars;
+
+    PageDraft(SnapshotQuery query) {
+      this.query = query;
+    }
+
+    boolean isFull() {
+      return opened >= MAX_PAGE_FILES
+          || readBytes >= MAX_PAGE_READ_BYTES
+          || chars >= MAX_PAGE_CHARS;
+    }
+
+    void add(SnapshotName name) {
+      opened++;
+      readBytes += name.bytes();
+      try {
+        Snapshot.Summary summary = SnapshotCodec.summary(files.read(name));
+        if (query.subject().map(summary::concerns).orElse(true)) {
+          entries.add(new SnapshotPage.Entry(name, summary.shortened(shown(summary))));
+          chars += Xml.write(entries.getLast().toXml()).length();
+        }
+      } catch (NoSuchFileException pruned) {
+        // A newer file has taken its place since the folder was listed.
+      } catch (IOException e) {
+        damaged.add(name);
+      }
+    }
+
+    SnapshotPage page(Optional<Long> restMillis) {
+      return new SnapshotPage(
+          ImmutableList.copyOf(entries), ImmutableList.copyOf(damaged), restMillis);
+    }
+
+    private ImmutableList<Snapshot.Decision> shown(Snapshot.Summary summary) {
+      return summary.decisions().stream()
+          .filter(one -> query.subject().map(one.subjects()::contains).orElse(true))
+          .limit(MAX_DECISIONS)
+          .collect(toImmutableList());
+    }
+  }
+}

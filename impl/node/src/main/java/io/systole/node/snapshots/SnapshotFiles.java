@@ -1,0 +1,141 @@
+package io.systole.node.snapshots;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.systole.cib.options.OptionValues;
+import io.systole.cib.store.FileLayer;
+import io.systole.node.disk.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The snapshots of a node. Each method may block. The scheduler and the controller both add files;
+ * they need no lock, since they add different series and a deletion may be repeated.
+ *
+ * <p>A file is written under its final name. One that a loss of power has cut has another size than
+ * its name gives, or a wrong checksum, and readers skip it.
+ */
+public final class SnapshotFiles {
+
+  /** The folder's name in the state folder. */
+  public static final String FOLDER = "plans";
+
+  /** The most that all files take together. */
+  static final long MAX_BYTES = 128L << 20;
+
+  /** With less free room the files do not grow: the CIB needs the same disk. */
+  static final long RESERVE_BYTES = 64L << 20;
+
+  /** Each file counts in whole blocks, which also bounds their number. */
+  private static final int BLOCK_BYTES = 4096;
+
+  private static final Comparator<SnapshotName> BY_NUMBER =
+      Comparator.comparingLong(SnapshotName::number).thenComparing(SnapshotName::series);
+
+  private final Disk disk;
+  private final Path folder;
+
+  public SnapshotFiles(Disk disk, Path state) {
+    this.disk = disk;
+    this.folder = state.resolve(FOLDER);
+  }
+
+  /** The names, in the order in which the files were written. */
+  public List<SnapshotName> list() throws IOException {
+    if (!disk.exists(folder)) {
+      return List.of();
+    }
+    return disk.folder(folder).list().stream()
+        .flatMap(file -> SnapshotName.parse(file).stream())
+        .sorted(BY_NUMBER)
+        .toList();
+  }
+
+  /**
+   * The packed content of a file.
+   *
+   * @throws IOException also if it is incomplete
+   */
+  public byte[] read(SnapshotName name) throws IOException {
+    if (!disk.exists(folder)) {
+      throw new IOException(folder + " does not exist");
+    }
+    byte[] packed = disk.folder(folder).read(name.file());
+    if (packed.length != name.bytes()) {
+      throw new IOException("it has " + packed.length + " of " + name.bytes() + " bytes");
+    }
+    return packed;
+  }
+
+  /** Adds a file, and deletes the oldest ones beyond the limits. */
+  public void add(Series series, long millis, byte[] packed, OptionValues options)
+      throws IOException {
+    FileLayer files = disk.folder(folder);
+    List<SnapshotName> all = new ArrayList<>(list());
+    long used = all.stream().mapToLong(SnapshotFiles::room).sum();
+    long spare = Math.clamp(disk.freeBytes(folder) - RESERVE_BYTES, 0, MAX_BYTES);
+    long budget = Math.min(MAX_BYTES, used + spare);
+    long number = all.isEmpty() ? 1 : all.getLast().number() + 1;
+    SnapshotName name = new SnapshotName(series, number, Math.max(0, millis), packed.length);
+    if (room(name) > budget) {
+      throw new IOException("the disk has less than " + (RESERVE_BYTES >> 20) + " MB free");
+    }
+    all.add(name);
+    List<SnapshotName> surplus = surplus(all, options, budget);
+    if (!surplus.contains(name)) {
+      write(files, name.file(), packed);
+    }
+    for (SnapshotName old : surplus) {
+      files.delete(old.file());
+    }
+  }
+
+  /** Deletes the oldest files beyond the limits. */
+  public void prune(OptionValues options) throws IOException {
+    for (SnapshotName old : surplus(list(), options, MAX_BYTES)) {
+      disk.folder(folder).delete(old.file());
+    }
+  }
+
+  private static List<SnapshotName> surplus(
+      List<SnapshotName> all, OptionValues options, long budget) {
+    List<SnapshotName> surplus = new ArrayList<>();
+    Multiset<Series> counted = EnumMultiset.create(Series.class);
+    long bytes = 0;
+    for (SnapshotName name : all.reversed()) {
+      long most = options.number(name.series().limit());
+      boolean fits = most < 0 || counted.count(name.series()) < most;
+      if (fits) {
+        counted.add(name.series());
+        bytes += room(name);
+      }
+      if (!fits || bytes > budget) {
+        surplus.add(name);
+      }
+    }
+    return surplus;
+  }
+
+  /** The node may be about to lose its power, and then its last plans are wanted most. */
+  private static void write(FileLayer files, String file, byte[] packed) throws IOException {
+    try {
+      files.write(file, packed);
+      files.sync(file);
+      files.syncFolder();
+    } catch (IOException e) {
+      try {
+        files.delete(file);
+      } catch (IOException undeletable) {
+        e.addSuppressed(undeletable);
+      }
+      throw e;
+    }
+  }
+
+  private static long room(SnapshotName name) {
+    return (long) Math.ceilDiv(name.bytes(), BLOCK_BYTES) * BLOCK_BYTES;
+  }
+}

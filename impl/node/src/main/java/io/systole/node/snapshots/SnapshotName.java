@@ -1,0 +1,50 @@
+package io.systole.node.snapshots;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a file: {@code SERIES-NUMBER-MILLIS-BYTES.v1.gz}. It has all that the limits need, so
+ * no file is opened for them. Another format gets another suffix.
+ *
+ * @param number rises with each file of a node, whatever its clock does
+ * @param millis since 1970
+ * @param bytes the size of the complete file
+ */
+public record SnapshotName(Series series, long number, long millis, int bytes) {
+
+  private static final String SUFFIX = ".v1.gz";
+  private static final Pattern FORM =
+      Pattern.compile("([a-z-]+)-(\\d{1,18})-(\\d{1,18})-(\\d{1,9})" + Pattern.quote(SUFFIX));
+
+  /** Empty if it is no name of a snapshot in this format. */
+  public static Optional<SnapshotName> parse(String file) {
+    Matcher parts = FORM.matcher(file);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    return Series.of(parts.group(1))
+        .map(series ->
+            new SnapshotName(
+                series,
+                Long.parseLong(parts.group(2)),
+                Long.parseLong(parts.group(3)),
+                Integer.parseInt(parts.group(4))))
+        .filter(name -> name.file().equals(file));
+  }
+
+  public String file() {
+    return label() + "-" + millis + "-" + bytes + SUFFIX;
+  }
+
+  /** The name for people, such as {@code pe-warn-17}. */
+  public String label() {
+    return series.word() + "-" + number;
+  }
+
+  public Instant time() {
+    return Instant.ofEpochMilli(millis);
+  }
+}

@@ -1,0 +1,84 @@
+package io.systole.tools.report;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.past.LookBack;
+import io.systole.admin.past.Moment;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.kernel.PlainText;
+import io.systole.tools.Context;
+import io.systole.tools.LongOptions;
+import io.systole.tools.Terminal;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** The option {@code --at} with its companions, and the lines that name the basis of its answer. */
+public final class PastOptions {
+
+  private static final String AT = "at";
+
+  private PastOptions() {}
+
+  public static Options all() {
+    return new Options()
+        .addOption(
+            LongOptions.value(
+                AT, "TIME", "Answer for an earlier time: a date and time, or how long ago."))
+        .addOption(
+            LongOptions.value("nodes", "NAMES", "With --at: ask these nodes (default: all)."))
+        .addOption(
+            LongOptions.flag(
+                "no-ssh", "With --at: leave out nodes that do not answer through the cluster."));
+  }
+
+  /**
+   * Whether an earlier time is asked for.
+   *
+   * @param other an option that does not go with it
+   */
+  public static boolean isAsked(CommandLine line, String other) throws AdminException {
+    if (line.hasOption(AT) && line.hasOption(other)) {
+      throw AdminException.usage("--at does not go with --" + other, "Leave one of them out.");
+    }
+    for (String companion : List.of("nodes", "no-ssh")) {
+      if (line.hasOption(companion) && !line.hasOption(AT)) {
+        throw AdminException.usage("--" + companion + " needs --at", "Add --at TIME.");
+      }
+    }
+    return line.hasOption(AT);
+  }
+
+  /** Asks the nodes. */
+  public static LookBack read(Context context, CommandLine line) throws AdminException {
+    return LookBack.at(
+        context,
+        LookBack.when(
+            line.getOptionValue(AT),
+            ZonedDateTime.now(ZoneId.systemDefault()),
+            ReportOptions.nodes(line),
+            !line.hasOption("no-ssh")));
+  }
+
+  /** Prints the first lines of an answer. */
+  public static void printBasis(Context context, Moment moment) {
+    Terminal terminal = context.terminal();
+    TimelineCommand.warn(context, moment.gaps());
+    terminal.line(
+        PlainText.line(
+            "At " + EventTexts.TIME.format(moment.at()) + ", by " + moment.source().text() + "."));
+    moment.notes().forEach(note -> terminal.line(PlainText.line(note)));
+    if (!moment.since().isEmpty()) {
+      terminal.line("It does not show these later events:");
+      moment
+          .since()
+          .forEach(event ->
+              terminal.line(
+                  "  "
+                      + EventTexts.TIME.format(event.time())
+                      + " "
+                      + PlainText.line(event.text())));
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.systole.tools.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.past.PastStatus;
+import io.systole.admin.past.Source;
+import io.systole.kernel.PlainText;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ReadingCommand;
+import io.systole.tools.Terminal;
+import io.systole.tools.report.PastOptions;
+import java.time.ZoneId;
+import org.apache.commons.cli.CommandLine;
+
+/** {@code systole status --at TIME}. */
+record PastStatusCommand(Command.Usage usage) implements ReadingCommand<PastStatus> {
+
+  @Override
+  public Class<PastStatus> result() {
+    return PastStatus.class;
+  }
+
+  @Override
+  public ImmutableList<String> formats() {
+    return ImmutableList.of("text");
+  }
+
+  @Override
+  public PastStatus ask(Context context, CommandLine line) throws AdminException {
+    return PastStatus.of(PastOptions.read(context, line));
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, PastStatus past) {
+    Terminal terminal = context.terminal();
+    PastOptions.printBasis(context, past.moment());
+    terminal.line("");
+    ReportText.lines(past.status(), terminal, ZoneId.systemDefault()).forEach(terminal::line);
+    Source source = past.moment().source();
+    if (!source.steps().isEmpty()) {
+      terminal.line("");
+      terminal.line(terminal.bold("Planned then"));
+      source.steps().forEach(step -> terminal.line("  " + PlainText.line(step)));
+      if (source.otherSteps() > 0) {
+        terminal.line("  and " + source.otherSteps() + " more");
+      }
+    }
+  }
+}
