@@ -27,9 +27,10 @@ final class Chromium implements AutoCloseable {
   /** Names the folder that receives screenshots. Without it, none are made. */
   private static final String SCREENSHOTS = "systole.screenshots";
 
-  private static final int WIDE = 1440;
-  private static final int NARROW = 390;
-  private static final int HEIGHT = 800;
+  static final int WIDE = 1440;
+  static final int NARROW = 390;
+  static final int HEIGHT = 800;
+  private static final int MAX_SCREENSHOT_HEIGHT = 2400;
 
   /** One round can miss controls: the browser has stops of its own, and a live page grows. */
   private static final int TAB_ROUNDS = 4;
@@ -165,7 +166,10 @@ final class Chromium implements AutoCloseable {
     String folder = System.getProperty(SCREENSHOTS);
     if (folder != null) {
       page.screenshot(
-          new Page.ScreenshotOptions().setFullPage(true).setPath(Path.of(folder, name + ".png")));
+          new Page.ScreenshotOptions()
+              .setFullPage(true)
+              .setClip(0, 0, WIDE, MAX_SCREENSHOT_HEIGHT)
+              .setPath(Path.of(folder, name + ".png")));
     }
   }
 

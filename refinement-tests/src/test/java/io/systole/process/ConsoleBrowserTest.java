@@ -220,6 +220,52 @@ class ConsoleBrowserTest {
   }
 
   @Test
+  @Order(4)
+  void aResourceAndItsConstraintAreOneChange() throws Exception {
+    Page page = admin("/actions/create-resource?agent=ocf:systole:Dummy");
+    page.locator("#field-resource").fill("cache");
+    press(page, "Preview");
+    press(page, "Collect with further edits");
+    assertThat(page.locator("h1")).hasText("1 edit is collected.");
+    named(page, AriaRole.LINK, "Add colocation").click();
+    page.locator("#field-first").selectOption("cache");
+    page.locator("#field-second").selectOption("shop");
+    press(page, "Preview");
+    press(page, "Add to the collected edits");
+    assertThat(page.locator("h1")).hasText("2 edits are collected.");
+    page.reload();
+    assertThat(page.locator("#card-plan")).containsText("Start cache on " + serviceNode());
+    Chromium.inspect(page, "collected");
+    assertFalse(configuration().contains("cache"));
+    apply(page);
+    answers(page, "/services/cache", "cache runs on " + serviceNode(), "cache");
+    apply(admin("/actions/delete-resource?resource=cache"));
+  }
+
+  @Test
+  @Order(7)
+  void theOutputOfAnAgentIsBesideItsFailure() throws Exception {
+    String path = "/no-folder/<b>/";
+    try (ClusterClient client = cluster.client(own)) {
+      client.modify(
+          "resources",
+          SavedClusters.primitive("primitive", "backup")
+              .plus(
+                  SavedClusters.pairs("instance_attributes", "backup-file", "state", path + SECRET))
+              .plus(SavedClusters.pairs("instance_attributes", "backup-key", "password", SECRET)));
+    }
+    Page page = admin("/services/backup");
+    assertThat(page.locator("#card-failures .output")).hasCount(3);
+    assertThat(page.locator("#card-failures .output").first()).containsText(path + "(hidden)");
+    Chromium.inspect(page, "failure");
+    page.locator("#card-history a").first().click();
+    assertThat(page.locator("#card-output-of-the-agents")).containsText(path + "(hidden)");
+    assertFalse(page.content().contains(SECRET));
+    Chromium.inspect(page, "failure-incident");
+    apply(admin("/actions/delete-resource?resource=backup"));
+  }
+
+  @Test
   @Order(5)
   void anUpdateKeepsFocusAndTypedText() throws Exception {
     Page page = admin("/configuration");
@@ -280,6 +326,9 @@ class ConsoleBrowserTest {
           .not()
           .containsText(Pattern.compile("shop|web|defect|no quorum"));
     }
+    assertThat(named(page, AriaRole.LINK, "Create resource")).isDisabled();
+    assertThat(named(page, AriaRole.LINK, "Edit mail")).isEnabled();
+    Chromium.inspect(page, "restricted");
     assertEquals(403, go(page, "/resilience"));
     go(page, "/actions/standby?node=" + own.name());
     assertThat(page.locator("#outcome [role=alert]")).isVisible();

@@ -31,6 +31,10 @@ class TruePagesTest {
           / | n1 is unhealthy: #health-disk=red | [s] | s@n2 | option node-health-strategy=migrate-on-red & n1 #health-disk=red
           / | there is no fence device | [s] | s@n1 | value='false' -> value='true'
           / | Unfence n1 | [s]<primitive id='d' class='stonith' type='x'>{provides=unfencing}</primitive> | - | value='false' -> value='true'
+          / | 1 of 2 running | <clone id='s'>{clone-max=8}[a]</clone> | a@n1 | <!--constraint--> -> <rsc_location id='l' rsc='s' node='n2' score='-INFINITY'/>
+          /services/s | The start of s-docker-0 failed on n1 | <bundle id='s'><docker image='i'/></bundle> | x@n1:start=1 | lrm_resource id='x' -> lrm_resource id='s-docker-0'
+          /actions/stop?resource=s | Stop s on n1 because its target-role is Stopped | [s] | s@n1 | &
+          / | s is down: n1 is in standby; l keeps it off n2. | [s] | - | n1 standby=on & <!--constraint--> -> <rsc_location id='l' rsc='s' node='n2' score='-INFINITY'/>
           /services/a | priority 5 inherited from s | <group id='s'>{priority=5}[a]</group> | a@n1 | &
           /actions/update-resource?resource=a | Origin: inherited from s | <group id='s'>{priority=5}[a]</group> | a@n1 | &
           """)

@@ -6,7 +6,7 @@ import io.systole.node.snapshots.Snapshot;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
-import io.systole.scheduler.simulate.Changes;
+import io.systole.scheduler.simulate.PlainChanges;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureAges;
@@ -41,11 +41,21 @@ public record Replay(Plan explained, boolean faithful) {
 
   /** Whether a plan has the steps that the DC has recorded. */
   public static boolean hasDecisionsOf(Snapshot snapshot, Plan plan) {
-    return Changes.of(plan).stream()
+    return PlainChanges.of(plan).stream()
         .filter(change -> !(change instanceof Change.OfResource one && one.blocked()))
         .map(PlanDifference::line)
+        .map(Replay::withoutReason)
         .toList()
-        .equals(snapshot.summary().decisions().stream().map(Snapshot.Decision::text).toList());
+        .equals(
+            snapshot.summary().decisions().stream()
+                .map(Snapshot.Decision::text)
+                .map(Replay::withoutReason)
+                .toList());
+  }
+
+  /** Another version may have other words for a reason. */
+  private static String withoutReason(String decision) {
+    return decision.replaceFirst(" because .*", "");
   }
 
   /** The CIB with the time at which commands judge a saved one. */

@@ -53,7 +53,7 @@ public final class ClusterDiagram {
     List<Arrow> arrows = arrows();
     GraphLayout.Drawing drawing = GraphLayout.of(boxes, arrows, GraphLayout.Flow.RIGHT, REMEDY);
     GraphLayout.Drawing nodes = nodes(Math.max(LEAST_WIDTH, drawing.size().width()));
-    double top = nodes.size().height() + Svg.MARGIN;
+    double top = graph.nodes().isEmpty() ? Svg.MARGIN / 2.0 : nodes.size().height() + Svg.MARGIN;
     double width = Math.max(nodes.size().width(), drawing.size().width());
     List<Element> parts = new ArrayList<>(nodes.parts());
     parts.add(Svg.rule(0, top - Svg.MARGIN / 2.0, width, top - Svg.MARGIN / 2.0));

@@ -102,7 +102,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
         lost.status().role(),
         start.map(Step::nextRole).orElse(Role.STOPPED),
         Optional.empty(),
-        start.isPresent() ? "" : "node availability",
+        start.isPresent() ? "" : node + " is fenced, and no other node takes it over",
         false,
         target.online() && Step.isService(lost));
   }

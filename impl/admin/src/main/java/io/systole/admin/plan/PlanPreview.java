@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -69,12 +70,15 @@ public record PlanPreview(
 
   static PlanPreview of(List<Plan> before, List<Plan> after, ImmutableSet<Step> with) {
     ImmutableSet<Step> without = steps(before);
+    UnaryOperator<Step> explainer = Step.explainer(after);
     return new PlanPreview(
         true,
         underWay(before.getFirst()),
-        ImmutableList.copyOf(Sets.difference(with, without)),
-        ImmutableList.copyOf(Sets.intersection(with, without)),
-        ImmutableList.copyOf(Sets.difference(without, with)),
+        Sets.difference(with, without).stream().map(explainer).collect(toImmutableList()),
+        Sets.intersection(with, without).stream().map(explainer).collect(toImmutableList()),
+        Sets.difference(without, with).stream()
+            .map(Step.explainer(before))
+            .collect(toImmutableList()),
         placements(before.getLast(), after.getLast()),
         after.stream().mapToLong(PlanPreview::operations).sum());
   }
@@ -85,7 +89,7 @@ public record PlanPreview(
         false,
         underWay(plan),
         ImmutableList.of(),
-        Step.of(plan),
+        Step.explained(plan),
         ImmutableList.of(),
         ImmutableList.of(),
         operations(plan));

@@ -52,7 +52,7 @@ final class PlanText {
     out.begin(title);
     List<Change> changes = steps.stream().map(Step::change).toList();
     Change.Widths widths = Change.Widths.of(changes);
-    changes.forEach(change -> out.item(change.text(widths)));
+    changes.forEach(change -> out.item(change.plainText(widths)));
     out.end();
   }
 

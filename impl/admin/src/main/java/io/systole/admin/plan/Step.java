@@ -3,13 +3,19 @@ package io.systole.admin.plan;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
 import io.systole.scheduler.simulate.Changes;
+import io.systole.scheduler.simulate.PlainChanges;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +25,7 @@ import java.util.stream.Stream;
  * @param from the node on which the resource is active, or the node to fence
  * @param to the node on which the resource shall run
  * @param fenceAction such as {@code reboot}; present for a fencing only
- * @param reason in plain words, or the empty string
+ * @param reason a clause that follows "because", one of Pacemaker's phrases, or the empty string
  * @param blocked whether the cluster cannot take the step now
  * @param interrupts whether a service that runs now is stopped or demoted, if only for a moment
  */
@@ -65,9 +71,27 @@ public record Step(
     }
   }
 
-  /** The steps of a plan, fencings first. */
+  /** The steps of a plan, fencings first. Their reasons are in Pacemaker's words. */
   public static ImmutableList<Step> of(Plan plan) {
     return Changes.of(plan).stream().map(change -> of(plan, change)).collect(toImmutableList());
+  }
+
+  /** The same steps, with reasons in an administrator's words. */
+  public static ImmutableList<Step> explained(Plan plan) {
+    return PlainChanges.of(plan).stream()
+        .map(change -> of(plan, change))
+        .collect(toImmutableList());
+  }
+
+  /**
+   * Explains the steps of some plans. Plans are compared before that, since the words for one step
+   * depend on the rest of its plan.
+   */
+  static UnaryOperator<Step> explainer(List<Plan> plans) {
+    Map<Step, Step> explained = new HashMap<>();
+    plans.forEach(plan ->
+        Streams.forEachPair(of(plan).stream(), explained(plan).stream(), explained::putIfAbsent));
+    return step -> explained.getOrDefault(step, step);
   }
 
   /** Whether it gives a node access again, which disturbs nothing. */
@@ -79,9 +103,9 @@ public record Step(
     return role == Role.PROMOTED && nextRole != Role.PROMOTED;
   }
 
-  /** The step on one line, for people. */
+  /** An explained step on one line. */
   public String text() {
-    return change().text(new Change.Widths(0, 0)).replaceAll(" +", " ");
+    return change().plainText(new Change.Widths(0, 0)).replaceAll(" +", " ");
   }
 
   Change change() {

@@ -16,8 +16,11 @@ import io.systole.scheduler.Origin;
 import io.systole.scheduler.preferences.LocationScores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Resources with the nodes on which they run and the constraints between them.
@@ -87,6 +90,34 @@ public record ResourceGraph(
     Set<String> kept =
         Sets.newHashSet(Traverser.<String>forGraph(dependents::get).breadthFirst(start));
     Iterables.addAll(kept, Traverser.<String>forGraph(primaries::get).breadthFirst(start));
+    return only(kept);
+  }
+
+  /** Only this resource, and those that share a constraint with it. */
+  public ResourceGraph beside(String id) {
+    ImmutableMap<String, String> tops = outermost();
+    String own = tops.getOrDefault(id, id);
+    ResourceGraph direct =
+        new ResourceGraph(
+            nodes,
+            resources,
+            dependencies.stream()
+                .filter(one ->
+                    own.equals(tops.get(one.primary())) || own.equals(tops.get(one.dependent())))
+                .collect(toImmutableList()),
+            locations);
+    return direct.only(
+        Stream.concat(
+                Stream.of(own),
+                direct.dependencies.stream()
+                    .flatMap(one -> Stream.of(one.primary(), one.dependent()))
+                    .map(tops::get))
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet()));
+  }
+
+  private ResourceGraph only(Set<String> kept) {
+    ImmutableMap<String, String> tops = outermost();
     Predicate<String> isKept = name -> kept.contains(tops.get(name));
     return new ResourceGraph(
         nodes,

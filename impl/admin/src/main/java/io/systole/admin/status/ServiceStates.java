@@ -116,7 +116,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
   public static ServiceStates of(ClusterState cluster, Plan plan) {
     return of(
         cluster,
-        Step.of(plan).stream()
+        Step.explained(plan).stream()
             .filter(step -> step.kind() == Step.Kind.FENCE || top(cluster, step).isPresent())
             .collect(toImmutableList()));
   }

@@ -77,7 +77,7 @@ public record Reasons(
             .flatMap(List::stream)
             .collect(toImmutableList()),
         own,
-        Step.of(plan).stream()
+        Step.explained(plan).stream()
             .filter(step ->
                 resource == null
                     ? isOn(step, name)

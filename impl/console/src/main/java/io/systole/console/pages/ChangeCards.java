@@ -78,7 +78,8 @@ final class ChangeCards {
 
   static Html command(String command) {
     return Parts.card(
-        "Equal command line", tag("div.body", tag("pre", attr("id", "command"), command)));
+        "The same on the command line",
+        tag("div.body", tag("pre", attr("id", "command"), command)));
   }
 
   /** The button that applies a change beside further ones, or the reason why there is none. */

@@ -5,9 +5,7 @@ import static io.systole.console.pages.Html.attr;
 import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
-import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Multimaps;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.incidents.Incident;
@@ -15,17 +13,16 @@ import io.systole.admin.incidents.Incidents;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
 import io.systole.console.http.Fields;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The pages of the incidents: their list, and the phases and events of each. */
 final class IncidentsPage {
@@ -33,9 +30,6 @@ final class IncidentsPage {
       ImmutableMap.of(1L, "hour", 24L, "24 hours", 168L, "7 days", 720L, "30 days");
   private static final long DEFAULT_HOURS = 24;
   private static final int MAX_EVENTS = 200;
-
-  /** The units of a strip. An outage has at least one, so that it is visible. */
-  private static final long STRIP = 250;
 
   private final Visit visit;
   private final Duration span;
@@ -90,7 +84,7 @@ final class IncidentsPage {
     return one.outages().stream().anyMatch(outage -> outage.state() == Incident.State.STILL_DOWN);
   }
 
-  private static String outage(Incident.Outage outage) {
+  static String outage(Incident.Outage outage) {
     return outage.service()
         + switch (outage.state()) {
           case RESTORED -> " was down for " + Parts.duration(outage.millis().orElse(0));
@@ -103,7 +97,7 @@ final class IncidentsPage {
     return Objects.requireNonNull(SPANS.get(span.toHours()));
   }
 
-  private Html list(Incidents found) {
+  private Html list(Incidents found) throws AdminException {
     List<Incident> incidents = found.incidents();
     Tone tone =
         incidents.isEmpty()
@@ -139,87 +133,15 @@ final class IncidentsPage {
         strips(incidents));
   }
 
-  private Html strips(List<Incident> incidents) {
-    ImmutableListMultimap<String, Incident.Outage> outages =
-        Multimaps.index(
-            incidents.stream().flatMap(one -> one.outages().stream()).toList(),
-            Incident.Outage::service);
-    List<String> services =
-        visit.now().states().services().stream()
-            .filter(one -> !one.fenceDevice())
-            .map(ServiceStates.Service::id)
-            .sorted(Comparator.comparing(id -> !outages.containsKey(id)))
-            .toList();
-    return Parts.cardWith(
-        "Outages by service",
-        tag(
-            "span.quiet",
-            services.size() > Parts.MAX_ITEMS
-                ? Parts.MAX_ITEMS + " of " + services.size() + " services, "
-                : "",
-            "from ",
-            Parts.time(end.minus(span))),
-        services.isEmpty()
-            ? Parts.empty("There is no service yet.")
-            : tag(
-                "div.strips",
-                Parts.table(
-                    "Outages",
-                    List.of("Service", "Time, with recorded outages in red", "Outages"),
-                    Stream.concat(
-                        services.stream()
-                            .limit(Parts.MAX_ITEMS)
-                            .map(id -> strip(id, outages.get(id))),
-                        Stream.of(axis())))));
-  }
-
-  private Html axis() {
-    return Parts.row(
-        "",
-        tag(
-            "small.axis",
-            Parts.time(end.minus(span)),
-            Parts.time(end.minus(span.dividedBy(2))),
-            tag("span", "now")),
-        "");
-  }
-
-  private Html strip(String service, List<Incident.Outage> outages) {
-    long down = outages.stream().mapToLong(this::millis).sum();
-    return Parts.row(
-        Parts.serviceLink(service),
-        tag(
-            "svg.strip",
-            attr("viewBox", "0 0 " + STRIP + " 1"),
-            attr("preserveAspectRatio", "none"),
-            attr("role", "img"),
-            attr("aria-label", Parts.count(outages.size(), "outage")),
-            tag("rect.tone-neutral", attr("width", STRIP), attr("height", 1)),
-            outages.stream()
-                .map(one ->
-                    tag(
-                        "rect.tone-down",
-                        attr(
-                            "x",
-                            Math.min(
-                                STRIP - 1,
-                                units(Duration.between(end.minus(span), one.since()).toMillis()))),
-                        attr("width", Math.max(1, units(millis(one)))),
-                        attr("height", 1),
-                        tag("title", outage(one))))),
-        outages.isEmpty()
-            ? tag("span.quiet", "none")
-            : down == 0 ? "unknown" : Parts.duration(down));
-  }
-
-  private long units(long millis) {
-    return millis * STRIP / span.toMillis();
-  }
-
-  private long millis(Incident.Outage outage) {
-    return outage.state() == Incident.State.STILL_DOWN
-        ? Math.max(0, Duration.between(outage.since(), end).toMillis())
-        : outage.millis().orElse(0);
+  private Html strips(List<Incident> incidents) throws AdminException {
+    TimeSpan shown = new TimeSpan(end.minus(span), end);
+    return new OutageStrips(shown, Journals.recordedSince(visit.session(), shown))
+        .card(
+            visit.now().states().services().stream()
+                .filter(one -> !one.fenceDevice())
+                .map(ServiceStates.Service::id)
+                .toList(),
+            incidents.stream().flatMap(one -> one.outages().stream()).toList());
   }
 
   private static Html detail(Incident one) {
@@ -246,6 +168,7 @@ final class IncidentsPage {
                         all(
                             tag("div", Parts.sentence(task.problem())),
                             tag("pre", task.remedy()))))),
+        Failures.outputs(one.events()),
         Parts.card("Recovery", Parts.picture("The phases of the recovery", one.chart().svg())),
         PastPage.plans(one.plans()),
         Parts.cardWith(

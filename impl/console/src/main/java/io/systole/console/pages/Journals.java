@@ -64,6 +64,27 @@ final class Journals {
     return Incidents.read(session, selection(span, MAX_BYTES));
   }
 
+  /**
+   * The time from which on this node has records, within a span that ends now.
+   *
+   * @return the end of the span if it has none
+   */
+  static Instant recordedSince(Session session, TimeSpan span) throws AdminException {
+    List<String> self = List.of(session.configuration().node().value());
+    Selection earlier =
+        new Selection(
+            new TimeSpan(Instant.EPOCH, span.from()), self, List.of(), MAX_RECENT_BYTES, false);
+    if (!Timeline.read(session, earlier).events().isEmpty()) {
+      return span.from();
+    }
+    return Timeline.read(session, new Selection(span, self, List.of(), MAX_BYTES, false))
+        .events()
+        .stream()
+        .findFirst()
+        .map(Timeline.Event::time)
+        .orElse(span.to());
+  }
+
   /** An event without the forms that are meant for scripts. */
   static String text(Timeline.Event event) {
     return Parts.sentence(
@@ -82,7 +103,7 @@ final class Journals {
   static Html output(Timeline.Event event) {
     return event.facts() instanceof ClusterEvent.OperationEnded one
             && !one.result().output().isEmpty()
-        ? tag("pre", one.result().output())
+        ? tag("details", tag("summary", "Output of the agent"), Failures.output(one))
         : Html.NONE;
   }
 

@@ -55,7 +55,7 @@ final class NodePage {
     Map<String, String> origins = new TreeMap<>();
     now.settings()
         .ofNode(name, SetKind.PARAMETERS)
-        .forEach(one -> origins.put(one.name(), one.origin()));
+        .forEach(one -> origins.put(one.name(), Parts.origin(one)));
     List<Html> attributes =
         new TreeMap<>(node.attributes())
             .entrySet().stream()
@@ -73,7 +73,7 @@ final class NodePage {
                 ? outlook()
                 : absent(),
             Words.progress(now.progress().onNode(name)),
-            when(!failures.isEmpty(), Parts.card("Failures", ServicePage.failures(now, failures))),
+            when(!failures.isEmpty(), Parts.card("Failures", Failures.of(visit, failures))),
             tag("div.columns", services(), Parts.card("Fence devices", fencing())),
             tag(
                 "div.columns",

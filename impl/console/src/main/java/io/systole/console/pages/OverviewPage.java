@@ -176,6 +176,10 @@ final class OverviewPage {
         tag(
             "ol.chain",
             steps.stream()
+                // A list that is cut keeps the steps that interrupt a service.
+                .sorted(
+                    Comparator.comparing(
+                        step -> steps.size() > MAX_STEPS && Words.tone(step) == Tone.NEUTRAL))
                 .limit(MAX_STEPS)
                 .map(step -> tag("li." + Words.tone(step).styleClass(), Words.step(step))),
             when(
@@ -268,8 +272,8 @@ final class OverviewPage {
                   return tag(
                       "li",
                       Parts.nodeLink(node.name()),
-                      tag("small.quiet", " ", Parts.count(held, "service")),
-                      condition(node));
+                      condition(node),
+                      tag("small.quiet", " ", Parts.count(held, "service")));
                 })));
   }
 
@@ -283,7 +287,9 @@ final class OverviewPage {
                     Words.of(one.state()),
                     String.join(" ", one.members()),
                     String.join(" ", one.places().keySet())))
-            .sorted(Comparator.comparing(Service::state))
+            .sorted(
+                Comparator.comparing((Service one) -> one.state() == State.STOPPED)
+                    .thenComparing(Service::state))
             .toList();
     return Parts.cardWith(
         "Services",

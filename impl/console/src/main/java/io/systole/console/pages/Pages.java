@@ -101,6 +101,7 @@ public final class Pages {
                   case "events" -> Visit.of(request).now().recentEvents(request.session());
                   case "outages" ->
                       Journals.outages(request.session(), request.fields().required("service"));
+                  case "output" -> Failures.output(request.session(), request.fields());
                   case "history" -> ConfigurationPage.history(request.session());
                   case "checks" -> ResiliencePage.checks(request);
                   default ->

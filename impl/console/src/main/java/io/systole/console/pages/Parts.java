@@ -25,10 +25,17 @@ import java.util.stream.Stream;
 
 /** The parts that several pages have. */
 final class Parts {
-  /** A longer list shows this many items, and the number of the others. */
+  /** The most items of a part that cannot be folded. */
   static final int MAX_ITEMS = 50;
 
+  private static final int OPEN_ROWS = 10;
+  private static final int MAX_ROWS = 300;
   private static final int MAX_NAMES = 3;
+
+  /** Pictures of up to so many pixels can be read in half a row of cards, or in a whole one. */
+  private static final int SMALL_PICTURE = 700;
+
+  private static final int LARGE_PICTURE = 1500;
   private static final DateTimeFormatter EXACT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -81,16 +88,33 @@ final class Parts {
     }
   }
 
-  /** A list of at most {@link #MAX_ITEMS} items. */
+  /** A list whose later items are folded. Those after {@link #MAX_ROWS} are only counted. */
   static <T> Html rows(List<T> items, String ifNone, Function<T, Html> row) {
     return items.isEmpty()
         ? empty(ifNone)
-        : tag(
-            "ul.rows",
-            items.stream().limit(MAX_ITEMS).map(item -> tag("li", row.apply(item))),
-            when(
-                items.size() > MAX_ITEMS,
-                tag("li.quiet", "and ", items.size() - MAX_ITEMS, " more")));
+        : list("ul.rows", items, item -> tag("li", row.apply(item)));
+  }
+
+  static <T> Html list(String selector, List<T> items, Function<T, Html> item) {
+    return all(
+        folded(
+            items.stream().limit(MAX_ROWS).toList(),
+            OPEN_ROWS,
+            "line",
+            some -> tag(selector, some.stream().map(item))),
+        when(items.size() > MAX_ROWS, empty("and ", items.size() - MAX_ROWS, " more")));
+  }
+
+  /** The first items, and the others behind a switch that counts them. */
+  static <T> Html folded(List<T> items, int open, String noun, Function<List<T>, Html> shown) {
+    return items.size() <= open + 1
+        ? shown.apply(items)
+        : all(
+            shown.apply(items.subList(0, open)),
+            tag(
+                "details.more",
+                tag("summary", count(items.size() - open, "further " + noun)),
+                shown.apply(items.subList(open, items.size()))));
   }
 
   /** A table whose empty headings stand above buttons. */
@@ -123,8 +147,17 @@ final class Parts {
         content);
   }
 
+  /**
+   * A picture shrinks to its card. Where that makes it hard to read, a switch restores its size.
+   */
   static Html picture(String label, Element svg) {
-    return scroll(label, Html.svg(svg));
+    double width = Double.parseDouble(svg.attribute("width", "0"));
+    String fit =
+        width <= SMALL_PICTURE ? ".fits-small" : width <= LARGE_PICTURE ? ".fits-large" : "";
+    return tag(
+        "div.figure",
+        tag("details.zoom" + fit, tag("summary", "Full size")),
+        scroll(label, Html.svg(svg)));
   }
 
   /** A list of {@link #setting} and {@link #fact}. */
@@ -134,7 +167,17 @@ final class Parts {
 
   /** A value in effect with its origin, unless it is a secret. */
   static Html setting(String prefix, Setting setting) {
-    return fact(prefix + setting.name(), setting.withoutSecret().value(), setting.origin());
+    return fact(prefix + setting.name(), setting.withoutSecret().value(), origin(setting));
+  }
+
+  /** The origin of a value, unless it is the usual one. */
+  static String origin(Setting setting) {
+    boolean usual =
+        setting.source() == Setting.Source.OWN
+            && setting.rule().isEmpty()
+            && setting.nodes().isEmpty()
+            && !setting.isStoredSecret();
+    return usual ? "" : setting.origin();
   }
 
   static Html fact(String name, String value, String origin) {

@@ -66,10 +66,17 @@ final class Problems {
     }
     return Parts.cardWith(
         "Needs attention",
-        tag(
-            "span.quiet",
-            (problems.size() > Parts.MAX_ITEMS ? Parts.MAX_ITEMS + " of " : "") + problems.size()),
-        tag("ul.rows.problems", problems.stream().limit(Parts.MAX_ITEMS).map(Problems::item)));
+        tag("span.quiet", problems.size()),
+        Parts.list("ul.rows.problems", causesFirst(problems), Problems::item));
+  }
+
+  /** A lost node must not be folded away behind the services that it took along. */
+  private static List<Problem> causesFirst(List<Problem> problems) {
+    return problems.stream()
+        .sorted(
+            Comparator.comparing((Problem one) -> one.tone() != Tone.DOWN)
+                .thenComparing(one -> List.of("down", "degraded").contains(one.word())))
+        .toList();
   }
 
   private static Html item(Problem problem) {
@@ -180,7 +187,7 @@ final class Problems {
   }
 
   private void service(Service service) {
-    Optional<ClusterStatus.Failure> failure = now.failures(service.members()).stream().findFirst();
+    Optional<ClusterStatus.Failure> failure = now.failures(service.id()).stream().findFirst();
     Html why = Parts.button(Links.service(service.id()), "Why?");
     Html buttons =
         all(
@@ -209,6 +216,7 @@ final class Problems {
               service.id()
                   + " is down"
                   + cause
+                      .or(() -> now.absence(service))
                       .or(() ->
                           Words.deviation(service).filter(_ -> !service.kind().equals("primitive")))
                       .map(text -> ": " + text)

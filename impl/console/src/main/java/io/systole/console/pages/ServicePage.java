@@ -8,6 +8,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.file.CommandFile;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.pictures.Tone;
@@ -31,6 +32,14 @@ import java.util.Optional;
 
 /** The page of a service: its state, and the reasons for its place. */
 final class ServicePage {
+  /** With more services, the picture has only the direct constraints. */
+  private static final int MAX_BOXES = 4;
+
+  /** Further tables of scores, and further nodes in each, are folded. */
+  private static final int MAX_TABLES = 4;
+
+  private static final int MAX_ROWS = 5;
+
   private final Visit visit;
   private final Situation now;
   private final String id;
@@ -53,7 +62,7 @@ final class ServicePage {
   Page page() throws AdminException {
     Reasons reasons = now.reasons(id);
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
-    List<ClusterStatus.Failure> failures = now.failures(members);
+    List<ClusterStatus.Failure> failures = now.failures(id);
     return Page.live(
         id,
         all(
@@ -70,7 +79,7 @@ final class ServicePage {
                 Parts.cardWith(
                     "Failures",
                     Parts.button(Links.onResource("cleanup", id), "Clean up"),
-                    failures(now, failures))),
+                    Failures.of(visit, failures))),
             when(
                 !reasons.steps().isEmpty(),
                 Parts.card("Planned", Words.steps(reasons.steps(), ""))),
@@ -80,29 +89,17 @@ final class ServicePage {
                     reasons.answer(),
                     "The scheduler gives no reason.",
                     line -> tag("p", now.redacted(line)))),
-            tag("div.columns", reasons.scores().stream().limit(Parts.MAX_ITEMS).map(this::scores)),
+            Parts.folded(
+                reasons.scores().stream().limit(Parts.MAX_ITEMS).toList(),
+                MAX_TABLES,
+                "member",
+                some -> tag("div.columns", some.stream().map(ServicePage::scores))),
             Parts.card("Dependencies", Parts.orReason(this::diagram)),
             Parts.card(
                 "History",
                 visit.later(
                     Links.with("/parts/outages", "service", service.map(Service::id).orElse(id)))),
             tag("div.columns", settings(), constraints())));
-  }
-
-  static Html failures(Situation now, List<ClusterStatus.Failure> failures) {
-    return Parts.table(
-        "Failures",
-        List.of("Resource", "Operation", "Node", "Result", "Reason of the agent", "Time"),
-        failures.stream()
-            .limit(Parts.MAX_ITEMS)
-            .map(one ->
-                Parts.row(
-                    Parts.serviceLink(one.resource()),
-                    one.operation(),
-                    Parts.nodeLink(one.node()),
-                    Parts.state(Tone.DOWN, one.result()),
-                    tag("code", now.redacted(one.reason())),
-                    one.time().map(Parts::time))));
   }
 
   private Html answer(Optional<Service> service) {
@@ -113,9 +110,10 @@ final class ServicePage {
         switch (state) {
           case DOWN ->
               " is down"
-                  + now.failures(members).stream()
+                  + now.failures(id).stream()
                       .findFirst()
                       .map(one -> ": the " + now.redacted(Words.failure(one)))
+                      .or(() -> service.flatMap(now::absence).map(": "::concat))
                       .orElse("")
                   + ".";
           case STARTING -> " is starting.";
@@ -192,25 +190,33 @@ final class ServicePage {
                     Parts.state(Words.tone(one.state()), one.text()))));
   }
 
-  private Html scores(ScoreTable table) {
+  private static Html scores(ScoreTable table) {
+    String title = "Scores of " + table.resource();
     return Parts.card(
-        "Scores of " + table.resource(),
-        Parts.table(
-            "Scores of " + table.resource(),
-            List.of("Node", "Score", "Reasons"),
-            table.nodes().stream()
-                .map(node ->
-                    Parts.row(
-                        all(
-                            Parts.nodeLink(node.node()),
-                            when(node.chosen(), tag("div", Parts.state(Tone.GOOD, "chosen")))),
-                        tag("strong.score", Score.text(node.total())),
-                        all(
-                            node.obstacle().map(text -> tag("p", node.node(), " ", text)),
-                            node.parts().stream().map(ServicePage::part),
-                            when(
-                                node.parts().isEmpty() && node.obstacle().isEmpty(),
-                                tag("span.quiet", "no preference")))))));
+        title, Parts.folded(table.nodes(), MAX_ROWS, "node", some -> scores(title, some)));
+  }
+
+  private static Html scores(String title, List<ScoreTable.NodeScore> nodes) {
+    return Parts.table(
+        title,
+        List.of("Node", "Score", "Reasons"),
+        nodes.stream()
+            .map(node ->
+                Parts.row(
+                    all(
+                        Parts.nodeLink(node.node()),
+                        when(node.chosen(), tag("div", Parts.state(Tone.GOOD, "chosen")))),
+                    tag("strong.score", node.allowed() ? Score.text(node.total()) : "–"),
+                    all(
+                        node.obstacle().map(text -> tag("p", node.node(), " ", text)),
+                        node.parts().stream().map(ServicePage::part),
+                        when(
+                            node.parts().isEmpty() && node.obstacle().isEmpty(),
+                            tag(
+                                "span.quiet",
+                                node.allowed()
+                                    ? "no preference"
+                                    : "no location constraint allows it"))))));
   }
 
   private static Html part(ScoreTable.Part part) {
@@ -222,15 +228,33 @@ final class ServicePage {
             Score.text(part.score())),
         " ",
         part.element()
-            .filter(id -> !id.startsWith("#"))
             .map(id -> Parts.link(Links.element(id), part.reason()))
             .orElse(all(part.reason())));
   }
 
   private Html diagram() throws AdminException {
-    return Parts.picture(
-        "Dependencies",
-        ClusterDiagram.of(ResourceGraph.of(now.ownCib(), SavedCib.now(now.ownCib())).around(id)));
+    ResourceGraph all = ResourceGraph.of(now.ownCib(), SavedCib.now(now.ownCib())).around(id);
+    if (all.dependencies().isEmpty()) {
+      return Parts.empty("No order or colocation links it to another service.");
+    }
+    ResourceGraph shown = all.resources().size() > MAX_BOXES ? all.beside(id) : all;
+    int left = all.resources().size() - shown.resources().size();
+    return all(
+        Parts.picture(
+            "Dependencies",
+            ClusterDiagram.of(
+                new ResourceGraph(
+                    ImmutableList.of(),
+                    shown.resources(),
+                    shown.dependencies(),
+                    shown.locations()))),
+        when(
+            left > 0,
+            Parts.empty(
+                "It has indirect constraints with ",
+                Parts.count(left, "further service"),
+                ". See: ",
+                tag("code", CommandFile.line(List.of("diagram", id))))));
   }
 
   private Html settings() {

@@ -29,15 +29,20 @@ import io.systole.cib.values.Values;
 import io.systole.console.web.Cluster;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.why.ActionCauses;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The facts that follow from one CIB, as one user sees it. Each is computed at its first use. */
 final class Situation {
@@ -66,6 +71,7 @@ final class Situation {
   private final Supplier<ServiceStates> states;
   private final Supplier<ClusterState> cluster;
   private final Supplier<Plan> explained;
+  private final Supplier<ActionCauses> causes;
   private final Supplier<Set<String>> ids;
   private final Supplier<Set<String>> resources;
 
@@ -82,15 +88,16 @@ final class Situation {
                 .collect(toImmutableSet()));
     resources =
         Suppliers.memoize(() -> ImmutableSet.copyOf(CibFragments.resourceIds(withoutSecrets)));
+    Supplier<Plan> plan =
+        Suppliers.memoize(() -> Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE));
+    causes = Suppliers.memoize(() -> new ActionCauses(plan.get()));
     StatusFilter filter = new StatusFilter(visibility);
     report = Suppliers.memoize(() -> filter.report(StatusReport.of(cib)));
     cluster = Suppliers.memoize(() -> read(seen));
     states =
         Suppliers.memoize(() ->
             filter.services(
-                ServiceStates.of(
-                    visibility.showsAll() ? cluster() : read(cib),
-                    Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE))));
+                ServiceStates.of(visibility.showsAll() ? cluster() : read(cib), plan.get())));
     explained = Suppliers.memoize(() -> Forecast.explained(cib, SavedCib.now(cib), Origin.LIVE));
   }
 
@@ -196,6 +203,17 @@ final class Situation {
         .reasons(explained.get(), Progress.NONE, name, Optional.empty());
   }
 
+  /** The reason why the first missing member of a service gets no node. */
+  Optional<String> absence(ServiceStates.Service service) {
+    return service.primitives().stream()
+        .filter(one -> one.working() == 0)
+        .map(InstanceHealth::resource)
+        .findFirst()
+        .filter(visibility::showsState)
+        .flatMap(id -> causes.get().ofAbsence(id))
+        .map(text -> redacted(visibility.text(text)));
+  }
+
   DaemonStatus daemons(Session session) throws AdminException {
     return daemons.get(() -> DaemonStatus.of(session, cluster()));
   }
@@ -204,8 +222,19 @@ final class Situation {
     return recentEvents.get(() -> Journals.recent(session));
   }
 
-  /** The failed operations of some primitives, the newest first. */
-  List<ClusterStatus.Failure> failures(List<String> primitives) {
+  /** The failed operations of a resource and all its parts, the newest first. */
+  List<ClusterStatus.Failure> failures(String id) {
+    // The parts of a bundle and the connection to a guest are not configured.
+    Set<String> primitives =
+        status().failures().isEmpty()
+            ? Set.of()
+            : cluster().resources().stream()
+                .filter(one ->
+                    Stream.iterate(one, Objects::nonNull, Resource::parent)
+                            .anyMatch(around -> around.configId().equals(id))
+                        || (one.container() != null && one.container().configId().equals(id)))
+                .map(Resource::configId)
+                .collect(toImmutableSet());
     return status().failures().stream()
         .filter(one -> primitives.contains(Links.configured(one.resource())))
         .sorted(

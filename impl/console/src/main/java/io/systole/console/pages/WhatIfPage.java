@@ -38,6 +38,8 @@ final class WhatIfPage {
   private static final ImmutableList<String> FIELDS =
       ImmutableList.of("lost", "standby", "crashed", "broken", "stopped", "options");
 
+  private static final int OPEN_ROWS = 12;
+
   private final Visit visit;
   private final Situation now;
 
@@ -217,26 +219,36 @@ final class WhatIfPage {
                             was -> was.state() == one.state() && was.places().equals(one.places()))
                         .isEmpty()
                     || outcome.outageMillis().containsKey(one.id()))
-            .sorted(Comparator.comparing(Service::state))
+            .sorted(
+                Comparator.comparing((Service one) -> !outcome.down().contains(one.id()))
+                    .thenComparing(one -> !outcome.outageMillis().containsKey(one.id()))
+                    .thenComparing(Service::state))
             .toList();
     Html placement =
-        Parts.table(
-            "Placement",
-            List.of("Service", "Before", "After", "Interruption"),
-            changed.stream()
-                .map(one ->
-                    Parts.row(
-                        Parts.serviceLink(one.id()),
-                        Optional.ofNullable(before.get(one.id())).map(WhatIfPage::place),
-                        place(one),
-                        Optional.ofNullable(outcome.outageMillis().get(one.id()))
-                            .map(Parts::duration))));
-    return tag(
-        "div.columns",
+        Parts.folded(
+            changed,
+            OPEN_ROWS,
+            "service",
+            some ->
+                Parts.table(
+                    "Placement",
+                    List.of("Service", "Before", "After", "Interruption"),
+                    some.stream()
+                        .map(one ->
+                            Parts.row(
+                                Parts.serviceLink(one.id()),
+                                Optional.ofNullable(before.get(one.id())).map(WhatIfPage::place),
+                                place(one),
+                                Optional.ofNullable(outcome.outageMillis().get(one.id()))
+                                    .map(Parts::duration)))));
+    return all(
         Parts.cardWith(
             "Placement",
             tag("span.quiet", outcome.after().services().size() - changed.size(), " unchanged"),
             changed.isEmpty() ? Parts.empty("Each service stays where it is.") : placement),
+        Parts.card(
+            "Steps",
+            Words.steps(ServiceStates.of(outcome.plan()).steps(), "The cluster takes no step.")),
         Parts.card(
             "Plan",
             Parts.orReason(
@@ -246,6 +258,9 @@ final class WhatIfPage {
   private static Html place(Service service) {
     return service.state() == ServiceStates.State.RUNNING
         ? all(Words.where(service))
-        : Parts.state(Words.tone(service.state()), Words.of(service.state()));
+        : all(
+            Parts.state(Words.tone(service.state()), Words.of(service.state())),
+            " ",
+            Words.where(service));
   }
 }

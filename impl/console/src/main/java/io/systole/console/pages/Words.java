@@ -19,6 +19,7 @@ import io.systole.scheduler.health.InstanceHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The word and the colour of each state, the same on all pages. */
 final class Words {
@@ -73,11 +74,34 @@ final class Words {
     return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
   }
 
-  /** Such as "2 of 3": the instances of the primitives that work, and those that are allowed. */
+  /** Such as "2 of 3": the instances of the primitives that work, and those that should. */
   static String count(Service service) {
-    return service.primitives().stream().mapToInt(InstanceHealth::working).sum()
+    List<InstanceHealth> counted = counted(service);
+    return counted.stream().mapToInt(InstanceHealth::working).sum()
         + " of "
-        + service.primitives().stream().mapToInt(InstanceHealth::limit).sum();
+        + counted.stream().mapToInt(one -> one.wanted() > 0 ? one.wanted() : one.limit()).sum();
+  }
+
+  /** A bundle counts by its content, or else by its containers. */
+  private static List<InstanceHealth> counted(Service service) {
+    if (!service.kind().equals("bundle")) {
+      return service.primitives();
+    }
+    List<InstanceHealth> content =
+        service.primitives().stream()
+            .filter(one -> !isMadeBy(service, one.resource(), "((docker|podman|rkt)-)?\\d+|ip-.*"))
+            .toList();
+    return content.isEmpty()
+        ? service.primitives().stream()
+            .filter(one -> isMadeBy(service, one.resource(), "(docker|podman|rkt)-\\d+"))
+            .toList()
+        : content;
+  }
+
+  /** Whether a bundle has named a resource or node, with such an ending. */
+  private static boolean isMadeBy(Service service, String name, String ending) {
+    return service.kind().equals("bundle")
+        && name.matches(Pattern.quote(service.id()) + "-(" + ending + ")");
   }
 
   /** The most urgent difference from the wanted state. */
@@ -93,12 +117,15 @@ final class Words {
         of(service.state()));
   }
 
-  /** The nodes on which a service is active, with the promoted ones marked. */
+  /**
+   * The nodes on which a service is active, with the promoted ones marked. For a bundle, its hosts.
+   */
   static String where(Service service) {
     return Parts.names(
         service.places().entrySet().stream()
             .filter(
                 place -> place.getValue() != Activity.PLANNED && place.getValue() != Activity.LOST)
+            .filter(place -> !isMadeBy(service, place.getKey(), "\\d+"))
             .sorted(Map.Entry.comparingByValue())
             .map(place ->
                 place.getKey() + (place.getValue() == Activity.PROMOTED ? " (promoted)" : ""))
@@ -147,7 +174,12 @@ final class Words {
                 tag(
                     "div",
                     step(step),
-                    when(!step.reason().isEmpty(), tag("span.quiet", " · ", step.reason()))),
+                    when(
+                        !step.reason().isEmpty(),
+                        tag(
+                            "span.quiet",
+                            step.kind() == Step.Kind.FENCE ? ": " : " because ",
+                            step.reason()))),
                 when(step.interrupts(), Parts.state(Tone.WARNING, "interrupts"))));
   }
 

@@ -213,6 +213,10 @@ function connect() {
 const relative = new Intl.RelativeTimeFormat("en", { style: "short" });
 const clock = new Intl.DateTimeFormat("en-GB", { timeStyle: "long" });
 const calendar = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "long" });
+const BRIEF = {
+  minute: new Intl.DateTimeFormat("en-GB", { timeStyle: "short" }),
+  day: new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" }),
+};
 const UNITS = [["day", 86400], ["hour", 3600], ["minute", 60], ["second", 1]];
 
 function showTimes(root) {
@@ -222,7 +226,8 @@ function showTimes(root) {
     const [unit, length] = UNITS.find(([, size]) => Math.abs(seconds) >= size) ?? [];
     const today = time.toDateString() === new Date().toDateString();
     const words = unit ? relative.format(Math.trunc(seconds / length), unit) : "just now";
-    const text = `${words} (${(today ? clock : calendar).format(time)})`;
+    const text = BRIEF[element.dataset.brief]?.format(time)
+      ?? `${words} (${(today ? clock : calendar).format(time)})`;
     if (element.textContent !== text) element.textContent = text;
   }
 }

@@ -32,7 +32,6 @@ import java.util.Set;
  */
 final class EventRecorder {
 
-  private static final int MAX_OUTPUT_CHARS = 1000;
   private static final int MAX_FAILING = 10_000;
 
   /** A node that returns receives older results. The other nodes have recorded them. */
@@ -180,10 +179,16 @@ final class EventRecorder {
             interrupts ? interruptions.ofOperation(known, outcome) : ImmutableList.of()));
   }
 
-  /** The executor hides secrets in standard error, but not in standard output. */
+  /** The executor bounds standard error and hides its secrets. It hides none in standard output. */
   private static String lastOutput(Element result) {
-    String text = result.child("errors").map(Element::text).orElse("").strip();
-    return text.substring(Math.max(0, text.length() - MAX_OUTPUT_CHARS));
+    return result
+        .child("errors")
+        .map(errors -> {
+          long dropped = Values.strictNumber(errors.attribute("dropped", "")).orElse(0L);
+          return (dropped == 0 ? "" : "[" + dropped + " earlier characters are left out]\n")
+              + errors.text().strip();
+        })
+        .orElse("");
   }
 
   private static ClusterEvent fencing(Cib known, Element result) {

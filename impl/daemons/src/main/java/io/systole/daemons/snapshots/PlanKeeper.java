@@ -12,7 +12,7 @@ import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
-import io.systole.scheduler.simulate.Changes;
+import io.systole.scheduler.simulate.PlainChanges;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -99,7 +99,7 @@ public final class PlanKeeper implements AutoCloseable {
   }
 
   private static ImmutableList<Snapshot.Decision> decisions(Plan plan) {
-    return Changes.of(plan).stream()
+    return PlainChanges.of(plan).stream()
         .flatMap(change -> decision(plan.cluster(), change).stream())
         .collect(toImmutableList());
   }

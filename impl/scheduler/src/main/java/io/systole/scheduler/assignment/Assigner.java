@@ -186,7 +186,10 @@ final class Assigner {
         Scores seen = assignment.snapshot(resource);
         colocationScores.addDependent(colocation, resource);
         assignment.recordChange(
-            resource, seen, colocation.id(), "wishes of " + colocation.dependent().id());
+            resource,
+            seen,
+            colocation.id(),
+            "preference of " + colocation.dependent().id() + ", which depends on it");
       }
     }
   }
@@ -223,7 +226,7 @@ final class Assigner {
     if (next == Role.STOPPED) {
       Scores seen = assignment.snapshot(resource);
       assignment.banEverywhere(resource);
-      assignment.recordChange(resource, seen, "", "it shall be stopped");
+      assignment.recordChange(resource, seen, "", "it has to stay stopped");
     } else if (next.compareTo(assignment.role[index]) > 0
         && !cluster.quorate()
         && cluster.noQuorumPolicy() == Options.NoQuorumPolicy.FREEZE) {
@@ -234,7 +237,7 @@ final class Assigner {
   private void giveBest(Resource resource, @Nullable Node wanted, boolean stopIfNone) {
     Scores seen = assignment.snapshot(resource);
     Node roomiest = utilization.banWhereTooSmall(resource);
-    assignment.recordChange(resource, seen, "", "too little room left there");
+    assignment.recordChange(resource, seen, "", "its utilization exceeds the free capacity there");
     Node prefer = wanted == null ? roomiest : wanted;
     if (!assignment.provisional(resource)) {
       return;

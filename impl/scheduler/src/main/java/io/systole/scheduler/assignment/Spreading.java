@@ -158,7 +158,8 @@ final class Spreading {
     if (assignment.scores(resource).has(node)) {
       Scores seen = assignment.snapshot(resource);
       assignment.scores(resource).set(node, -Score.INFINITY);
-      assignment.recordChange(resource, seen, "", "no place for this instance of the clone there");
+      assignment.recordChange(
+          resource, seen, "", "the node takes no further instance of the clone");
     }
     for (int i = 0; i < resource.children().size(); i++) {
       banTree(resource.children().get(i), node);

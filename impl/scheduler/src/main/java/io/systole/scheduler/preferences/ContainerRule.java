@@ -45,7 +45,7 @@ final class ContainerRule {
   private void keepOffRemoteNodes(Resource container) {
     for (Node node : builder.cluster.nodes()) {
       if (node.connection() != null && builder.scores.get(container.index()).has(node.index())) {
-        builder.add(container, node, -Score.INFINITY, "", "it is a node's machine itself");
+        builder.add(container, node, -Score.INFINITY, "", "a guest cannot run on a remote node");
       }
     }
   }
@@ -68,7 +68,11 @@ final class ContainerRule {
       boolean listed = builder.scores.get(resource.index()).has(node.index());
       if (node.connection() != connection && listed) {
         builder.add(
-            resource, node, -Score.INFINITY, "", "it belongs onto the node " + connection.id());
+            resource,
+            node,
+            -Score.INFINITY,
+            "",
+            "it has to run on the guest node " + connection.id());
       }
     }
   }

@@ -34,7 +34,11 @@ final class DiscoveryRule {
         scores.add(node.index(), -Score.INFINITY);
         builder.contributions.add(
             new Contribution(
-                resource, node, -Score.INFINITY, "", "it is looked for on other nodes only"));
+                resource,
+                node,
+                -Score.INFINITY,
+                "",
+                "resource-discovery=exclusive names only other nodes"));
       }
     }
   }

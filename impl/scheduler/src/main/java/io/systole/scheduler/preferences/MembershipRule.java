@@ -58,7 +58,11 @@ final class MembershipRule {
           resource.isReplicaConnection() ? !node.isMember() : node.connection() != null;
       if (remote && builder.scores.get(resource.index()).has(node.index())) {
         builder.add(
-            resource, node, -Score.INFINITY, "", "it cannot be reached through another resource");
+            resource,
+            node,
+            -Score.INFINITY,
+            "",
+            "fence devices and connections run only on cluster nodes");
       }
     }
   }

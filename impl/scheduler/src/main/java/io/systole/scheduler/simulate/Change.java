@@ -12,6 +12,11 @@ public sealed interface Change {
   /** The line of a text display. */
   String text(Widths widths);
 
+  /** The same line for a reason that is a clause, and not one of Pacemaker's phrases. */
+  default String plainText(Widths widths) {
+    return text(widths);
+  }
+
   Element xml();
 
   /** Columns that hold the longest entry. */
@@ -103,12 +108,26 @@ public sealed interface Change {
 
     @Override
     public String text(Widths widths) {
+      return line(widths, "  due to ");
+    }
+
+    @Override
+    public String plainText(Widths widths) {
+      return line(widths, "  because ");
+    }
+
+    /** The same change for another reason. */
+    public OfResource because(String other) {
+      return new OfResource(verb, resource, from, to, role, nextRole, other, blocked);
+    }
+
+    private String line(Widths widths, String conjunction) {
       StringBuilder line = new StringBuilder();
       line.append(Strings.padEnd(verb, 8, ' ')).append("   ");
       line.append(Strings.padEnd(resource, widths.resource(), ' ')).append("   ( ");
       line.append(Strings.padStart(details(), widths.details(), ' ')).append(" )");
       if (!reason.isEmpty()) {
-        line.append("  due to ").append(reason).append(blocked ? " (blocked)" : "");
+        line.append(conjunction).append(reason).append(blocked ? " (blocked)" : "");
       } else if (blocked) {
         line.append("  blocked");
       }

@@ -19,7 +19,10 @@ public final class Changes {
 
   private final Plan plan;
   private final OrderedActions ordered;
-  private final List<Change> changes = new ArrayList<>();
+  private final List<Reasoned> changes = new ArrayList<>();
+
+  /** A change with the reason that its text has in Pacemaker's words. */
+  public record Reasoned(Change change, ActionReason reason) {}
 
   private Changes(Plan plan) {
     this.plan = plan;
@@ -27,6 +30,10 @@ public final class Changes {
   }
 
   public static List<Change> of(Plan plan) {
+    return withReasons(plan).stream().map(Reasoned::change).toList();
+  }
+
+  public static List<Reasoned> withReasons(Plan plan) {
     Changes changes = new Changes(plan);
     changes.nodes();
     plan.assignment().order().forEach(changes::resource);
@@ -48,7 +55,8 @@ public final class Changes {
       Resource connection = node.connection();
       Resource container = connection == null ? null : connection.container();
       String guest = node.isGuest() && container != null ? container.id() : "";
-      changes.add(new Change.OfNode(how, node.name(), guest, ordered.reason(action).text()));
+      ActionReason reason = ordered.reason(action);
+      changes.add(new Reasoned(new Change.OfNode(how, node.name(), guest, reason.text()), reason));
     }
   }
 
@@ -195,7 +203,8 @@ public final class Changes {
         @Nullable Node to,
         @Nullable Action action,
         @Nullable Action source) {
-      changes.add(
+      ActionReason reason = source == null ? ActionReason.Simple.NONE : ordered.reason(source);
+      Change change =
           new Change.OfResource(
               verb,
               resource.id(),
@@ -203,8 +212,9 @@ public final class Changes {
               to == null ? "" : to.name(),
               role,
               nextRole,
-              source == null ? "" : ordered.reason(source).text(),
-              action == null || !ordered.runnable(action)));
+              reason.text(),
+              action == null || !ordered.runnable(action));
+      changes.add(new Reasoned(change, reason));
     }
   }
 }

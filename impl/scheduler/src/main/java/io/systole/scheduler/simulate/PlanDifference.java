@@ -14,7 +14,7 @@ public final class PlanDifference {
 
   /** A line for each node that is fenced and each resource that changes, with its reason. */
   public static List<String> lines(Plan plan, Predicate<Resource> meant) {
-    return Changes.of(plan).stream()
+    return PlainChanges.of(plan).stream()
         .filter(change ->
             !(change instanceof Change.OfResource one)
                 || Optional.ofNullable(plan.cluster().resource(one.resource())).stream()
@@ -33,7 +33,7 @@ public final class PlanDifference {
   public record Decision(String subject, String service, String text, List<String> history) {}
 
   public static List<Decision> decisions(Plan plan) {
-    return Changes.of(plan).stream()
+    return PlainChanges.of(plan).stream()
         .map(change ->
             switch (change) {
               case Change.OfNode one -> new Decision(one.node(), "", line(one), List.of());
@@ -50,9 +50,9 @@ public final class PlanDifference {
         .toList();
   }
 
-  /** One of {@link #lines}. */
+  /** One of {@link #lines}, for one of {@link PlainChanges}. */
   public static String line(Change change) {
-    return change.text(new Change.Widths(0, 0)).replaceAll(" +", " ");
+    return change.plainText(new Change.Widths(0, 0)).replaceAll(" +", " ");
   }
 
   private static List<String> history(Resource resource) {

@@ -115,8 +115,7 @@ final class Activity {
         status.blocked = true;
       }
       case BAN ->
-          cluster.bans.add(
-              new Ban(resource, node, -Score.INFINITY, "the failure bans it from the node"));
+          cluster.bans.add(new Ban(resource, node, -Score.INFINITY, "a failure there bans it"));
       case STOP -> status.nextRole = Role.STOPPED;
       case RESTART -> {
         if (active) {

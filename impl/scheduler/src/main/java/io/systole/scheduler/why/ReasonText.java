@@ -17,7 +17,7 @@ final class ReasonText {
       case Simple.NO_QUORUM ->
           "this part of the cluster has no quorum, and no-quorum-policy forbids it";
       case Simple.QUORUM_FREEZE ->
-          "this part of the cluster has no quorum, and no-quorum-policy freezes what is";
+          "this part of the cluster has no quorum, and no-quorum-policy is freeze";
       case Simple.DEFINITION_CHANGED -> "its parameters have changed since it was started";
       case Simple.MULTIPLY_ACTIVE -> "it is active on more nodes than one";
       case Simple.NONE -> "";

@@ -14,7 +14,8 @@ import java.util.List;
 /** Makes the tables of how nodes score for a resource. */
 final class ScoreTables {
 
-  private static final String REST = "what else the assignment takes into account";
+  /** The id of the colocation between the members of a group. No element has it. */
+  private static final String GROUP = "#group-members";
 
   private final Plan plan;
 
@@ -46,14 +47,15 @@ final class ScoreTables {
     boolean allowed = scores.has(node.index());
     int total = scores.get(node.index());
     List<Contribution> parts =
-        new ArrayList<>(contributions.stream().filter(c -> c.score() != 0).toList());
+        new ArrayList<>(
+            contributions.stream().filter(c -> c.score() != 0).map(ScoreTables::shown).toList());
     int sum = 0;
     for (Contribution part : parts) {
       sum = Score.add(sum, part.score());
     }
     if (allowed && sum != total) {
       int rest = Math.abs(total) >= Score.INFINITY ? total : total - sum;
-      parts.add(new Contribution(resource, node, rest, "", REST));
+      parts.add(new Contribution(resource, node, rest, "", unrecorded(resource, node, total)));
     }
     return new Explanation.Row(
         node.name(),
@@ -62,5 +64,31 @@ final class ScoreTables {
         Conditions.of(plan.cluster(), node),
         plan.assignment().node(resource) == node && !plan.ordered().withdrawn(resource),
         ImmutableList.copyOf(parts));
+  }
+
+  private static Contribution shown(Contribution part) {
+    if (!part.element().startsWith("#")) {
+      return part;
+    }
+    String reason = part.element().equals(GROUP) ? "in its group, " + part.reason() : part.reason();
+    return new Contribution(part.resource(), part.node(), part.score(), "", reason);
+  }
+
+  /** The rules of clones and bundles that set a score without a record. */
+  private String unrecorded(Resource resource, Node node, int total) {
+    Resource top = resource.outermost();
+    if (node.isReplica() && Math.abs(total) >= Score.INFINITY) {
+      return total > 0
+          ? "this container was made for it"
+          : "this container of a bundle is for another resource";
+    }
+    if (total <= -Score.INFINITY
+        && (top.isClone() || top.isBundle())
+        && plan.assignment().node(resource) == null) {
+      return top.id() + " has all the instances that it allows";
+    }
+    return top == resource
+        ? "the placement of colocated resources"
+        : "the placement of " + top.id() + " as a whole";
   }
 }

@@ -10,7 +10,6 @@ import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
-import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -127,15 +126,12 @@ final class Verdict {
   }
 
   private void configured() {
-    resource
-        .meta("target-role")
-        .flatMap(Role::parse)
-        .filter(role -> role == Role.STOPPED)
-        .ifPresent(role -> {
-          answer.add("Its target-role is Stopped: an administrator wants it stopped.");
-          evidence.addMeta(resource, "target-role");
-        });
-    if (plan.cluster().options().is(ClusterOption.STOP_ALL_RESOURCES)) {
+    List<StopRequest> requests = StopRequest.of(plan, resource);
+    if (requests.contains(StopRequest.TARGET_ROLE)) {
+      answer.add("Its target-role is Stopped: an administrator wants it stopped.");
+      evidence.addMeta(resource, "target-role");
+    }
+    if (requests.contains(StopRequest.STOP_ALL)) {
       answer.add("stop-all-resources stops everything.");
       evidence.addOption("stop-all-resources");
     }

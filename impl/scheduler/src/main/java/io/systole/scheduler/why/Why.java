@@ -1,13 +1,11 @@
 package io.systole.scheduler.why;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -158,12 +156,7 @@ public final class Why {
 
   /** Whether it is to be stopped wherever it could run. */
   private boolean wantedStopped(Resource resource) {
-    return resource
-            .meta("target-role")
-            .flatMap(Role::parse)
-            .filter(r -> r == Role.STOPPED)
-            .isPresent()
-        || plan.cluster().options().is(ClusterOption.STOP_ALL_RESOURCES);
+    return !StopRequest.of(plan, resource).isEmpty();
   }
 
   private static boolean usable(Explanation.Row row) {

@@ -48,14 +48,15 @@ class ScoreTraceTest {
 
   @Test
   void aPrimaryIsToldWhoseWishesItHears() {
-    assertEquals(List.of("n 15: wishes of b"), changes(pair("500000"), "a"));
+    assertEquals(
+        List.of("n 15: preference of b, which depends on it"), changes(pair("500000"), "a"));
   }
 
   @Test
   void whatShallBeStoppedIsBannedForThat() {
     TinyCib cib = nodes("n").resources(primitive("a", "target-role=Stopped"));
 
-    assertEquals(List.of("n -1000000: it shall be stopped"), changes(cib, "a"));
+    assertEquals(List.of("n -1000000: it has to stay stopped"), changes(cib, "a"));
   }
 
   @Test
@@ -65,7 +66,8 @@ class ScoreTraceTest {
             .option("placement-strategy", "utilization")
             .resources(needing(primitive("a"), "cpu=1"));
 
-    assertEquals(List.of("n -1000000: too little room left there"), changes(cib, "a"));
+    assertEquals(
+        List.of("n -1000000: its utilization exceeds the free capacity there"), changes(cib, "a"));
   }
 
   /** The second instance tries to stay on m, is drawn to o, and is assigned anew. */
@@ -76,7 +78,7 @@ class ScoreTraceTest {
             .resources(cloned("k", primitive("a"), "clone-max=2", "resource-stickiness=0"))
             .running()
             .constraints(at("k", "n", "20"), at("k", "o", "10"));
-    String full = " -1000000: no place for this instance of the clone there";
+    String full = " -1000000: the node takes no further instance of the clone";
 
     assertEquals(List.of("n" + full), changes(cib, "a:1"));
   }
@@ -95,7 +97,7 @@ class ScoreTraceTest {
             .resources(primitive("a", "target-role=Stopped"))
             .constraints(at("a", "n", "-10"));
 
-    assertEquals(List.of("n -1000000: it shall be stopped"), changes(cib, "a"));
+    assertEquals(List.of("n -1000000: it has to stay stopped"), changes(cib, "a"));
   }
 
   @Test
@@ -119,7 +121,7 @@ class ScoreTraceTest {
             .resources(group("g", primitive("a")))
             .constraints(at("a", "n", "100"), with("g", "a"));
 
-    assertEquals(List.of("n 100: wishes of g"), changes(cib, "a"));
+    assertEquals(List.of("n 100: preference of g, which depends on it"), changes(cib, "a"));
   }
 
   @Test
@@ -129,7 +131,7 @@ class ScoreTraceTest {
             .resources(primitive("a"), primitive("b"))
             .constraints(ban("b", "n"), with("b", "a", "-10"));
 
-    assertEquals(List.of("n 10: wishes of b"), changes(cib, "a"));
+    assertEquals(List.of("n 10: preference of b, which depends on it"), changes(cib, "a"));
   }
 
   @Test

@@ -1,0 +1,175 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.Timeline;
+import io.systole.console.http.Fields;
+import io.systole.kernel.PlainText;
+import io.systole.node.journal.ClusterEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Failed operations, each with the output of its agent. */
+final class Failures {
+  /** Each output is a request to a node, so only the newest failures get one. */
+  private static final int MAX_OUTPUTS = 6;
+
+  private static final long MAX_BYTES = 2_000_000;
+
+  /** The CIB has the time of a failure in seconds, and it may be that of the operation's begin. */
+  private static final Duration EARLIER = Duration.ofSeconds(1);
+
+  private static final Duration LATER = Duration.ofDays(1);
+
+  private Failures() {}
+
+  /** The failures that the CIB has, the newest first. */
+  static Html of(Visit visit, List<ClusterStatus.Failure> failures) {
+    List<ClusterStatus.Failure> newest =
+        failures.stream()
+            .sorted(
+                Comparator.comparing(
+                        (ClusterStatus.Failure one) -> one.time().orElse(Instant.EPOCH))
+                    .reversed())
+            .toList();
+    return Parts.rows(
+        newest,
+        "",
+        one ->
+            tag(
+                "div.failure",
+                tag(
+                    "p",
+                    "The ",
+                    operation(one),
+                    " of ",
+                    Parts.serviceLink(one.resource()),
+                    " failed on ",
+                    Parts.nodeLink(one.node()),
+                    " ",
+                    Parts.state(Tone.DOWN, one.result()),
+                    " ",
+                    one.time().map(time -> tag("span.quiet", Parts.time(time)))),
+                when(
+                    !one.reason().isEmpty(),
+                    tag("p", tag("code", visit.now().redacted(one.reason())))),
+                one.time()
+                    .filter(_ -> visit.isLive() && newest.indexOf(one) < MAX_OUTPUTS)
+                    .map(time ->
+                        visit.later(
+                            Links.with(
+                                "/parts/output",
+                                "resource",
+                                one.resource(),
+                                "operation",
+                                one.operation(),
+                                "node",
+                                one.node(),
+                                "time",
+                                Long.toString(time.getEpochSecond()))))));
+  }
+
+  /** The part with the output of one failure. It is read from the journal of its node. */
+  static Html output(Session session, Fields asked) throws AdminException {
+    String node = asked.required("node");
+    String resource = Links.configured(asked.required("resource"));
+    String operation = asked.required("operation");
+    String seconds = asked.required("time");
+    if (!seconds.matches("[0-9]{1,11}")) {
+      throw AdminException.usage("the field 'time' is no number of seconds", "");
+    }
+    Instant time = Instant.ofEpochSecond(Long.parseLong(seconds));
+    // The operations of a remote node are recorded where its connection was.
+    List<String> nodes = session.members().contains(node) ? List.of(node) : List.of();
+    Timeline timeline =
+        Timeline.read(
+            session,
+            new Selection(
+                new TimeSpan(time.minus(EARLIER), time.plus(LATER)),
+                nodes,
+                List.of(),
+                MAX_BYTES,
+                false));
+    return failed(timeline.events())
+        .filter(one ->
+            one.node().equals(node)
+                && Links.configured(one.resource()).equals(resource)
+                && one.operation().equals(operation))
+        .findFirst()
+        .map(one ->
+            one.result().output().isEmpty()
+                ? tag("p.quiet", "The agent printed no error.")
+                : output(one))
+        .orElseGet(() ->
+            tag(
+                "p.quiet",
+                timeline.gaps().stream()
+                    .findFirst()
+                    .map(gap ->
+                        "The output of the agent is on "
+                            + gap.node()
+                            + ", but "
+                            + Parts.sentence(gap.reason()))
+                    .orElse("No journal has the output of the agent.")));
+  }
+
+  /** The card of an incident. Equal outputs are shown once. */
+  static Html outputs(List<Timeline.Event> events) {
+    Set<String> seen = new HashSet<>();
+    List<ClusterEvent.OperationEnded> shown =
+        failed(events)
+            .filter(one -> !one.result().output().isEmpty())
+            .filter(one -> seen.add(one.result().output()))
+            .limit(MAX_OUTPUTS)
+            .toList();
+    return when(
+        !shown.isEmpty(),
+        Parts.card(
+            "Output of the agents",
+            Parts.rows(
+                shown,
+                "",
+                one ->
+                    tag(
+                        "div.failure",
+                        tag("p", Parts.sentence(EventTexts.brief(one))),
+                        output(one)))));
+  }
+
+  static Html output(ClusterEvent.OperationEnded ended) {
+    return tag(
+        "pre.output",
+        attr("tabindex", 0),
+        attr("role", "group"),
+        attr("aria-label", "Output of the agent"),
+        PlainText.lines(ended.result().output()));
+  }
+
+  private static Stream<ClusterEvent.OperationEnded> failed(List<Timeline.Event> events) {
+    return events.stream()
+        .map(Timeline.Event::facts)
+        .filter(ClusterEvent.OperationEnded.class::isInstance)
+        .map(ClusterEvent.OperationEnded.class::cast)
+        .filter(one -> one.result().failed());
+  }
+
+  private static String operation(ClusterStatus.Failure failure) {
+    return failure.operation().equals("monitor") && failure.intervalMillis() == 0
+        ? "probe"
+        : failure.operation();
+  }
+}

@@ -1,0 +1,143 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import io.systole.admin.incidents.Incident;
+import io.systole.admin.timeline.TimeSpan;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The outages of each service on one time axis. The journals record outages and not health, so no
+ * time is green.
+ *
+ * @param recorded the time before this has no records, and stays empty
+ */
+record OutageStrips(TimeSpan span, Instant recorded) {
+  /** The units of a strip. An outage has at least one, so that it is visible. */
+  private static final long UNITS = 420;
+
+  private static final ImmutableList<Duration> STEPS =
+      ImmutableList.of(
+          Duration.ofMinutes(15), Duration.ofHours(6), Duration.ofDays(1), Duration.ofDays(6));
+  private static final int MAX_STEPS = 7;
+
+  Html card(List<String> services, List<Incident.Outage> all) {
+    ImmutableListMultimap<String, Incident.Outage> outages =
+        Multimaps.index(all, Incident.Outage::service);
+    // Another node may have recorded an outage before this one began its journal.
+    Instant since = all.stream().map(Incident.Outage::since).reduce(recorded, Comparators::min);
+    return Parts.cardWith(
+        "Outages by service",
+        tag(
+            "span.quiet",
+            services.size() > Parts.MAX_ITEMS
+                ? Parts.MAX_ITEMS + " of " + services.size() + " services. "
+                : "",
+            "Outages are red.",
+            when(since.isAfter(span.from()), " The records begin ", Parts.time(since), ".")),
+        services.isEmpty()
+            ? Parts.empty("There is no service yet.")
+            : tag(
+                "div.strips",
+                services.stream()
+                    .sorted(Comparator.comparing(id -> !outages.containsKey(id)))
+                    .limit(Parts.MAX_ITEMS)
+                    .map(id -> row(id, outages.get(id), since)),
+                axis()));
+  }
+
+  private Html row(String service, List<Incident.Outage> outages, Instant since) {
+    long down = outages.stream().mapToLong(this::millis).sum();
+    return all(
+        Parts.serviceLink(service),
+        tag(
+            "svg.strip",
+            attr("viewBox", "0 0 " + UNITS + " 1"),
+            attr("preserveAspectRatio", "none"),
+            attr("role", "img"),
+            attr("aria-label", Parts.count(outages.size(), "outage")),
+            bar(
+                "rect.tone-neutral",
+                since,
+                Duration.between(since, span.to()).toMillis(),
+                "no recorded outage"),
+            ticks().map(time -> tag("path", attr("d", "M" + place(time) + " 0v1"))),
+            outages.stream()
+                .map(one ->
+                    bar("rect.tone-down", one.since(), millis(one), IncidentsPage.outage(one)))),
+        outages.isEmpty()
+            ? tag("span.quiet", "none")
+            : tag("span", down == 0 ? "unknown" : Parts.duration(down)));
+  }
+
+  private Html bar(String selector, Instant from, long millis, String title) {
+    long left = Math.min(UNITS - 1, place(from));
+    return tag(
+        selector,
+        attr("x", left),
+        attr("width", Math.max(1, place(from.plusMillis(millis)) - left)),
+        attr("height", 1),
+        tag("title", title));
+  }
+
+  private Html axis() {
+    boolean days = step().toDays() > 0;
+    DateTimeFormatter brief =
+        DateTimeFormatter.ofPattern(days ? "d MMM" : "HH:mm 'UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    return tag(
+        "small.axis",
+        ticks()
+            .map(time ->
+                tag(
+                    "span",
+                    time.equals(span.to())
+                        ? tag("span", "now")
+                        : tag(
+                            "time",
+                            attr("datetime", time.truncatedTo(ChronoUnit.SECONDS)),
+                            attr("data-brief", days ? "day" : "minute"),
+                            brief.format(time)))));
+  }
+
+  private Stream<Instant> ticks() {
+    return Stream.iterate(span.from(), time -> !time.isAfter(span.to()), time -> time.plus(step()));
+  }
+
+  private Duration step() {
+    return STEPS.stream()
+        .filter(one -> length().dividedBy(one) <= MAX_STEPS)
+        .findFirst()
+        .orElse(length());
+  }
+
+  private Duration length() {
+    return Duration.between(span.from(), span.to());
+  }
+
+  private long place(Instant time) {
+    return Math.clamp(
+        Duration.between(span.from(), time).toMillis() * UNITS / length().toMillis(), 0, UNITS);
+  }
+
+  private long millis(Incident.Outage outage) {
+    return outage.state() == Incident.State.STILL_DOWN
+        ? Math.max(0, Duration.between(outage.since(), span.to()).toMillis())
+        : outage.millis().orElse(0);
+  }
+}
