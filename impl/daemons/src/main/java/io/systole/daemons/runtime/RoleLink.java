@@ -1,5 +1,8 @@
 package io.systole.daemons.runtime;
 
+import static com.google.common.collect.Comparators.max;
+import static com.google.common.collect.Comparators.min;
+
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcError;
@@ -18,6 +21,13 @@ public final class RoleLink implements AutoCloseable {
 
   private static final Duration FIRST_RETRY = Duration.ofMillis(50);
   private static final Duration LAST_RETRY = Duration.ofMillis(200);
+  private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
+
+  /**
+   * A long wait is followed by pauses of this fraction of it. On a slow machine, frequent attempts
+   * of the supervisor would take the processor from the daemons that start, which rank below it.
+   */
+  private static final int WAIT_PER_PAUSE = 25;
 
   private final RoleContext context;
   private final String role;
@@ -25,6 +35,7 @@ public final class RoleLink implements AutoCloseable {
   private Optional<Conversation> client = Optional.empty();
   private Optional<EventLoop.Timer> retry = Optional.empty();
   private Duration nextRetry = FIRST_RETRY;
+  private Duration waited = Duration.ZERO;
   private boolean closed;
 
   /** Receives the state of the link and the other role's events. */
@@ -117,15 +128,17 @@ public final class RoleLink implements AutoCloseable {
     }
     forwarder.begun = true;
     nextRetry = FIRST_RETRY;
+    waited = Duration.ZERO;
     client = Optional.of(connected);
     listener.connected();
   }
 
   private void retryLater() {
     if (!closed) {
-      retry = Optional.of(context.loop().after(nextRetry, "retry of " + role, this::connect));
-      Duration doubled = nextRetry.plus(nextRetry);
-      nextRetry = doubled.compareTo(LAST_RETRY) > 0 ? LAST_RETRY : doubled;
+      Duration pause = max(nextRetry, min(waited.dividedBy(WAIT_PER_PAUSE), SLOWEST_RETRY));
+      retry = Optional.of(context.loop().after(pause, "retry of " + role, this::connect));
+      waited = waited.plus(pause);
+      nextRetry = min(nextRetry.plus(nextRetry), LAST_RETRY);
     }
   }
 

@@ -22,6 +22,7 @@ public final class PlayedRole {
   private final List<Connection> connections = new ArrayList<>();
   private final List<Map.Entry<String, CompletableFuture<Element>>> open = new ArrayList<>();
   private boolean absent;
+  private int attempts;
   private Runnable afterRequest = () -> {};
 
   /** Acts after each request and its answer, before the asking thread goes on. */
@@ -72,7 +73,13 @@ public final class PlayedRole {
     absent = false;
   }
 
+  /** The number of attempts to connect so far. */
+  int attempts() {
+    return attempts;
+  }
+
   Conversation connect(ClientListener listener) throws IpcException {
+    attempts++;
     if (absent) {
       throw failure("absent");
     }
