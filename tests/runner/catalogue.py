@@ -151,7 +151,8 @@ class Catalogue:
                 on_image("evidence", "lab/trials/evidence", 200, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB),
                 *(on_image(f"recipe-{name}", f"lab/trials/follow-recipes {name}", seconds, DEBIAN)
-                  for name, seconds in (("haproxy", 360), ("postgresql", 600), ("galera", 600))),
+                  for name, seconds in (("haproxy", 360), ("postgresql", 600), ("galera", 600),
+                                        ("virtual-machine", 600))),
                 on_image("kernel-watchdog", "lab/trials/own-kernels watchdog", 420, DEBIAN),
                 on_image("kernel-power", "lab/trials/own-kernels power", 2400, DEBIAN),
                 on_image("kernel-hogs",

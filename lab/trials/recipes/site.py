@@ -4,18 +4,17 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from harness.client import Client
-from harness.commands import TOP, call, in_namespace
+from harness.commands import call, in_namespace
 from harness.debian import NODE_TOOL, Machines, unpack
 from harness.promises import Observer
 from harness.software import archive_after, debian_archive, make_packages
-from harness.waiting import Failure, expect
 from harness.web_cluster import WEB, WebCluster
 from machines.pages import debian_packages
 from recipes.page import Page
+from recipes.steps import Steps
 from services.service import request
 
 AGENTS = "resource-agents, fence-agents, ipmitool"  # as in docs/install.md
-FAILURES = TOP / "target/trials/recipes"
 REQUEST_PAUSE, LOOK_PAUSE = 0.1, 0.2
 REQUEST_SECONDS = 5
 STEP_SECONDS = 480  # the longest is the start of three databases on a busy machine
@@ -32,7 +31,7 @@ def installed_tree(page: Page, work: Path) -> Path:
     return tree
 
 
-class RecipeSite(WebCluster):
+class RecipeSite(WebCluster, Steps[Machines]):
     repeat_seconds = 1
 
     def __init__(self, machines: Machines, page: Page) -> None:
@@ -41,9 +40,6 @@ class RecipeSite(WebCluster):
         machines.start(self.debian, [])
         super().__init__(machines, units="corosync")
         self.form("corosync systole")
-
-    def follow(self, *sections: str) -> None:
-        self.page.follow(self.backend, *sections)
 
     def ask(self, host: str, port: int, command: Sequence[str]) -> str | None:
         """Runs one of Debian's client programs outside the nodes. None if it gets no answer."""
@@ -66,34 +62,3 @@ class RecipeSite(WebCluster):
               Observer(twice, LOOK_PAUSE) as observer):
             yield client
         observer.check()
-
-    @contextmanager
-    def fencing(self, *victims: str) -> Iterator[None]:
-        """Exactly these nodes lose their power once during the block."""
-        before = [node.power_cuts for node in self.nodes]
-
-        def cut() -> list[str]:
-            return [node.name for node, cuts in zip(self.nodes, before, strict=True)
-                    for _ in range(node.power_cuts - cuts)]
-
-        yield
-        self.wait(lambda: len(cut()) >= len(victims), f"the fencing of {victims}")
-        expect(cut(), list(victims), "the nodes that lost their power")
-
-    def await_fencing(self, node: str) -> None:
-        """Returns when a node that is still on has been switched off and has booted again."""
-        machine = self.backend.node(node)
-        cuts = machine.power_cuts
-        self.wait(lambda: machine.power_cuts > cuts and machine.is_on(), f"the fencing of {node}")
-        machine.await_boot()
-
-    def check_healthy(self) -> None:
-        self.await_members()
-        self.settle()
-        if "Failed Resource Actions" in (status := self.run("crm_mon -1")):
-            raise Failure(f"an operation has failed\n{status}")
-
-    def keep_failure(self, node: str) -> None:
-        """Saves the CIB of this moment, as an example for those who work on the displays."""
-        FAILURES.mkdir(parents=True, exist_ok=True)
-        (FAILURES / f"{self.page.recipe}-failure.xml").write_text(self.must(node, "cibadmin", "-Q"))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.file.CommandFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class RecipesTest {
 
   private static final Path RECIPES = Path.of("../../docs/recipes");
+  private static final ImmutableList<String> ACTIONS = ImmutableList.of("+promote", "+migrate_to");
 
   @TempDir private Path folder;
   private FileCommands cluster;
@@ -109,6 +111,19 @@ final class RecipesTest {
     assertEquals(List.of("db promote on node1"), act());
   }
 
+  @Test
+  void theGuestMigratesAndDoesNotBootAgain() throws Exception {
+    apply("virtual-machine");
+    assertEquals(List.of("counter start on node1"), act());
+    cluster.run("node standby node1");
+    assertEquals(
+        List.of(
+            "counter migrate_to on node1",
+            "counter migrate_from on node2",
+            "counter stop on node1"),
+        act());
+  }
+
   /** A copy with an agent in the place of each unit, since this machine may have no systemd. */
   private Path file(String recipe) throws IOException {
     String text = Files.readString(RECIPES.resolve(recipe + ".sh"));
@@ -124,8 +139,7 @@ final class RecipesTest {
             .takeWhile(word -> !word.startsWith("--"))
             .filter(word -> word.contains("="))
             .map(word -> word.substring(0, word.indexOf('=')))
-            .forEach(
-                agents.computeIfAbsent(words.get(4), _ -> new TreeSet<>(List.of("+promote")))::add);
+            .forEach(agents.computeIfAbsent(words.get(4), _ -> new TreeSet<>(ACTIONS))::add);
       }
     }
     for (Map.Entry<String, Set<String>> agent : agents.entrySet()) {
@@ -147,9 +161,10 @@ final class RecipesTest {
     List<String> actions = new ArrayList<>();
     for (String line :
         cluster.run("simulate -S --in-place -x " + cluster.file()).lines().toList()) {
-      if (line.matches(".*Resource action: +(db|proxy)\\S* +(start|stop|promote|demote) .*")) {
+      if (line.matches(
+          ".*Resource action: +(?!power)\\S+ +(start|stop|\\w+mote|migrate_\\w+) .*")) {
         List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(line);
-        actions.add(String.join(" ", words.subList(3, words.size())));
+        actions.add(String.join(" ", words.subList(3, words.size())).replaceFirst(":\\d", ""));
       }
     }
     return actions;
