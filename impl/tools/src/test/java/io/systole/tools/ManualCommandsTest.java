@@ -33,7 +33,8 @@ final class ManualCommandsTest {
   /** Ends where the shell or a comment takes over. A unit of that name is no command. */
   private static final Pattern CALL =
       Pattern.compile(
-          "(?<![\\w<.=-])(?<!systemctl[^;|&]{0,60})systole ([a-z](?:\"[^\"]*\"|'[^']*'|[^#|;&>)'\"])*)");
+          "(?<![\\w<.=-])(?<!systemctl[^;|&]{0,60})"
+              + "systole ([a-z](?:\"[^\"]*\"|'[^']*'|[^#|;&>)'\"])*)");
 
   private static final Pattern PACEMAKER =
       Pattern.compile("^[ $]*(crm\\w*|cibadmin|cibsecret|stonith_admin|attrd_updater|pcs) ");
