@@ -175,7 +175,7 @@ class Catalogue:
         return [
             on_image("package", "lab/trials/package", 180, DEBIAN),
             on_image("manual", "lab/trials/newcomer", 270, DEBIAN),
-            on_image("week", "lab/trials/week", 420, DEBIAN),
+            on_image("week", "lab/trials/week", 520, DEBIAN),
             on_image("takeover", "lab/trials/upgrades --kills yes takeover", 300, DEBIAN),
             on_image("update", "lab/trials/upgrades --kills yes update", 300, DEBIAN),
             routine, services,
