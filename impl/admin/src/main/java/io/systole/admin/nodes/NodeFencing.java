@@ -16,8 +16,10 @@ import io.systole.protocol.fencing.Conclusion;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -65,6 +67,13 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
+      // Their recovery is planned already, so the preview does not count it as an effect.
+      List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
+      target.concerns(held);
+      if (!held.isEmpty()) {
+        target.note(
+            "these count as stopped then, and may start elsewhere: " + String.join(", ", held));
+      }
       target.fence(
           new Fencing(node, "off", Optional.empty()),
           () -> confirm(session, node, session.caller().command()));

@@ -49,7 +49,7 @@ public final class ProgressLines {
     }
   }
 
-  void show(Progress progress) {
+  private void show(Progress progress) {
     Map<String, String> lines = new LinkedHashMap<>();
     progress
         .running()

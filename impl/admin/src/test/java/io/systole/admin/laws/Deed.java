@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param names selects the facts that may change
  * @param effect holds for the cluster afterwards
  * @param renamed the new ids by the old ones
+ * @param isIdempotent whether a repetition has to change nothing more
  * @param peer the same action as a command of Pacemaker or pcs; empty if there is none
  */
 record Deed(
@@ -27,7 +28,8 @@ record Deed(
     Predicate<Facts.Key> names,
     Effect effect,
     Map<String, String> renamed,
-    String peer) {
+    String peer,
+    boolean isIdempotent) {
 
   /** Judges the result. */
   interface Effect {
@@ -36,7 +38,7 @@ record Deed(
 
   /** An action that changes no setting. */
   static Deed of(String text, Action<?> action, Predicate<SimulatedCluster> effect) {
-    return new Deed(text, action, _ -> false, (cluster, _) -> effect.test(cluster), Map.of(), "");
+    return new Deed(text, action, _ -> false, (cluster, _) -> effect.test(cluster), Map.of(), "", true);
   }
 
   /** An action that gives each owner a setting, written as {@code KIND:NAME=VALUE}. */
@@ -61,18 +63,23 @@ record Deed(
                   .allMatch(owners::equals);
         },
         Map.of(),
-        "");
+        "", true);
   }
 
   Deed changing(Predicate<Facts.Key> more) {
-    return new Deed(text, action, names.or(more), effect, renamed, peer);
+    return new Deed(text, action, names.or(more), effect, renamed, peer, isIdempotent);
   }
 
   Deed renaming(String from, String to) {
-    return new Deed(text, action, names, effect, Map.of(from, to), peer);
+    return new Deed(text, action, names, effect, Map.of(from, to), peer, isIdempotent);
   }
 
   Deed like(String command) {
-    return new Deed(text, action, names, effect, renamed, command);
+    return new Deed(text, action, names, effect, renamed, command, isIdempotent);
+  }
+
+  /** For an action whose meaning depends on its own result, as a move away from the present node. */
+  Deed once() {
+    return new Deed(text, action, names, effect, renamed, peer, false);
   }
 }

@@ -148,7 +148,7 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.of(
             "move away",
             ResourceControl.moveAway(id, hour),
-            has("cli-ban-" + id + "-on-" + String.join("", Running.places(before, id)))),
+            has("cli-ban-" + id + "-on-" + String.join("", Running.places(before, id)))).once(),
         Deed.of(
             "cleanup all",
             Cleanup.of(Optional.empty(), Optional.empty()),
@@ -219,7 +219,7 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.of("acl role", new SetAclRole("fresh", words("deny=id:" + id)), has("fresh")),
         Deed.of("acl user", new AssignRoles(false, "fresh", words(role)), has("fresh")),
         Deed.of("acl delete", new DeleteAcls(words(role)), has(role).negate())
-            .changing(key -> key.kind().equals("right")));
+            .changing(key -> key.kind().equals("right")).once());
     return deeds;
   }
 

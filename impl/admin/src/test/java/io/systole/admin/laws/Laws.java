@@ -71,6 +71,9 @@ final class Laws {
     }
     followsPreview(preview, cluster.operations());
     hasOnlyItsEffect(deed, cluster);
+    if (!deed.isIdempotent()) {
+ return;
+}
     try {
       Element once = cluster.cib().query("").child("configuration").orElseThrow();
       assertTrue(

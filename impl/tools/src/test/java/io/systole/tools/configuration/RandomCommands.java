@@ -33,7 +33,7 @@ final class RandomCommands {
   List<String> next() {
     String node = one(List.of("node1", "node2"));
     String score = "score=" + one(List.of("0", "50", "-7", "INFINITY", "-INFINITY"));
-    int kind = random.nextInt(24);
+    int kind = random.nextInt(29);
     return kind < 11 ? ofResources(kind, node) : ofTheRest(kind, node, score);
   }
 
@@ -126,6 +126,27 @@ final class RandomCommands {
               "pdu");
       case 22 ->
           List.of("alert", "create", "alert-" + name(), "/bin/true", "--recipient=" + text());
+      case 23 ->
+          List.of(
+              "constraint",
+              "add",
+              "location",
+              name(),
+              "--rule",
+              "defined up",
+              "score-attribute=up");
+      case 24 -> List.of("constraint", "update", "location-" + name(), score, "--rule", "up gt 0");
+      case 25 -> List.of("tag", "set", "tag-" + name(), name(), name());
+      case 26 ->
+          List.of(
+              "acl",
+              "role",
+              "role",
+              "read=/cib",
+              one(List.of("deny=//op[@name='a b']", "write=id:" + name())));
+      case 27 ->
+          List.of(
+              "acl", one(List.of("user", "group")), one(List.of("a", "bob", "1st", "x@Y")), "role");
       default -> List.of("cib", "put", "tags", "<tag id='t'><obj_ref id='" + name() + "'/></tag>");
     };
   }
