@@ -185,7 +185,8 @@ public record SwitchoverRoute(
           Optional.of("its agent has given no promotion score, so the replica is not ready");
       case NEGATIVE_SCORE ->
           Optional.of(
-              "its promotion score is negative: the agent finds the replica unfit, or a constraint forbids it");
+              "its promotion score is negative: the agent finds the replica unfit, or a"
+                  + " constraint forbids it");
       case NODE -> Optional.of("the node can take no promoted instance");
       case FROZEN -> Optional.of("the cluster has no quorum");
     };

@@ -68,7 +68,8 @@ public record TicketChange(Verb verb, String id, boolean force) implements Actio
     }
     if (verb == Verb.REVOKE) {
       target.note(
-          "the loss-policy of each constraint applies at once. 'systole ticket standby' stops the resources in order first");
+          "the loss-policy of each constraint applies at once. 'systole ticket standby'"
+              + " stops the resources in order first");
     }
     target.concerns(TicketList.resources(tickets, id));
     target

@@ -196,7 +196,8 @@ public final class SecretCopies {
     onAll(
         assignment("resource", resource) + assignment("name", parameter) + REMOVE,
         "",
-        "The CIB no longer names the secret. Run 'systole secret sync' to remove the remaining files.");
+        "The CIB no longer names the secret. Run 'systole secret sync' to remove the"
+            + " remaining files.");
   }
 
   /**

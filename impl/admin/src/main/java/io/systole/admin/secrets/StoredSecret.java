@@ -206,7 +206,8 @@ public final class StoredSecret {
         throw new AdminException(
             e.kind(),
             "the CIB is changed, but the files of the secret stay: " + e.getMessage(),
-            "When the cluster is idle, remove them: 'systole secret delete --local', then 'systole secret sync'.");
+            "When the cluster is idle, remove them: 'systole secret delete --local',"
+                + " then 'systole secret sync'.");
       }
     }
     deleteHere();

@@ -38,7 +38,8 @@ record Deed(
 
   /** An action that changes no setting. */
   static Deed of(String text, Action<?> action, Predicate<SimulatedCluster> effect) {
-    return new Deed(text, action, _ -> false, (cluster, _) -> effect.test(cluster), Map.of(), "", true);
+    return new Deed(
+        text, action, _ -> false, (cluster, _) -> effect.test(cluster), Map.of(), "", true);
   }
 
   /** An action that gives each owner a setting, written as {@code KIND:NAME=VALUE}. */
@@ -63,7 +64,8 @@ record Deed(
                   .allMatch(owners::equals);
         },
         Map.of(),
-        "", true);
+        "",
+        true);
   }
 
   Deed changing(Predicate<Facts.Key> more) {
@@ -78,7 +80,9 @@ record Deed(
     return new Deed(text, action, names, effect, renamed, command, isIdempotent);
   }
 
-  /** For an action whose meaning depends on its own result, as a move away from the present node. */
+  /**
+   * For an action whose meaning depends on its own result, as a move away from the present node.
+   */
   Deed once() {
     return new Deed(text, action, names, effect, renamed, peer, false);
   }

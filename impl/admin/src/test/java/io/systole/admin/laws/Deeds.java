@@ -146,9 +146,10 @@ record Deeds(Element cib, String id, String node, String other) {
     return List.of(
         Deed.of("move for", ResourceControl.place(false, id, node, hour), has("cli-prefer-" + id)),
         Deed.of(
-            "move away",
-            ResourceControl.moveAway(id, hour),
-            has("cli-ban-" + id + "-on-" + String.join("", Running.places(before, id)))).once(),
+                "move away",
+                ResourceControl.moveAway(id, hour),
+                has("cli-ban-" + id + "-on-" + String.join("", Running.places(before, id))))
+            .once(),
         Deed.of(
             "cleanup all",
             Cleanup.of(Optional.empty(), Optional.empty()),
@@ -219,7 +220,8 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.of("acl role", new SetAclRole("fresh", words("deny=id:" + id)), has("fresh")),
         Deed.of("acl user", new AssignRoles(false, "fresh", words(role)), has("fresh")),
         Deed.of("acl delete", new DeleteAcls(words(role)), has(role).negate())
-            .changing(key -> key.kind().equals("right")).once());
+            .changing(key -> key.kind().equals("right"))
+            .once());
     return deeds;
   }
 

@@ -72,8 +72,8 @@ final class Laws {
     followsPreview(preview, cluster.operations());
     hasOnlyItsEffect(deed, cluster);
     if (!deed.isIdempotent()) {
- return;
-}
+      return;
+    }
     try {
       Element once = cluster.cib().query("").child("configuration").orElseThrow();
       assertTrue(

@@ -24,7 +24,11 @@ public final class AclCommands {
             usage ->
                 usage
                     .description(
-                        "A PERMISSION is read, write or deny, then '=' and an XPath or id:ID. It covers the element and all below it. An existing role gets exactly these permissions. The lists apply while the option enable-acl is true, and never to root and hacluster.")
+                        "A PERMISSION is read, write or deny, then '=' and an XPath or"
+                            + " id:ID. It covers the element and all below it. An existing"
+                            + " role gets exactly these permissions. The lists apply while"
+                            + " the option enable-acl is true, and never to root and"
+                            + " hacluster.")
                     .example("viewer read=/cib", "makes a role that reads everything")
                     .example(
                         "web-admin read=/cib write=id:web", "makes a role that also changes web")),

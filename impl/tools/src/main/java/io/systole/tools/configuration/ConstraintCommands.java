@@ -31,7 +31,9 @@ public final class ConstraintCommands {
             usage ->
                 usage
                     .description(
-                        "The settings are those of 'constraint add'; a location also has node. An empty value removes a setting. --rule replaces the rule or the node of a location, and keeps its score.")
+                        "The settings are those of 'constraint add'; a location also"
+                            + " has node. An empty value removes a setting. --rule replaces"
+                            + " the rule or the node of a location, and keeps its score.")
                     .example("location-web-node1 score=50", "weakens a preference")
                     .example("location-web --rule 'site eq west'", "replaces a rule")),
         new ListAll(),

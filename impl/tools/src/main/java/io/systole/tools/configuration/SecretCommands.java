@@ -29,7 +29,8 @@ public final class SecretCommands {
     return ImmutableList.of(
         new Change(
             AccessActions.SET_SECRET,
-            "The value is asked for, or read from standard input. Each node keeps it in a file, and the CIB has lrm:// in its place."
+            "The value is asked for, or read from standard input. Each node keeps it in"
+                + " a file, and the CIB has lrm:// in its place."
                 + BY_SSH,
             "db password",
             "asks for the password of db"),
@@ -50,7 +51,8 @@ public final class SecretCommands {
             "removes the password"),
         new Change(
             AccessActions.SYNC_SECRETS,
-            "Use it after a node was down or reinstalled. It is refused if this node lacks a secret of the CIB."
+            "Use it after a node was down or reinstalled. It is refused if this node"
+                + " lacks a secret of the CIB."
                 + BY_SSH,
             "",
             "makes all nodes equal to this one"),
@@ -63,7 +65,9 @@ public final class SecretCommands {
         new Listing(
             new UsageBuilder("secret check", "", "Check that all nodes have the same secrets")
                 .description(
-                    "The status is 1 if a secret of the CIB is missing, damaged or different on a node, or if a node does not answer. No value leaves its node.")
+                    "The status is 1 if a secret of the CIB is missing, damaged or"
+                        + " different on a node, or if a node does not answer. No value"
+                        + " leaves its node.")
                 .example("", "prints the state of each secret on each node")
                 .build(),
             true));

@@ -21,7 +21,8 @@ public final class TagCommands {
             usage ->
                 usage
                     .description(
-                        "A constraint that names the tag applies to each of its resources. An existing tag gets exactly these members.")
+                        "A constraint that names the tag applies to each of its"
+                            + " resources. An existing tag gets exactly these members.")
                     .example("shop web db", "lets constraints say shop for web and db")),
         new DescribedEdit(
             SiteActions.DELETE_TAG,

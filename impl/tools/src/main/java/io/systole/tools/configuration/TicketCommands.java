@@ -28,12 +28,14 @@ public final class TicketCommands {
         new Change(
             SiteActions.GRANT,
             "is granted",
-            "The resources that need it start. This cluster cannot see whether another site has the ticket, so the command asks.",
+            "The resources that need it start. This cluster cannot see whether another"
+                + " site has the ticket, so the command asks.",
             Optional.of("Are you sure that no other site has it?")),
         new Change(
             SiteActions.REVOKE,
             "is revoked",
-            "The loss-policy of its constraints applies at once: resources stop, or their nodes are fenced. The command shows the plan and asks.",
+            "The loss-policy of its constraints applies at once: resources stop, or"
+                + " their nodes are fenced. The command shows the plan and asks.",
             Optional.of("Revoke it?")),
         new Change(
             SiteActions.STANDBY,

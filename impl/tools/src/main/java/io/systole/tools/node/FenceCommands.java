@@ -68,7 +68,11 @@ public final class FenceCommands {
     public Usage usage() {
       return ActionSyntax.usage(ControlActions.FENCE_CONFIRM)
           .description(
-              "Use it when no fence device can reach a lost node. Cut the node's power first. The cluster takes your word as a finished fencing, and starts the node's services elsewhere. If the node still runs, they run twice, which can destroy their data. It gives no quorum; see 'systole cluster unblock'.")
+              "Use it when no fence device can reach a lost node. Cut the node's power"
+                  + " first. The cluster takes your word as a finished fencing, and starts"
+                  + " the node's services elsewhere. If the node still runs, they run twice,"
+                  + " which can destroy their data. It gives no quorum; see 'systole cluster"
+                  + " unblock'.")
           .example("node3", "shows what will start, and asks")
           .yes()
           .build();

@@ -25,7 +25,9 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
         "Show what a configuration may set, with defaults and meanings",
         "KIND is cluster, resource, operation or fencing. NAME is the name of an option, be it the"
             + " present or an older one. Without either all options are shown. The daemons take"
-            + " their defaults from the same table. On a node, it also shows the present value of a cluster option, and of the defaults of resources and operations.",
+            + " their defaults from the same table. On a node, it also shows the present"
+            + " value of a cluster option, and of the defaults of resources and"
+            + " operations.",
         ImmutableList.of(
             new Example("systole options cluster", "shows all cluster options"),
             new Example("systole options stonith-enabled", "shows one, by its older name"),

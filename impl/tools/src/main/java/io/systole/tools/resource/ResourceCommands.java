@@ -75,7 +75,8 @@ public final class ResourceCommands {
               .description(
                   "Makes a location constraint with the score "
                       + score
-                      + ". It stays until 'systole resource clear RESOURCE', or for the time of --for."
+                      + ". It stays until 'systole resource clear RESOURCE', or for the"
+                      + " time of --for."
                       + (moves
                           ? " Without NODE, the resource is banned from the node on which it runs."
                           : ""))
@@ -191,7 +192,10 @@ public final class ResourceCommands {
     public Usage usage() {
       return ActionSyntax.usage(ControlActions.REFRESH)
           .description(
-              "The cluster forgets what it knows of the resource, also its failures, and asks the agent for its state. Use it after you have started or stopped something by hand. The whole group or clone is probed; without RESOURCE, all are.")
+              "The cluster forgets what it knows of the resource, also its failures,"
+                  + " and asks the agent for its state. Use it after you have started or"
+                  + " stopped something by hand. The whole group or clone is probed; without"
+                  + " RESOURCE, all are.")
           .example("web node2", "probes web on node2")
           .example("--wait", "probes all resources, and reports their states")
           .build();
@@ -222,7 +226,11 @@ public final class ResourceCommands {
     public Usage usage() {
       return ActionSyntax.usage(ControlActions.SWITCHOVER)
           .description(
-              "Demotes the promoted instance, promotes the one on NODE, and waits for both. Without NODE it takes the replica with the best promotion score. It is refused if the replica does not run, if its agent finds it unfit, or if a constraint would move the role back. No constraint stays behind.")
+              "Demotes the promoted instance, promotes the one on NODE, and waits for"
+                  + " both. Without NODE it takes the replica with the best promotion score."
+                  + " It is refused if the replica does not run, if its agent finds it unfit,"
+                  + " or if a constraint would move the role back. No constraint stays"
+                  + " behind.")
           .example("db-clone node2", "makes node2 the primary")
           .example("db-clone --dry-run", "shows which replica it would be, and what moves along")
           .build();

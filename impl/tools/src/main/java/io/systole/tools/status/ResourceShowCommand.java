@@ -3,6 +3,7 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ResourceDefinition;
+import io.systole.cib.resources.References;
 import io.systole.tools.Command.Example;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
@@ -20,7 +21,9 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
         "resource show",
         "RESOURCE",
         "Print the configuration of a resource",
-        "A terminal gets a summary. A pipe or a file gets the XML, and standard error then lists each value in effect with its origin. --output-as=summary or xml chooses one.",
+        "A terminal gets a summary. A pipe or a file gets the XML, and standard error"
+            + " then lists each value in effect with its origin. --output-as=summary or xml"
+            + " chooses one.",
         ImmutableList.of(
             new Example(
                 "systole resource show web", "prints web's settings, operations and constraints"),
@@ -49,7 +52,7 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
       throws AdminException {
     String format = line.getOptionValue("output-as", "text");
     if (format.equals("summary") || (format.equals("text") && context.terminal().interactive())) {
-      new ResourceText(context.terminal()).print(result);
+      new ResourceText(context.terminal(), References.of(context.cib().query(""))).print(result);
       return;
     }
     context.terminal().document(Xml.writeIndented(result.definition()));

@@ -8,6 +8,7 @@ import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.cib.SecretRule;
+import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
@@ -23,8 +24,10 @@ final class ResourceText {
   private static final String INDENT = "  ";
 
   private final Terminal out;
+  private final References references;
 
-  ResourceText(Terminal out) {
+  ResourceText(Terminal out, References references) {
+    this.references = references;
     this.out = out;
   }
 
@@ -76,7 +79,7 @@ final class ResourceText {
     }
   }
 
-  private static Stream<String> members(Element container) {
+  private Stream<String> members(Element container) {
     return container.children().stream()
         .filter(CibFragments::isResource)
         .flatMap(member ->
@@ -90,15 +93,9 @@ final class ResourceText {
                 Stream.concat(operations(member), members(member)).map(INDENT::concat)));
   }
 
-  private static Stream<String> operations(Element resource) {
-    return resource.children("operations").stream()
-        .flatMap(all ->
-            all.has("id-ref")
-                ? Stream.of("those of " + all.attribute("id-ref", ""))
-                : all.children("op").stream()
-                    .map(op ->
-                        op.attribute("name", "")
-                            + pairs(op.without("id").without("name").attributes())));
+  private Stream<String> operations(Element resource) {
+    return references.operations(references.withTemplate(resource)).stream()
+        .map(op -> op.attribute("name", "") + pairs(op.without("id").without("name").attributes()));
   }
 
   private static String pairs(Map<String, String> values) {
@@ -108,11 +105,9 @@ final class ResourceText {
         .collect(Collectors.joining());
   }
 
-  private static String kind(Element resource) {
-    return resource
-        .attribute("template")
-        .map("from the template "::concat)
-        .orElseGet(() ->
-            resource.is("primitive") ? AgentCatalog.nameOf(resource).toString() : resource.name());
+  private String kind(Element resource) {
+    return resource.is("primitive")
+        ? AgentCatalog.nameOf(references.withTemplate(resource)).toString()
+        : resource.name();
   }
 }
