@@ -75,7 +75,7 @@ class ConsoleBrowserTest {
         own.configuration(),
         Xml.writeIndented(
             configuration.plus(Element.of("remote", "accounts", accounts.toString()))));
-    console = serve(Optional.empty());
+    console = serve();
     browser = new Chromium(program);
     closer.register(browser::close);
   }
@@ -407,72 +407,17 @@ class ConsoleBrowserTest {
     Chromium.screenshot(page, "disconnected");
   }
 
-  @Test
-  @Order(10)
-  void namesAndOutputWithMarkupStayText() throws Exception {
-    Page page = saved(SavedClusters.failing());
-    // A failed start counts as active until its stop.
-    assertThat(page.locator("h1")).containsText("db is active too often: on alpha, <script>");
-    assertThat(page.locator(".node h2").first()).hasText(SavedClusters.MARKUP);
-    Chromium.inspect(page, "failing");
-    page.locator(".node h2 a").first().click();
-    assertThat(page.locator("#card-utilization")).containsText("3 of 8");
-    Chromium.screenshot(page, "failing-node");
-    for (String path :
-        List.of("/services/db", "/services/cache", "/what-if?standby=alpha", "/resilience")) {
-      go(page, path);
-      assertThat(page.locator("main")).containsText(SavedClusters.MARKUP);
-      assertThat(page.locator("body script")).hasCount(0);
-      Chromium.screenshot(page, "failing" + path.replaceAll("\\W", "-"));
-    }
-  }
-
-  @Test
-  @Order(11)
-  void anEmptyClusterOffersItsFirstResource() throws Exception {
-    Page page = saved(SavedClusters.running(2, 0));
-    assertThat(page.locator("h1")).hasText("There is no service yet.");
-    assertThat(named(page, AriaRole.LINK, "Create resource")).isVisible();
-    Chromium.screenshot(page, "empty");
-    for (String path : List.of("/what-if", "/resilience", "/configuration", "/nodes/node01")) {
-      assertEquals(200, go(page, path), path);
-      Chromium.screenshot(page, "empty" + path.replace('/', '-'));
-    }
-    assertEquals(404, go(page, "/services/nothing"));
-  }
-
-  @Test
-  @Order(12)
-  void aLargeClusterIsATableWithAFilter() throws Exception {
-    Page page = saved(SavedClusters.running(32, 1000));
-    assertThat(page.locator("h1")).hasText("All 1000 services run.");
-    assertThat(page.locator("#card-services")).containsText("1 to 50 of 1000");
-    Chromium.screenshot(page, "large");
-    page.locator("#filter").fill("app-99 node04");
-    assertThat(page.locator("#card-services tbody a.name"))
-        .hasText(new String[] {"app-99", "app-995"});
-    for (String path : List.of("/services/app-99", "/nodes/node04", "/what-if", "/configuration")) {
-      assertEquals(200, go(page, path), path);
-      Chromium.screenshot(page, "large" + path.replace('/', '-'));
-    }
-  }
-
-  private Console serve(Optional<Path> file) throws AdminException {
+  private Console serve() throws AdminException {
     Console started =
         Console.start(
             new Settings(
                 own.configuration(),
-                file,
+                Optional.empty(),
                 Settings.listen(Optional.of("127.0.0.1:0")),
                 ImmutableList.of(),
                 Optional.empty()));
     closer.register(started::close);
     return started;
-  }
-
-  private Page saved(Element cib) throws IOException, AdminException {
-    Path file = Files.writeString(own.folder().resolve("saved.xml"), Xml.write(cib));
-    return browser.open(serve(Optional.of(file)).link(ROOT));
   }
 
   private Page admin(String path) throws AdminException {

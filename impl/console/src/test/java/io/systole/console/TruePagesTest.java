@@ -35,6 +35,12 @@ class TruePagesTest {
           /services/s | The start of s-docker-0 failed on n1 | <bundle id='s'><docker image='i'/></bundle> | x@n1:start=1 | lrm_resource id='x' -> lrm_resource id='s-docker-0'
           /actions/stop?resource=s | Stop s on n1 because its target-role is Stopped | [s] | s@n1 | &
           / | s is down: n1 is in standby; l keeps it off n2. | [s] | - | n1 standby=on & <!--constraint--> -> <rsc_location id='l' rsc='s' node='n2' score='-INFINITY'/>
+          / | n1 is being shut down | [s] | s@n2 | n1 shutdown=1
+          /services/s | Node pingd n1 0 n2 not set | [s] | s@n2 | n1 pingd=0 & <!--constraint--> -> <rsc_location id='l' rsc='s'><rule id='r' score-attribute='pingd'><expression id='e' attribute='pingd' operation='defined'/></rule></rsc_location>
+          /services/s | Node master-a n1 7 n2 not set | <clone id='s'>{promotable=true}[a]</clone> | a@n1:promote | n1 master-a=7
+          / | can be promoted now: l keeps the promoted role off n2 | <clone id='s'>{promotable=true}[a]</clone> | a@n1:promote a@n2 | n1 master-a=7 & <!--constraint--> -> <rsc_location id='l' rsc='s' role='Promoted' node='n2' score='-INFINITY'/>
+          / | can be promoted now: n2 has no promotion score | <clone id='s'>{promotable=true}[a]</clone> | a@n1:promote a@n2 | n1 master-a=7
+          / | good s runs. | <clone id='s'>{promotable=true}[a]</clone> | a@n1:promote a@n2 | n1 master-a=7 & <!--constraint--> -> <rsc_location id='l' rsc='s' role='Promoted' node='n2' score='3'/>
           /services/a | priority 5 inherited from s | <group id='s'>{priority=5}[a]</group> | a@n1 | &
           /actions/update-resource?resource=a | Origin: inherited from s | <group id='s'>{priority=5}[a]</group> | a@n1 | &
           """)

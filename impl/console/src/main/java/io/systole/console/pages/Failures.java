@@ -55,7 +55,7 @@ final class Failures {
                 tag(
                     "p",
                     "The ",
-                    operation(one),
+                    Words.operation(one),
                     " of ",
                     Parts.serviceLink(one.resource()),
                     " failed on ",
@@ -165,11 +165,5 @@ final class Failures {
         .filter(ClusterEvent.OperationEnded.class::isInstance)
         .map(ClusterEvent.OperationEnded.class::cast)
         .filter(one -> one.result().failed());
-  }
-
-  private static String operation(ClusterStatus.Failure failure) {
-    return failure.operation().equals("monitor") && failure.intervalMillis() == 0
-        ? "probe"
-        : failure.operation();
   }
 }

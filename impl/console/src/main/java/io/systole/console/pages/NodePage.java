@@ -194,11 +194,7 @@ final class NodePage {
       }
     }
     return Parts.card(
-        "Services",
-        Parts.rows(
-            here,
-            now.isPartial() ? "None of your services runs here." : "No service runs here.",
-            row -> row));
+        "Services", Parts.rows(here, Words.noService(status, now.isPartial()), row -> row));
   }
 
   private Html fencing() {

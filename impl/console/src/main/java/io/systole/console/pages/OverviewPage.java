@@ -205,11 +205,7 @@ final class OverviewPage {
         tag("header", tag("h2", Parts.nodeLink(node.name())), condition(node)),
         tag(
             "ul",
-            tiles.isEmpty()
-                ? tag(
-                    "li.quiet",
-                    now.isPartial() ? "None of your services runs here." : "No service runs here.")
-                : tiles));
+            tiles.isEmpty() ? tag("li.quiet", Words.noService(node, now.isPartial())) : tiles));
   }
 
   private Html condition(ClusterStatus.Node node) {

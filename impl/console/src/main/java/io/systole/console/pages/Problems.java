@@ -227,7 +227,14 @@ final class Problems {
     } else if (cause.isPresent()) {
       found.add(
           new Problem(
-              Tone.WARNING, "failure", service.id() + ": " + cause.get() + ".", since, buttons));
+              Tone.WARNING,
+              "failure",
+              service.id()
+                  + (service.state() == State.DEGRADED ? " is degraded: " : ": ")
+                  + cause.get()
+                  + ".",
+              since,
+              buttons));
     } else if (service.state() == State.NO_TICKET || service.state() == State.DEGRADED) {
       found.add(new Problem(Tone.WARNING, Words.of(service.state()), deviation, why));
     } else if (service.state() == State.UNMANAGED && !now.status().maintenanceMode()) {
@@ -238,6 +245,14 @@ final class Problems {
               "The cluster does not recover " + service.id() + ".",
               why));
     }
+    now.unfitReplicas(service)
+        .ifPresent(reason ->
+            found.add(
+                new Problem(
+                    Tone.WARNING,
+                    "no failover",
+                    "No replica of " + service.id() + " can be promoted now: " + reason + ".",
+                    why)));
   }
 
   private void node(ClusterStatus.Node node) {
@@ -276,7 +291,13 @@ final class Problems {
                       new Problem(
                           Tone.WARNING, "sick", name + " is sick: " + Parts.sentence(fault), show));
         };
-    problem.ifPresent(found::add);
+    problem.or(() -> leaving(node, show)).ifPresent(found::add);
+  }
+
+  private Optional<Problem> leaving(ClusterStatus.Node node, Html show) {
+    return Optional.ofNullable(now.cluster().node(node.name()))
+        .filter(known -> node.online() && known.shutdown())
+        .map(_ -> new Problem(Tone.WARNING, "leaving", node.name() + " is being shut down.", show));
   }
 
   private String standby(String node) {

@@ -20,6 +20,7 @@ import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
 import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
+import io.systole.cib.configuration.PendingRevert;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
@@ -61,6 +62,8 @@ final class ServicePage {
 
   Page page() throws AdminException {
     Reasons reasons = now.reasons(id);
+    List<ConstraintList.Constraint> constraints =
+        ConstraintList.of(now.configuration(), Optional.of(id)).constraints();
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(id);
     return Page.live(
@@ -89,6 +92,7 @@ final class ServicePage {
                     reasons.answer(),
                     "The scheduler gives no reason.",
                     line -> tag("p", now.redacted(line)))),
+            DecidingAttributes.card(now, constraints, members),
             Parts.folded(
                 reasons.scores().stream().limit(Parts.MAX_ITEMS).toList(),
                 MAX_TABLES,
@@ -99,7 +103,7 @@ final class ServicePage {
                 "History",
                 visit.later(
                     Links.with("/parts/outages", "service", service.map(Service::id).orElse(id)))),
-            tag("div.columns", settings(), constraints())));
+            tag("div.columns", settings(), constraints(constraints))));
   }
 
   private Html answer(Optional<Service> service) {
@@ -228,7 +232,7 @@ final class ServicePage {
             Score.text(part.score())),
         " ",
         part.element()
-            .map(id -> Parts.link(Links.element(id), part.reason()))
+            .map(id -> all(part.reason(), " (", Parts.link(Links.element(id), id), ")"))
             .orElse(all(part.reason())));
   }
 
@@ -291,12 +295,14 @@ final class ServicePage {
         Parts.facts(values, "It has no settings."));
   }
 
-  private Html constraints() throws AdminException {
-    List<ConstraintList.Constraint> own =
-        ConstraintList.of(now.configuration(), Optional.of(id)).constraints();
+  private Html constraints(List<ConstraintList.Constraint> own) {
+    boolean moved =
+        own.stream()
+            .anyMatch(
+                one -> one.id().startsWith("cli-") || one.id().startsWith(PendingRevert.TEMPORARY));
     return Parts.cardWith(
         "Constraints",
-        when(!own.isEmpty(), Parts.button(Links.onResource("clear", id), "Clear moves")),
+        when(moved, Parts.button(Links.onResource("clear", id), "Clear moves")),
         Parts.rows(
             own,
             "No constraint names it.",

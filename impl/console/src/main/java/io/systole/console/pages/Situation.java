@@ -214,6 +214,15 @@ final class Situation {
         .map(text -> redacted(visibility.text(text)));
   }
 
+  /** The reason why a promotable service that runs could not fail over. */
+  Optional<String> unfitReplicas(ServiceStates.Service service) {
+    return service.state() == ServiceStates.State.RUNNING
+            && visibility.showsState(service.id())
+            && service.places().containsValue(ServiceStates.Activity.PROMOTED)
+        ? causes.get().ofUnfitReplicas(service.id()).map(visibility::text)
+        : Optional.empty();
+  }
+
   DaemonStatus daemons(Session session) throws AdminException {
     return daemons.get(() -> DaemonStatus.of(session, cluster()));
   }

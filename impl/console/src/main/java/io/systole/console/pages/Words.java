@@ -74,6 +74,25 @@ final class Words {
     return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
   }
 
+  /** Stands for the empty list of a node's services. */
+  static String noService(ClusterStatus.Node node, boolean partial) {
+    if (node.condition() == ClusterStatus.Condition.UNCLEAN) {
+      return "Services may run here until it is fenced.";
+    }
+    return partial ? "None of your services runs here." : "No service runs here.";
+  }
+
+  /** The name of a failed operation as a noun. */
+  static String operation(ClusterStatus.Failure failure) {
+    return switch (failure.operation()) {
+      case "monitor" -> failure.intervalMillis() == 0 ? "probe" : "monitor";
+      case "migrate_to", "migrate_from" -> "migration";
+      case "promote" -> "promotion";
+      case "demote" -> "demotion";
+      default -> failure.operation();
+    };
+  }
+
   /** Such as "2 of 3": the instances of the primitives that work, and those that should. */
   static String count(Service service) {
     List<InstanceHealth> counted = counted(service);
@@ -185,7 +204,7 @@ final class Words {
 
   /** Such as "start failed on node2 (disk quota exceeded)". */
   static String failure(ClusterStatus.Failure failure) {
-    return failure.operation()
+    return operation(failure)
         + " failed on "
         + failure.node()
         + " ("

@@ -36,14 +36,16 @@ final class ThresholdRule {
     int count = count(resource, node);
     if (count > 0 && count >= threshold) {
       Resource banned = resource.anonymousInstance() ? resource.top() : resource;
+      // The instances of an anonymous clone share one count.
+      String name = resource.anonymousInstance() ? resource.configId() : resource.id();
       builder.add(
           banned,
           node,
           -Score.INFINITY,
           "",
           count >= Score.INFINITY
-              ? resource.id() + " failed there in a way that allows no further try"
-              : resource.id()
+              ? name + " failed there in a way that allows no further try"
+              : name
                   + " failed "
                   + Score.text(count)
                   + " times there, the limit is "

@@ -1,5 +1,7 @@
 package io.systole.scheduler.why;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
@@ -7,6 +9,7 @@ import com.google.common.collect.Multimaps;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.ActionReason;
+import io.systole.scheduler.assignment.Promotion;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.preferences.Scores;
@@ -55,6 +58,44 @@ public final class ActionCauses {
     return instances.stream().allMatch(one -> hasNoNode(one) && plan.assignment().managed(one))
         ? instances.stream().findFirst().map(this::withoutNode)
         : Optional.empty();
+  }
+
+  /**
+   * The reason why no running replica of a promotable clone could take the promoted role over;
+   * empty if one could, or if there is none.
+   */
+  public Optional<String> ofUnfitReplicas(String cloneId) {
+    List<Resource> replicas =
+        Optional.ofNullable(plan.cluster().resource(cloneId)).stream()
+            .flatMap(clone -> clone.children().stream())
+            .filter(one ->
+                cause(one)
+                    .filter(
+                        cause -> cause != Promotion.Cause.PROMOTED && cause != Promotion.Cause.HELD)
+                    .isPresent())
+            .toList();
+    boolean unfit =
+        replicas.stream()
+            .flatMap(one -> cause(one).stream())
+            .allMatch(cause ->
+                cause == Promotion.Cause.NO_SCORE || cause == Promotion.Cause.NEGATIVE_SCORE);
+    return replicas.stream()
+        .findFirst()
+        .filter(_ -> unfit)
+        .map(one -> {
+          String node = requireNonNull(plan.assignment().location(one)).name();
+          return PromotionText.ban(plan, one)
+              .map(id -> id + " keeps the promoted role off " + node)
+              .orElse(
+                  node
+                      + (cause(one).equals(Optional.of(Promotion.Cause.NO_SCORE))
+                          ? " has no promotion score"
+                          : " has a negative promotion score"));
+        });
+  }
+
+  private Optional<Promotion.Cause> cause(Resource instance) {
+    return plan.assignment().promotion(instance).map(Promotion::cause);
   }
 
   /** Pacemaker has one phrase for all of these. */

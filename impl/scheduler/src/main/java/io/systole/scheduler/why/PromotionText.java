@@ -1,15 +1,20 @@
 package io.systole.scheduler.why;
 
 import io.systole.cib.values.Score;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.assignment.Promotion;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.Optional;
 
 /** Explains why an instance is promoted or not. */
 final class PromotionText {
 
   private PromotionText() {}
 
-  static String of(Resource instance, Promotion promotion, Evidence evidence) {
+  static String of(Plan plan, Resource instance, Promotion promotion, Evidence evidence) {
     Resource clone = instance.top();
     String score = Score.text(promotion.score());
     String not = instance.id() + " is not promoted: ";
@@ -32,7 +37,13 @@ final class PromotionText {
       }
       case NO_SCORE ->
           not + "its node has no promotion score for it. Its agent sets one when it is ready.";
-      case NEGATIVE_SCORE -> not + "its promotion score, with constraints, is " + score + ".";
+      case NEGATIVE_SCORE -> {
+        Optional<String> ban = ban(plan, instance);
+        ban.ifPresent(evidence::add);
+        yield not
+            + ban.map(id -> id + " keeps the promoted role off its node.")
+                .orElse("its promotion score, with constraints, is " + score + ".");
+      }
       case ENOUGH -> {
         evidence.addMeta(clone, "promoted-max");
         yield not
@@ -51,5 +62,20 @@ final class PromotionText {
         yield not + "there is no quorum, and no-quorum-policy is freeze.";
       }
     };
+  }
+
+  /**
+   * The id of a location constraint or rule that forbids the promotion of an instance on its node.
+   */
+  static Optional<String> ban(Plan plan, Resource instance) {
+    Node node = plan.assignment().location(instance);
+    return plan.preferences().locationsForRole(instance).stream()
+        .filter(one ->
+            node != null
+                && one.role() == Role.PROMOTED
+                && one.scores().has(node.index())
+                && one.scores().get(node.index()) <= -Score.INFINITY)
+        .map(Preferences.LocationForRole::id)
+        .findFirst();
   }
 }

@@ -9,7 +9,9 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Makes the tables of how nodes score for a resource. */
 final class ScoreTables {
@@ -46,9 +48,15 @@ final class ScoreTables {
     Scores scores = plan.assignment().scores(resource);
     boolean allowed = scores.has(node.index());
     int total = scores.get(node.index());
+    // A ban counts once, however often it was added.
+    Set<Contribution> bans = new LinkedHashSet<>();
     List<Contribution> parts =
         new ArrayList<>(
-            contributions.stream().filter(c -> c.score() != 0).map(ScoreTables::shown).toList());
+            contributions.stream()
+                .filter(c -> c.score() != 0)
+                .filter(c -> c.score() > -Score.INFINITY || bans.add(c))
+                .map(ScoreTables::shown)
+                .toList());
     int sum = 0;
     for (Contribution part : parts) {
       sum = Score.add(sum, part.score());
@@ -70,7 +78,7 @@ final class ScoreTables {
     if (!part.element().startsWith("#")) {
       return part;
     }
-    String reason = part.element().equals(GROUP) ? "in its group, " + part.reason() : part.reason();
+    String reason = part.element().equals(GROUP) ? part.reason() + " (same group)" : part.reason();
     return new Contribution(part.resource(), part.node(), part.score(), "", reason);
   }
 

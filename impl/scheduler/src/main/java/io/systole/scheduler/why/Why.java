@@ -126,7 +126,8 @@ public final class Why {
     if (!forcedToStay(resource)) {
       plan.assignment()
           .promotion(resource)
-          .ifPresent(promotion -> answer.add(PromotionText.of(resource, promotion, evidence)));
+          .ifPresent(
+              promotion -> answer.add(PromotionText.of(plan, resource, promotion, evidence)));
     }
   }
 
