@@ -40,6 +40,8 @@ def run(site: RecipeSite) -> None:
         site.check_healthy()
         lose_node(site, client)
         database.check_rows(client)
+        lose_process(site, client)
+        database.check_rows(client)
         lose_power(site, client, behind="")
         database.check_rows(client)
         # With equal copies the agent prefers the last node.
@@ -51,10 +53,19 @@ def lose_node(site: RecipeSite, client: Client) -> None:
     with site.fencing("node2"), client.outage("galera, failover"):
         site.switch("cut", "node2")
         site.follow("Lose a node")
-    site.keep_failure("node1")
     with site.fencing(), client.outage("galera, the node returns"):
         site.switch("heal", "node2")
         site.follow("Bring the node back")
+        site.check_healthy()
+
+
+def lose_process(site: RecipeSite, client: Client) -> None:
+    with site.fencing(), client.outage("galera, the server with the address is killed"):
+        site.script(site.with_address()[0], "kill -9 $(cat /run/mysqld/mysqld.pid)")
+        site.until("crm_mon -1 | grep -A 1 'Failed Resource Actions' | grep db")
+        site.keep_failure("node1")
+        site.until("crm_mon -1 | grep 'Promoted: . node1 node2 node3'")
+        site.run("systole resource cleanup db --wait")
         site.check_healthy()
 
 

@@ -1,8 +1,11 @@
 """PostgreSQL. Its nodes lose each other while the client reaches both, and fencing is slow."""
+from dataclasses import replace
+
 from harness.client import Client
 from harness.promises import check_kept
 from harness.waiting import Failure, expect
 from harness.web_cluster import WEB
+from machines.pages import run_blocks
 from recipes.site import RecipeSite
 from services.service import numbers
 
@@ -50,6 +53,8 @@ def run(site: RecipeSite) -> None:
         database.check_rows(client)
         lose_power(site, client)
         database.check_rows(client)
+        lose_process(site, client)
+        database.check_rows(client)
 
 
 def split(site: RecipeSite) -> None:
@@ -88,3 +93,15 @@ def lose_power(site: RecipeSite, client: Client) -> None:
     with site.fencing("node1"), client.outage("postgresql, node1 loses its power"):
         site.switch("off", "node1")
         site.until("crm_mon -1 | grep -w 'Promoted.*node2'", "node2")
+    site.backend.node("node1").await_boot()
+    with site.fencing():
+        run_blocks([replace(block, place="node1") for block in site.page.blocks
+                    if block.section.endswith("Bring the node back")], site.nodes)
+        site.check_healthy()
+
+
+def lose_process(site: RecipeSite, client: Client) -> None:
+    """The lock file keeps the crashed primary down, so the replica has to take over."""
+    with site.fencing(), client.outage("postgresql, the primary's process is killed"):
+        site.script("node2", "kill -9 $(head -n 1 /var/lib/postgresql/15/main/postmaster.pid)")
+        site.until("crm_mon -1 | grep -w 'Promoted.*node1'")
