@@ -42,7 +42,7 @@ final class PlanReasons {
     }
   }
 
-  private static void noteChanges(StatusStep step, CibDifference difference) {
+  static void noteChanges(StatusStep step, CibDifference difference) {
     if (difference.connected()) {
       want(step, Level.REFUTED, "a remote node has connected");
     }
