@@ -17,4 +17,8 @@
   <event><executed rsc="ip" operation="delete" interval="0" transition-key="9:3:0:3b5d5c3712955042212316173ccf37be" rc-code="0" op-status="0" exit-reason=""/></event>
   <request id="9"><pause-timeout rsc="db"/></request>
   <reply id="9" status="ok"><timeout-paused operation="monitor"/></reply>
+  <request id="10"><set-watches><primitive id="db"/></set-watches></request>
+  <reply id="10" status="ok"><accepted/></reply>
+  <request id="11"><watches><primitive id="db"/></watches></request>
+  <reply id="11" status="ok"><watch-list><watch node="node1" rsc="db" subject="process 812 (postgres)"/></watch-list></reply>
 </examples>

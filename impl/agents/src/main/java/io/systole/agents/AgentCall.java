@@ -1,8 +1,10 @@
 package io.systole.agents;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.hash.Hashing;
 import io.systole.kernel.AgentName;
 import java.time.Duration;
+import java.util.regex.Pattern;
 
 /**
  * One operation of a resource, as its agent is to be asked for it.
@@ -25,6 +27,15 @@ public record AgentCall(
 
   /** The environment variable that identifies the call to which a process belongs. */
   public static final String MARK = "SYSTOLE_CALL";
+
+  private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,200}");
+
+  /** The beginning of the name of a resource's file. It is safe for any id. */
+  public static String fileName(String resource) {
+    return PLAIN_NAME.matcher(resource).matches()
+        ? resource
+        : Hashing.sha256().hashUnencodedChars(resource).toString();
+  }
 
   /** A call without a mark. */
   public static AgentCall of(

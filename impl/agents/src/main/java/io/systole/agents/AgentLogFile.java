@@ -1,6 +1,5 @@
 package io.systole.agents;
 
-import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The {@code HA_LOGFILE} of one resource. It is a file, so that a child that an agent leaves behind
@@ -24,8 +22,6 @@ public final class AgentLogFile {
 
   /** A longer file is emptied by {@link #trim}. */
   static final int MAX_BYTES = 1 << 20;
-
-  private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,200}");
 
   private final Path file;
 
@@ -47,11 +43,7 @@ public final class AgentLogFile {
         }
       }
     }
-    String name =
-        PLAIN_NAME.matcher(resource).matches()
-            ? resource
-            : Hashing.sha256().hashUnencodedChars(resource).toString();
-    return Optional.of(new AgentLogFile(folder.resolve(name + ".log")));
+    return Optional.of(new AgentLogFile(folder.resolve(AgentCall.fileName(resource) + ".log")));
   }
 
   /** Bounds the files of resources whose children log much between two operations. */

@@ -27,6 +27,11 @@ public final class AgentRun {
     return pauses;
   }
 
+  /** The same run, whose result comes after an action. */
+  public AgentRun followedBy(Runnable action) {
+    return new AgentRun(result.whenComplete((_, _) -> action.run()), cancel, pauses);
+  }
+
   static AgentRun ended(AgentResult result) {
     return new AgentRun(CompletableFuture.completedFuture(result), () -> {});
   }

@@ -64,9 +64,17 @@ public final class AgentRunner {
       case STONITH -> fenceAgents.startResource(call);
       case LSB -> initScripts.start(call);
       case SYSTEMD -> units.start(call);
-      // Pacemaker prefers a script too where there are both.
-      case SERVICE -> initScripts.has(agent.type()) ? initScripts.start(call) : units.start(call);
+      case SERVICE -> unit(agent).isPresent() ? units.start(call) : initScripts.start(call);
     };
+  }
+
+  /** The unit of systemd that an agent stands for. Pacemaker too prefers a script to a unit. */
+  public Optional<String> unit(AgentName agent) {
+    return ResourceClass.of(agent.standard())
+        .filter(kind ->
+            kind == ResourceClass.SYSTEMD
+                || (kind == ResourceClass.SERVICE && !initScripts.has(agent.type())))
+        .map(_ -> UnitName.of(agent.type(), false).toString());
   }
 
   /** Runs an operation to its end. */

@@ -60,6 +60,11 @@ public final class ProcessGroups {
     return marks.build();
   }
 
+  /** A variable of the environment with which a process was started, if that may be read. */
+  public static Optional<String> variable(long pid, String name) {
+    return mark(environment(PROC.resolve(Long.toString(pid))), name + "=");
+  }
+
   /**
    * The living processes that have {@code name} with one of {@code values} in the environment with
    * which they were started.

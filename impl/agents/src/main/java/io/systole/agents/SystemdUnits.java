@@ -30,8 +30,6 @@ final class SystemdUnits {
 
   private static final ImmutableSet<String> RUNNING = ImmutableSet.of("active", "reloading");
 
-  private static final ImmutableSet<String> STOPPED = ImmutableSet.of("inactive", "failed");
-
   /** A masked unit is there, although it can't be started. */
   private static final ImmutableSet<String> INSTALLED = ImmutableSet.of("loaded", "masked");
 
@@ -162,7 +160,7 @@ final class SystemdUnits {
       throws SystemdException, InterruptedException {
     try (Systemd systemd = Systemd.connect(settings.bus(), isOver)) {
       Systemd.State before = systemd.state(unit);
-      if (!INSTALLED.contains(before.load()) && STOPPED.contains(before.active())) {
+      if (!INSTALLED.contains(before.load()) && Systemd.STOPPED.contains(before.active())) {
         // systemd would refuse to stop it, and a failed stop would have the node fenced.
         return result(OcfExitCode.OK, "");
       }
@@ -170,7 +168,9 @@ final class SystemdUnits {
       String trouble = release(systemd, unit);
       String job = systemd.change(unit, Systemd.Change.STOP);
       String active = settled(systemd, unit).active();
-      return STOPPED.contains(active) ? result(OcfExitCode.OK, trouble) : failed(unit, job, active);
+      return Systemd.STOPPED.contains(active)
+          ? result(OcfExitCode.OK, trouble)
+          : failed(unit, job, active);
     }
   }
 

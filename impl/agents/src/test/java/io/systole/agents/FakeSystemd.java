@@ -12,6 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.freedesktop.dbus.DBusPath;
+import org.freedesktop.dbus.Struct;
+import org.freedesktop.dbus.annotations.Position;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
 import org.freedesktop.dbus.exceptions.DBusException;
@@ -78,6 +80,19 @@ final class FakeSystemd implements Manager, AutoCloseable {
         .formatted(socket);
   }
 
+  /** The property Job of a unit. */
+  public static final class Job extends Struct {
+    @Position(0)
+    public final UInt32 id;
+
+    @Position(1)
+    public final DBusPath path = new DBusPath("/");
+
+    Job(int id) {
+      this.id = new UInt32(id);
+    }
+  }
+
   /** One unit. */
   final class Unit implements Properties {
 
@@ -98,13 +113,22 @@ final class FakeSystemd implements Manager, AutoCloseable {
     }
 
     Unit is(String newActive) throws DBusException {
+      return is(newActive, 0);
+    }
+
+    /** Announces a state, and the number of the unit's job; 0 for none. */
+    Unit is(String newActive, int job) throws DBusException {
       load = "loaded";
       active = newActive;
       connection.sendMessage(
           new PropertiesChanged(
               getObjectPath(),
               "org.freedesktop.systemd1.Unit",
-              Map.of("ActiveState", new Variant<>(newActive)),
+              Map.of(
+                  "ActiveState",
+                  new Variant<>(newActive),
+                  "Job",
+                  new Variant<>(new Job(job), "(uo)")),
               List.of()));
       return this;
     }

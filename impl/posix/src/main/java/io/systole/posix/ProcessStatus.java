@@ -14,15 +14,18 @@ import java.util.Optional;
 /**
  * The fields of proc_pid_stat(5) that Systole uses.
  *
+ * @param name at most 15 characters, which the process may choose
  * @param dead whether the first thread has ended; others may still run
  * @param startTicks in clock ticks since the machine started
  */
-public record ProcessStatus(boolean dead, Duration processorTime, int threads, long startTicks) {
+public record ProcessStatus(
+    String name, long parent, boolean dead, Duration processorTime, int threads, long startTicks) {
   private static final Path PROC = Path.of("/proc");
   private static final int MAX_BYTES = 4096;
   private static final int MILLIS_PER_TICK = 10;
 
   // Counted from the first field after the name.
+  private static final int PARENT = 1;
   private static final int USER_TIME = 11;
   private static final int KERNEL_TIME = 12;
   private static final int THREADS = 17;
@@ -37,6 +40,17 @@ public record ProcessStatus(boolean dead, Duration processorTime, int threads, l
     return status(pid).map(ProcessStatus::parse);
   }
 
+  /**
+   * The present moment on the clock of {@link #startTicks}.
+   *
+   * @throws IOException if {@code /proc} can't be read
+   */
+  public static long nowTicks() throws IOException {
+    // Seconds, always with two decimals.
+    String uptime = read(PROC.resolve("uptime"));
+    return Long.parseLong(uptime.substring(0, uptime.indexOf(' ')).replace(".", ""));
+  }
+
   /** The fields after the name, which stands in parentheses and may contain any character. */
   static List<String> fields(String line) {
     return Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
@@ -46,6 +60,8 @@ public record ProcessStatus(boolean dead, Duration processorTime, int threads, l
     List<String> fields = fields(line);
     long ticks = Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME));
     return new ProcessStatus(
+        line.substring(line.indexOf('(') + 1, line.lastIndexOf(')')),
+        Long.parseLong(fields.get(PARENT)),
         fields.getFirst().equals("Z") || fields.getFirst().equals("X"),
         Duration.ofMillis(ticks * MILLIS_PER_TICK),
         Integer.parseInt(fields.get(THREADS)),

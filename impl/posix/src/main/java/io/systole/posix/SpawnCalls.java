@@ -15,6 +15,8 @@ enum SpawnCalls {
   PIPE2,
   CLOSE,
   READ,
+  WRITE,
+  EVENTFD,
   POLL,
   KILL,
   WAITPID,

@@ -27,6 +27,19 @@ public final class Lrmd {
    */
   public static final String PAUSED = "systole_paused";
 
+  /**
+   * Only between Systole's daemons. The reply to a registration has it if the node can watch
+   * resources. It is also the request for a watch, and in a notification it names the resource.
+   */
+  public static final String WATCH = "systole_watch";
+
+  public static final String UNWATCH = "systole_unwatch";
+
+  /** In a notification of a watch: what is watched now, or what has ended. */
+  public static final String SUBJECT = "systole_subject";
+
+  public static final String EVIDENCE = "systole_evidence";
+
   private Lrmd() {}
 
   /** A number in a message, or {@code otherwise} if there is none. */

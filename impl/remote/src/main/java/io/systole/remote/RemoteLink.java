@@ -26,6 +26,9 @@ public final class RemoteLink {
   /** How long a remote executor may take for what needs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
+  /** All of them may be asked for at once, and must not fill the channel's queue. */
+  private static final int MAX_WATCHES = 1000;
+
   private static final String NOTIFY_ONLY_US = "2";
   private static final String POKE = "lrmd_rsc_poke";
 
@@ -40,7 +43,11 @@ public final class RemoteLink {
   /** The tokens of the awaited operations whose timeout the remote executor has paused. */
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
 
+  /** By resource, the receivers of the notifications of its watch. */
+  private final Map<String, Consumer<Element>> watches = new ConcurrentHashMap<>();
+
   private volatile boolean welcomed;
+  private volatile boolean canWatch;
 
   /**
    * One run of an agent.
@@ -101,6 +108,7 @@ public final class RemoteLink {
       close(why);
       throw new Handshake.RejectedException(why, null);
     }
+    canWatch = reply.has(Lrmd.WATCH);
     return reply.attribute(Lrmd.START_STATE, "");
   }
 
@@ -129,11 +137,7 @@ public final class RemoteLink {
     Element resource = Element.of("lrmd_rsc", Lrmd.RESOURCE, operation.resource());
     AgentName agent = operation.agent();
     if (!agent.equals(registered.get(operation.resource()))) {
-      Element named = resource.with("lrmd_class", agent.standard()).with("lrmd_type", agent.type());
-      demand(
-          "lrmd_rsc_register",
-          agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider()),
-          operation);
+      demand("lrmd_rsc_register", named(operation.resource(), agent), operation);
       registered.put(operation.resource(), agent);
     }
     String token = UUID.randomUUID().toString();
@@ -171,6 +175,29 @@ public final class RemoteLink {
       }
     } while (paused.contains(token));
     return Optional.empty();
+  }
+
+  /** Asks for a watch without waiting. A remote executor without watches is not asked. */
+  public void watch(String resource, AgentName agent, Consumer<Element> receiver) {
+    if (canWatch && (watches.size() < MAX_WATCHES || watches.containsKey(resource))) {
+      watches.put(resource, receiver);
+      channel.send("request", nextId(), command(Lrmd.WATCH, named(resource, agent)));
+    }
+  }
+
+  public void unwatch(String resource) {
+    if (watches.remove(resource) != null) {
+      Element data = Element.of("lrmd_rsc", Lrmd.RESOURCE, resource);
+      channel.send("request", nextId(), command(Lrmd.UNWATCH, data));
+    }
+  }
+
+  private static Element named(String resource, AgentName agent) {
+    Element named =
+        Element.of("lrmd_rsc", Lrmd.RESOURCE, resource)
+            .with("lrmd_class", agent.standard())
+            .with("lrmd_type", agent.type());
+    return agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider());
   }
 
   /** Sends to a tool on the remote node. */
@@ -248,6 +275,8 @@ public final class RemoteLink {
       tunnel.accept(new TunnelMessage(message));
     } else if (welcomed && message.attribute(Lrmd.OPERATION, "").equals("lrmd_rsc_new_client")) {
       close("another client has taken the remote node over");
+    } else if (message.has(Lrmd.WATCH)) {
+      watches.getOrDefault(message.attribute(Lrmd.WATCH, ""), _ -> {}).accept(message);
     } else if (awaited.containsKey(message.attribute(Lrmd.PAUSED, ""))) {
       paused.add(message.attribute(Lrmd.PAUSED, ""));
     } else {

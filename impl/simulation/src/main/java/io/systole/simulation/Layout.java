@@ -64,6 +64,14 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
     return new Layout(subject, List.copyOf(nodes), List.copyOf(services));
   }
 
+  /** The same with {@code monitor-on-evidence} as a default. */
+  Layout watched() {
+    return new Layout(
+        subject,
+        nodes,
+        services.stream().map(one -> one.withIf(!one.is(Trait.CONTAINER), Trait.WATCHED)).toList());
+  }
+
   /** Notifications can hide a missing order, so every second promotable clone has none. */
   private static List<Service> family(Subject subject, boolean even, Draws draws) {
     Service app = member(APP, Trait.TICKETED);

@@ -47,7 +47,7 @@ record LayoutCib(Layout layout) {
             .plus(Element.of("nodes").withChildren(machines().map(this::node).toList()))
             .plus(resources())
             .plus(constraints())
-            .plus(Element.of("rsc_defaults").plus(meta("defaults", "resource-stickiness=200")))
+            .plus(Element.of("rsc_defaults").plus(defaults()))
             .plus(Element.of("op_defaults").plus(timeoutOf(AGENT)).plus(timeoutOf("podman")));
     try {
       return Cib.of(
@@ -295,6 +295,12 @@ record LayoutCib(Layout layout) {
   private static Element monitor(String resource, long millis) {
     return Element.of("op", "id", resource + "-" + millis, "name", "monitor")
         .with("interval", millis + "ms");
+  }
+
+  private Element defaults() {
+    return layout.services().stream().anyMatch(one -> one.is(Trait.WATCHED))
+        ? meta("defaults", "resource-stickiness=200", "monitor-on-evidence=true")
+        : meta("defaults", "resource-stickiness=200");
   }
 
   private static Element meta(String owner, String... settings) {

@@ -15,6 +15,7 @@ import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.Output;
 import io.systole.agents.PowerStatus;
+import io.systole.agents.watch.Watcher;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Agents;
 import io.systole.kernel.AgentName;
@@ -135,6 +136,13 @@ final class SimulatedAgents implements Agents {
   @Override
   public AgentMetadata fenceMetadata(String agent) {
     return described(agent, "off", "on", "reboot", "monitor", "status");
+  }
+
+  @Override
+  public Watcher watcher() {
+    InProcessEngine machine = cluster.network().engine(node.name(), "agents");
+    return new SimulatedWatcher(
+        cluster, node.name(), report -> machine.after(Duration.ZERO, report));
   }
 
   @Override

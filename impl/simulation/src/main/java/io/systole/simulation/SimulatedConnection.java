@@ -5,9 +5,11 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.agents.watch.Watcher;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.executor.RemoteConnection;
 import io.systole.daemons.executor.RemoteDialer;
+import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Objects;
@@ -85,6 +87,31 @@ final class SimulatedConnection implements RemoteConnection {
       process.after(call.limits().timeout().plus(PATIENCE), () -> overdue(result));
     });
     return new AgentRun(result, () -> {});
+  }
+
+  @Override
+  public Watcher watcher() {
+    return new Watcher() {
+      @Override
+      public void watch(String resource, AgentName agent, Listener listener) {
+        ask(there -> there.watch(resource, agent, listener));
+      }
+
+      @Override
+      public void unwatch(String resource) {
+        ask(there -> there.unwatch(resource));
+      }
+
+      private void ask(Consumer<Watcher> request) {
+        onceLinked(node ->
+            send(
+                node,
+                () ->
+                    request.accept(
+                        new SimulatedWatcher(
+                            cluster, node.name(), report -> answer(node, report)))));
+      }
+    };
   }
 
   boolean isOpen() {

@@ -50,7 +50,9 @@ final class SlowStorm {
   SlowStorm(long seed, Trace trace) {
     this.seed = seed;
     this.draws = new Draws(seed).fork(-2);
-    this.layout = draws.chance(500) ? Layout.drawn(seed).enlarged(draws) : Layout.drawn(seed);
+    Layout sized = draws.chance(500) ? Layout.drawn(seed).enlarged(draws) : Layout.drawn(seed);
+    // Each subject has watches in its every third turn.
+    this.layout = seed / Layout.SUBJECTS.size() % 3 == 2 ? sized.watched() : sized;
     FaultOptions drawn = FaultOptions.drawn(seed);
     // The checks rely on acknowledged edits, which a lying disk may lose.
     this.options =

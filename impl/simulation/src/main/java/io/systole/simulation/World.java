@@ -31,6 +31,7 @@ final class World {
   private final Map<NodeName, SortedSet<String>> running = new TreeMap<>();
   private final SortedSet<NodeName> unfenced = new TreeSet<>();
   private final SortedMap<String, Integer> startsByResource = new TreeMap<>();
+  private final Map<String, Runnable> watches = new TreeMap<>();
   private int starts;
   private int fencings;
   private int writeTimeouts;
@@ -119,9 +120,14 @@ final class World {
   void runs(NodeName node, String resource, boolean now) {
     if (now) {
       of(running, node).add(resource);
-    } else {
-      of(running, node).remove(resource);
+    } else if (of(running, node).remove(resource)) {
+      watches.getOrDefault(node + " " + resource, () -> {}).run();
     }
+  }
+
+  /** Runs an action when the resource ceases to work there, in place of any earlier one. */
+  void watch(NodeName node, String resource, Runnable ended) {
+    watches.put(node + " " + resource, ended);
   }
 
   boolean isRunning(NodeName node, String resource) {

@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
@@ -17,13 +18,15 @@ import java.util.List;
  * @param constraints the constraints that name it, directly or in a set
  * @param progress its running and waiting operations
  * @param settings the values in effect, with their origins and without passwords
+ * @param watches empty unless the nodes were asked
  */
 public record ResourceDefinition(
     String id,
     Element definition,
     ImmutableList<Element> constraints,
     Progress progress,
-    ImmutableList<Setting> settings) {
+    ImmutableList<Setting> settings,
+    ImmutableList<Watch> watches) {
 
   private static final ImmutableList<String> REFERENCES =
       ImmutableList.of("rsc", "with-rsc", "first", "then");
@@ -42,7 +45,21 @@ public record ResourceDefinition(
             .collect(toImmutableList()),
         cib.child("status").isPresent() ? progress(cib, id) : Progress.NONE,
         new EffectiveSettings(cib, SavedCib.now(cib))
-            .ofResource(id).stream().map(Setting::withoutSecret).collect(toImmutableList()));
+            .ofResource(id).stream().map(Setting::withoutSecret).collect(toImmutableList()),
+        ImmutableList.of());
+  }
+
+  /** The same, with the watches that the nodes report. */
+  public static ResourceDefinition of(Session session, Element cib, String id)
+      throws AdminException {
+    ResourceDefinition plain = of(cib, id);
+    return new ResourceDefinition(
+        id,
+        plain.definition,
+        plain.constraints,
+        plain.progress,
+        plain.settings,
+        Watch.of(session, cib, plain.definition));
   }
 
   private static Progress progress(Element cib, String id) {

@@ -1,5 +1,6 @@
 package io.systole.agents.systemd;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.freedesktop.dbus.DBusPath;
@@ -22,6 +24,7 @@ import org.freedesktop.dbus.errors.ServiceUnknown;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.freedesktop.dbus.interfaces.Properties;
+import org.freedesktop.dbus.types.Variant;
 
 /**
  * One connection to systemd, for one thread. Calls wait for their answers, so whoever has no time
@@ -32,6 +35,9 @@ public final class Systemd implements AutoCloseable {
   private static final String NAME = "org.freedesktop.systemd1";
   private static final String OBJECT = "/org/freedesktop/systemd1";
   private static final String UNIT = "org.freedesktop.systemd1.Unit";
+
+  /** The active states of a unit that does not run. */
+  public static final ImmutableSet<String> STOPPED = ImmutableSet.of("inactive", "failed");
 
   /** A job that is in the way of ours is replaced by it. */
   private static final String MODE = "replace";
@@ -65,6 +71,13 @@ public final class Systemd implements AutoCloseable {
    */
   public record State(String load, String active, String description) {}
 
+  /**
+   * A change of a unit, by a signal that anybody may have sent.
+   *
+   * @param ended see {@link #hasEnded}
+   */
+  public record News(String sender, String path, boolean ended) {}
+
   private interface Call<T> {
     T get() throws DBusException;
   }
@@ -75,10 +88,12 @@ public final class Systemd implements AutoCloseable {
     final BlockingQueue<Optional<Manager.JobRemoved>> ended = new LinkedBlockingQueue<>();
     final BlockingQueue<Optional<String>> changes = new LinkedBlockingQueue<>();
     volatile boolean lost;
+    volatile Runnable onLoss = () -> {};
 
     @Override
     public void disconnectOnError(IOException cause) {
       lost = true;
+      onLoss.run();
       ended.add(Optional.empty());
       changes.add(Optional.empty());
     }
@@ -155,6 +170,53 @@ public final class Systemd implements AutoCloseable {
         });
   }
 
+  /**
+   * Has systemd send the changes of all units, in place of {@link #subscribe}. The receivers are
+   * called on other threads. The sender is not fixed, since systemd gets a new name on the bus when
+   * it executes itself again.
+   */
+  public void listen(Consumer<News> changed, Runnable lost) throws SystemdException {
+    signals.onLoss = lost;
+    ask(
+        "subscribe to systemd's signals",
+        () -> {
+          connection.addSigHandler(
+              Properties.PropertiesChanged.class,
+              signal -> {
+                Map<String, ?> all = signal.getPropertiesChanged();
+                if (signal.getInterfaceName().equals(UNIT) && all.containsKey("ActiveState")) {
+                  changed.accept(new News(signal.getSource(), signal.getPath(), hasEnded(all)));
+                }
+              });
+          manager.subscribe();
+          return true;
+        });
+  }
+
+  /** Whether a signal came from systemd. */
+  public boolean hasSent(News news) throws SystemdException {
+    return ask("find systemd on the bus", () -> owner().equals(news.sender()));
+  }
+
+  /** The object by which signals name a unit. */
+  public String path(String unit) throws SystemdException {
+    return ask("find " + unit, () -> manager.loadUnit(unit).getPath());
+  }
+
+  /** Whether a unit is stopped and has no job. During a restart it has one. */
+  public boolean hasEnded(String unit) throws SystemdException {
+    return ask("ask for the state of " + unit, () -> hasEnded(properties(unit).GetAll(UNIT)));
+  }
+
+  private static boolean hasEnded(Map<String, ?> properties) {
+    boolean hasJob =
+        properties.get("Job") instanceof Variant<?> job
+            && job.getValue() instanceof Object[] parts
+            && parts[0] instanceof Number id
+            && id.longValue() != 0;
+    return !hasJob && STOPPED.contains(text(properties, "ActiveState"));
+  }
+
   private String owner() {
     try {
       return connection.getDBusOwnerName(NAME);
@@ -189,7 +251,7 @@ public final class Systemd implements AutoCloseable {
 
   /** Waits until something has happened to a unit since the last call. */
   public void awaitChange(String unit) throws SystemdException, InterruptedException {
-    String path = ask("find " + unit, () -> manager.loadUnit(unit).getPath());
+    String path = path(unit);
     while (!Signals.next(signals.changes).equals(path)) {
       // It was about another unit.
     }
@@ -227,9 +289,7 @@ public final class Systemd implements AutoCloseable {
 
   private static String text(Map<String, ?> properties, String name) {
     Object value = properties.get(name);
-    return value instanceof org.freedesktop.dbus.types.Variant<?> variant
-        ? String.valueOf(variant.getValue())
-        : "";
+    return value instanceof Variant<?> variant ? String.valueOf(variant.getValue()) : "";
   }
 
   private <T> T ask(String what, Call<T> call) throws SystemdException {

@@ -45,6 +45,12 @@ public enum ResourceOption implements CibOption {
       flag("maintenance", false)
           .since("2.0.0")
           .means("Whether the cluster neither starts, stops nor monitors the resource.")),
+  MONITOR_ON_EVIDENCE(
+      flag("monitor-on-evidence", false)
+          .since("Systole 1.0")
+          .means(
+              "Whether the resource's monitor runs at once when its process or unit ends."
+                  + " systole cluster setup makes true the default of a new cluster.")),
   RESOURCE_STICKINESS(
       score("resource-stickiness", "0")
           .otherwise("0, and 1 for instances of clones")

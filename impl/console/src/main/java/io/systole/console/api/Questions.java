@@ -75,7 +75,8 @@ final class Questions {
           Question.of(
               "/resources/{id}",
               "resource show",
-              request -> ResourceDefinition.of(cib(request), request.segment("id"))),
+              request ->
+                  ResourceDefinition.of(request.session(), cib(request), request.segment("id"))),
           Question.of("/resources/{id}/why", "why", Questions::why, "node"),
           Question.of(
               "/constraints",

@@ -94,6 +94,8 @@ public final class RequestRules {
               "execute",
               "cancel",
               "forget-failure",
+              "set-watches",
+              "watches",
               "history",
               "subscribe",
               "executor-state",

@@ -110,7 +110,10 @@ final class ControllerShell implements AutoCloseable {
         new ControllerGroups(
             context,
             this::handle,
-            new RestAnswer(machine::state, timers, new LocalAnswers(context)));
+            services
+                .executor()
+                .watches()
+                .before(new RestAnswer(machine::state, timers, new LocalAnswers(context))));
     services.open();
   }
 
@@ -200,6 +203,7 @@ final class ControllerShell implements AutoCloseable {
       } else if (next.event() instanceof ControllerEvent.CibChanged changed) {
         revert.cibChanged(changed.cib());
         states.cibChanged(changed.cib());
+        services.executor().watches().cibChanged(changed.cib());
       }
       alerts.stepped(before, next.event(), machine.state(), nodeList.last());
     }

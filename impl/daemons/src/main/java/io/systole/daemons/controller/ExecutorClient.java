@@ -28,6 +28,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   private final NodeName self;
   private final DaemonLink link;
+  private final WatchList watches;
   private final AlertSender alerts;
   private final EventRecorder events;
 
@@ -40,6 +41,11 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     this.alerts = alerts;
     this.self = context.node();
     this.link = new DaemonLink(context, heard, Service.EXECUTOR, this);
+    this.watches = new WatchList(link);
+  }
+
+  WatchList watches() {
+    return watches;
   }
 
   void open() {
@@ -56,7 +62,10 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     ImmutableSet.copyOf(unconfirmed).forEach(this::sendCleanup);
     link.ask(
         Element.of("subscribe"),
-        _ -> link.ready(),
+        history -> {
+          watches.connected(history.has("watching"));
+          link.ready();
+        },
         reason -> link.warn("the executor refused the subscription: " + reason.error()));
   }
 

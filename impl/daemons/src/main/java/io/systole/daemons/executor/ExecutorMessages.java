@@ -1,5 +1,7 @@
 package io.systole.daemons.executor;
 
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
@@ -73,6 +75,11 @@ final class ExecutorMessages {
           Math.max(1, request.line()), 1, "call-id and last-rc-change have to be numbers");
     }
     return new ExecutorEvent.FailureCleaned(request.attribute("rsc", ""), call, changed);
+  }
+
+  /** The primitives that a {@code <set-watches>} or {@code <watches>} names. */
+  static ImmutableSortedSet<String> watched(Element request) {
+    return ImmutableSortedSet.copyOf(Lists.transform(request.children("primitive"), Element::id));
   }
 
   /** A call whose agent has ended. */
@@ -180,7 +187,7 @@ final class ExecutorMessages {
               "too-many-resources",
               "the node knows " + ExecutorState.MAX_RESOURCES + " resources, the most",
               "clean up resources that are not configured any more");
-      case ALREADY_ORDERED, NOTHING_TO_CANCEL, UNKNOWN_CALL, UNKNOWN_TIMER ->
+      case ALREADY_ORDERED, NOTHING_TO_CANCEL, UNKNOWN_CALL, UNKNOWN_TIMER, NOT_WATCHED ->
           new IpcError("refused", "the executor has no use for it: " + refusal, "");
     };
   }

@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.Agents;
@@ -109,7 +110,8 @@ public final class ExecutorRole implements Role {
                     ? remote.perform(order)
                     : pauses.watch(call, agents.start(call), () -> {}),
             descriptions,
-            Optional.of(open));
+            Optional.of(open),
+            agents::watcher);
     var runner =
         MachineShell.runner(
             context,
@@ -133,6 +135,17 @@ public final class ExecutorRole implements Role {
         case "execute" -> execute(request);
         case "cancel" -> cancel(request);
         case "forget-failure" -> forgetFailure(request);
+        case "set-watches" -> {
+          ImmutableSortedSet<String> wanted = ExecutorMessages.watched(body);
+          shells().forEach(shell -> shell.watchesWanted(wanted));
+          request.reply(Element.of("accepted"));
+        }
+        case "watches" -> {
+          ImmutableSortedSet<String> named = ExecutorMessages.watched(body);
+          request.reply(
+              Element.of("watch-list")
+                  .withChildren(shells().flatMap(shell -> shell.watches(named)).toList()));
+        }
         case "history" -> {
           if (body.has("epoch")) {
             epochSeen(ExecutorMessages.epoch(body));
@@ -145,7 +158,8 @@ public final class ExecutorRole implements Role {
           closed = false; // Another supervisor has adopted this process, and started a controller.
           controllerSeen();
           subscribers.add(request.peer());
-          request.reply(history(body));
+          boolean watching = !parts().local().state().watches().wanted().isEmpty();
+          request.reply(watching ? history(body).with("watching", "true") : history(body));
         }
         case "executor-state" -> {
           closed |= body.attribute("close", "").equals("true");

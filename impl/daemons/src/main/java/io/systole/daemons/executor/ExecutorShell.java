@@ -25,6 +25,7 @@ import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.Outcome;
+import io.systole.protocol.executor.Watches;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
@@ -50,6 +51,7 @@ final class ExecutorShell {
   private final ExecutorStore store;
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final Operations operations;
+  private final OpenWatches watches;
   private final AgentLog agentLog;
   private final KeyedTimers<Long> timers;
   private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
@@ -82,6 +84,7 @@ final class ExecutorShell {
     this.node = parts.node();
     this.store = parts.store();
     this.runner = parts.runner();
+    this.watches = new OpenWatches(parts.site().watcher(), context.loop(), this::hinted);
     this.operations =
         new Operations(
             parts.site(),
@@ -106,6 +109,7 @@ final class ExecutorShell {
   void close() {
     closed = true;
     timers.cancelAll();
+    watches.close();
     operations.killAll();
     store.close();
   }
@@ -141,6 +145,26 @@ final class ExecutorShell {
     Stream.ofNullable(state().resources().get(resource))
         .flatMap(known -> known.recurring().values().stream())
         .forEach(recurrence -> setTimer(recurrence.call().id(), 0));
+  }
+
+  void watchesWanted(ImmutableSortedSet<String> resources) {
+    if (!resources.equals(state().watches().wanted())) {
+      step(new ExecutorEvent.WatchesWanted(resources), new Cause.Local("request"));
+    }
+  }
+
+  /** A {@code <watch>} for each watched resource among these primitives. */
+  Stream<Element> watches(ImmutableSortedSet<String> primitives) {
+    return watches.subjects().entrySet().stream()
+        .filter(one -> primitives.contains(Watches.primitive(one.getKey())))
+        .map(one ->
+            Element.of(
+                "watch", "node", node.value(), "rsc", one.getKey(), "subject", one.getValue()));
+  }
+
+  private void hinted(String resource, String evidence) {
+    context.log().info(place() + resource + ": " + evidence + ", so its monitor is due");
+    step(new ExecutorEvent.Hinted(resource, evidence), new Cause.Local("watch"));
   }
 
   void cancel(IpcRequest request) throws XmlException {
@@ -255,10 +279,11 @@ final class ExecutorShell {
   }
 
   private String subject(OperationOrder order) {
-    return (node.equals(context.node()) ? "" : node + ": ")
-        + order.resource()
-        + "_"
-        + order.operation();
+    return place() + order.resource() + "_" + order.operation();
+  }
+
+  private String place() {
+    return node.equals(context.node()) ? "" : node + ": ";
   }
 
   private void step(ExecutorEvent event, Cause cause) {
@@ -284,6 +309,8 @@ final class ExecutorShell {
             ExecutorEffect.Kill _,
             ExecutorEffect.SetTimer _,
             ExecutorEffect.CancelTimer _,
+            ExecutorEffect.Watch _,
+            ExecutorEffect.Unwatch _,
             ExecutorEffect.Tell _,
             ExecutorEffect.TellForgotten _ -> {
           // Acted on when all is remembered.
@@ -305,6 +332,8 @@ final class ExecutorShell {
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
         case ExecutorEffect.CancelTimer(long callId) -> timers.cancel(callId);
+        case ExecutorEffect.Watch watch -> watches.open(watch.resource(), watch.agent());
+        case ExecutorEffect.Unwatch(String resource) -> watches.close(resource);
         case ExecutorEffect.Tell(Entry entry) -> reportResult(entry, ran);
         case ExecutorEffect.TellForgotten(String resource, String key) ->
             listener.publish(ExecutorMessages.done(resource, "delete", key));

@@ -9,6 +9,7 @@ import io.systole.agents.AgentRun;
 import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.agents.watch.Watcher;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.SortedCollections;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /** The agents that run. For the executor's event loop alone. */
@@ -62,7 +64,8 @@ final class Operations {
   record Site(
       BiFunction<OperationOrder, AgentCall, AgentRun> start,
       AgentDescriptions descriptions,
-      Optional<OpenCalls> open) {}
+      Optional<OpenCalls> open,
+      Supplier<Watcher> watcher) {}
 
   Operations(Site site, RoleContext context, Listener listener) {
     this.site = site;

@@ -5,6 +5,7 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.agents.watch.Watcher;
 import io.systole.protocol.executor.AgentParameters;
 import io.systole.remote.Handshake;
 import io.systole.remote.RemoteLink;
@@ -18,6 +19,8 @@ final class RemoteAgents implements RemoteConnection {
   private static final String CLOSED = "this node has no connection to the remote node";
 
   private final CompletableFuture<RemoteLink> link = new CompletableFuture<>();
+
+  private final Watcher watcher = new RemoteWatcher(link);
 
   @FunctionalInterface
   private interface Work {
@@ -75,6 +78,11 @@ final class RemoteAgents implements RemoteConnection {
                         OcfExitCode.ERROR,
                         "the remote node has reported no result"));
     return new AgentRun(aside(work, OperationStatus.NOT_CONNECTED), () -> {});
+  }
+
+  @Override
+  public Watcher watcher() {
+    return watcher;
   }
 
   static AgentResult broken(Throwable cause) {

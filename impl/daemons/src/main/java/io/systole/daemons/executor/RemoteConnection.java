@@ -3,6 +3,7 @@ package io.systole.daemons.executor;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
+import io.systole.agents.watch.Watcher;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -32,4 +33,7 @@ public interface RemoteConnection {
 
   /** The protocol cannot kill an agent, so a cancelled one runs to its end. */
   AgentRun start(AgentCall call);
+
+  /** Its watches end with the connection. Pacemaker's daemon watches nothing. */
+  Watcher watcher();
 }

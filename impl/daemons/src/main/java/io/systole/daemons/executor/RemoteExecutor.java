@@ -19,8 +19,10 @@ import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -39,6 +41,8 @@ final class RemoteExecutor {
   private final ToolSockets tools;
   private final TimeoutPauses pauses;
   private final Map<String, AgentName> registered = new HashMap<>();
+
+  private final Set<String> watched = new HashSet<>();
 
   /** Per resource. A new connection's operation waits for that of the connection before. */
   private final Map<String, CompletableFuture<AgentResult>> last = new HashMap<>();
@@ -68,6 +72,8 @@ final class RemoteExecutor {
           case "lrmd_rsc_register" -> register(data);
           case "lrmd_rsc_exec" -> execute(channel, data);
           case "ipc_fwd" -> forwarded(new TunnelMessage(request));
+          case Lrmd.WATCH -> watch(channel, data);
+          case Lrmd.UNWATCH -> unwatch(data.attribute(Lrmd.RESOURCE, ""));
           case "lrmd_rsc_poke" -> 0;
           default -> NOT_SUPPORTED;
         };
@@ -75,6 +81,7 @@ final class RemoteExecutor {
         Element.builder("lrmd_reply")
             .attribute("lrmd_rc", code)
             .attribute(Lrmd.START_STATE, startState.filter(_ -> operation.equals("register")))
+            .attribute(Lrmd.WATCH, Optional.of("true").filter(_ -> operation.equals("register")))
             .build();
     channel.send("reply", request.attribute(Lrmd.ID, "0"), reply);
   }
@@ -83,6 +90,7 @@ final class RemoteExecutor {
     if (holder.equals(Optional.of(channel))) {
       context.log().info("the cluster is disconnected: " + channel.ended().join());
       holder = Optional.empty();
+      unwatchAll();
       tools.use(holder);
       leaving.ifPresent(_ -> ended.run());
     }
@@ -113,6 +121,7 @@ final class RemoteExecutor {
     holder.ifPresent(former -> former.close("another cluster node has connected"));
     holder = Optional.of(channel);
     registered.clear();
+    unwatchAll();
     last.values().removeIf(CompletableFuture::isDone);
     tools.use(holder);
     context.log().info(name + " has connected");
@@ -123,13 +132,36 @@ final class RemoteExecutor {
     if (registered.size() >= ExecutorState.MAX_RESOURCES) {
       return NOT_SUPPORTED;
     }
-    registered.put(
-        data.attribute(Lrmd.RESOURCE, ""),
-        new AgentName(
-            data.attribute("lrmd_class", ""),
-            data.attribute("lrmd_provider", ""),
-            data.attribute("lrmd_type", "")));
+    registered.put(data.attribute(Lrmd.RESOURCE, ""), agent(data));
     return 0;
+  }
+
+  private static AgentName agent(Element data) {
+    return new AgentName(
+        data.attribute("lrmd_class", ""),
+        data.attribute("lrmd_provider", ""),
+        data.attribute("lrmd_type", ""));
+  }
+
+  private int watch(MessageChannel channel, Element data) {
+    if (watched.size() >= ExecutorState.MAX_RESOURCES) {
+      return NOT_SUPPORTED;
+    }
+    String resource = data.attribute(Lrmd.RESOURCE, "");
+    watched.add(resource);
+    agents.watcher().watch(resource, agent(data), RemoteWatcher.sendingTo(channel, resource));
+    return 0;
+  }
+
+  private int unwatch(String resource) {
+    watched.remove(resource);
+    agents.watcher().unwatch(resource);
+    return 0;
+  }
+
+  private void unwatchAll() {
+    watched.forEach(agents.watcher()::unwatch);
+    watched.clear();
   }
 
   private int execute(MessageChannel channel, Element data) {

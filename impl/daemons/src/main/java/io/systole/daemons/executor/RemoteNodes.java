@@ -237,7 +237,8 @@ final class RemoteNodes {
             Trace.NONE);
     RemoteConnection agents = connections.get();
     Operations.Site site =
-        new Operations.Site((_, call) -> agents.start(call), descriptions, Optional.empty());
+        new Operations.Site(
+            (_, call) -> agents.start(call), descriptions, Optional.empty(), agents::watcher);
     Held made =
         new Held(
             agents,
@@ -245,6 +246,7 @@ final class RemoteNodes {
                 context, new ExecutorShell.Parts(node, store, runner, site), listener));
     held.put(node.value(), made);
     made.executor().resume();
+    made.executor().watchesWanted(local.get().state().watches().wanted());
     return made;
   }
 

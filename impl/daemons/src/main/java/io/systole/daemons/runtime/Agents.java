@@ -7,6 +7,7 @@ import io.systole.agents.AgentException;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentRun;
 import io.systole.agents.FenceCall;
+import io.systole.agents.watch.Watcher;
 import io.systole.kernel.AgentName;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,6 +24,9 @@ public interface Agents {
   AgentMetadata metadata(AgentName agent) throws AgentException;
 
   AgentMetadata fenceMetadata(String agent) throws AgentException;
+
+  /** Watches the resources that these agents have started. */
+  Watcher watcher();
 
   /** Kills all processes that have one of these values of {@link AgentCall#mark}. */
   void kill(ImmutableSet<String> marks) throws IOException;

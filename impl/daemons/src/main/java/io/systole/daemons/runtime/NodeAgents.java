@@ -5,6 +5,9 @@ import io.systole.agents.AgentRun;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.CommandRunner;
+import io.systole.agents.watch.MachineWatcher;
+import io.systole.agents.watch.StartTimes;
+import io.systole.agents.watch.Watcher;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.SystemCommands;
 import java.nio.file.Path;
@@ -20,17 +23,25 @@ public final class NodeAgents {
         new SystemCommands(
             context.configuration(), context.image().orElse(AgentEnvironment.INSTALLED));
     sbin.update(context.log());
+    AgentSettings settings = settings(context);
+    AgentRunner runner = new AgentRunner(settings, commands);
+    StartTimes starts =
+        new StartTimes(context.configuration().run().resolve("starts"), context.log());
     return new ResourceAgents(
-        new AgentRunner(settings(context), commands), () -> sbin.update(context.log()));
+        runner,
+        () -> sbin.update(context.log()),
+        starts,
+        new MachineWatcher(runner::unit, starts, settings.services().bus(), context.log()));
   }
 
   /** The resource agents of a node. A program may have been installed before any call. */
-  public record ResourceAgents(AgentRunner runner, Runnable beforeCall) {
+  public record ResourceAgents(
+      AgentRunner runner, Runnable beforeCall, StartTimes starts, Watcher watcher) {
 
     /** See {@link AgentRunner#start}. */
     public AgentRun start(AgentCall call) {
       beforeCall.run();
-      return runner.start(call);
+      return starts.around(call, () -> runner.start(call));
     }
   }
 

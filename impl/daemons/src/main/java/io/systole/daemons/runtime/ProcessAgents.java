@@ -12,6 +12,7 @@ import io.systole.agents.CommandRunner;
 import io.systole.agents.FenceAgents;
 import io.systole.agents.FenceCall;
 import io.systole.agents.ProcessGroups;
+import io.systole.agents.watch.Watcher;
 import io.systole.kernel.AgentName;
 import java.io.IOException;
 import java.time.Duration;
@@ -73,6 +74,11 @@ final class ProcessAgents implements Agents {
   @Override
   public AgentMetadata fenceMetadata(String agent) throws AgentException {
     return devices.get().metadata(agent);
+  }
+
+  @Override
+  public Watcher watcher() {
+    return resources.get().watcher();
   }
 
   @Override

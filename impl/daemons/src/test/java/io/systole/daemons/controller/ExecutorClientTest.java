@@ -3,12 +3,14 @@ package io.systole.daemons.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,43 @@ class ExecutorClientTest extends DaemonClientTests {
     Element entries = Element.of("lrm_resource", "id", "a").plus(Element.of("lrm_rsc_op"));
     daemon.tell(EXECUTED.with("operation", "start").plus(entries));
     assertEquals(new ControllerEvent.Executed(KEY, 7, entries), heard.next());
+  }
+
+  @Test
+  void theListOfWatchesIsSentOnlyIfTheExecutorMayHaveAnother() throws Exception {
+    Element list = Element.of("set-watches").plus(Element.of("primitive", "id", "a"));
+    configure("false", 1);
+    configure("true", 2);
+    configure("true", 3);
+    assertEquals(list, daemon.answer("set-watches", Element.of("accepted")));
+
+    reconnect(Element.of("lrm_resources"));
+    assertEquals(list, daemon.answer("set-watches", Element.of("accepted")));
+    configure("false", 4);
+    assertEquals(Element.of("set-watches"), daemon.answer("set-watches", Element.of("accepted")));
+
+    reconnect(Element.of("lrm_resources", "watching", "true"));
+    assertEquals(Element.of("set-watches"), daemon.answer("set-watches", Element.of("accepted")));
+  }
+
+  private void reconnect(Element history) throws Exception {
+    daemon.close();
+    daemon = play();
+    daemon.answer("subscribe", history);
+  }
+
+  private void configure(String watched, int revision) throws Exception {
+    Cib cib =
+        Cib.of(
+            Xml.parse(
+                """
+                <cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
+                <resources><primitive id="a" class="lsb" type="a%d"><meta_attributes id="m">
+                <nvpair id="p" name="monitor-on-evidence" value="%s"/>
+                </meta_attributes></primitive></resources><constraints/></configuration><status/></cib>
+                """
+                    .formatted(revision, watched)));
+    onLoop(() -> clients.executor().watches().cibChanged(cib));
   }
 
   @Test

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.agents.watch.Watcher;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.kernel.AgentName;
 import io.systole.remote.Handshake;
 import io.systole.remote.Lrmd;
 import io.systole.remote.MessageChannel;
@@ -18,6 +20,7 @@ import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +49,7 @@ class RemoteExecutorRoleTest {
       """
       #!/bin/sh
       [ "$1" != start ] || read -r _ <"$OCF_RESKEY_pipe"
+      [ "$1" != promote ] || { sleep 600 >/dev/null 2>&1 & exec echo $!; }
       echo "$1"
       exit "${OCF_RESKEY_code:-0}"
       """;
@@ -98,6 +103,53 @@ class RemoteExecutorRoleTest {
     assertEquals("token of monitor", result.attribute(Lrmd.TOKEN, ""));
     assertEquals(7, RemoteResults.read(result).exitCode());
     assertEquals("monitor\n", RemoteResults.read(result).errors().text());
+  }
+
+  @Test
+  void theEndOfAWatchedProcessReachesTheClusterNode() throws Exception {
+    RemoteLink link =
+        RemoteLink.connect(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+            key,
+            RemoteLink.PATIENCE);
+    AgentName agent = AgentName.ocf("test", "Web");
+    RemoteLink.Operation promote =
+        new RemoteLink.Operation(
+            "web", agent, "promote", Element.of("attributes"), Duration.ofMinutes(1));
+    FutureTask<Element> promoted =
+        new FutureTask<>(() -> {
+          String _ = link.register("test", _ -> {});
+          return link.execute(promote).orElseThrow();
+        });
+    Thread.startVirtualThread(() -> {
+      promoted.run();
+      node.loop().post("promoted", () -> {});
+    });
+    node.driver().until(promoted::isDone);
+    String pid = promoted.get().attribute("lrmd_rsc_output", "").strip();
+    ProcessHandle daemon = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    open.add(daemon::destroyForcibly);
+    open.add(() -> link.close("the test is over"));
+    List<String> hints = new ArrayList<>();
+    Watcher.Listener killer =
+        new Watcher.Listener() {
+          @Override
+          public void watching(String subject) {
+            if (subject.contains("process " + pid + " ")) {
+              daemon.destroyForcibly();
+            }
+          }
+
+          @Override
+          public void ended(String evidence) {
+            node.loop().post("hint", () -> hints.add(evidence));
+          }
+        };
+
+    new RemoteWatcher(CompletableFuture.completedFuture(link)).watch("web", agent, killer);
+
+    node.driver().until(() -> hints.stream().anyMatch(hint -> hint.startsWith("process " + pid)));
+    assertTrue(hints.getLast().endsWith(") has ended"), hints::toString);
   }
 
   @Test

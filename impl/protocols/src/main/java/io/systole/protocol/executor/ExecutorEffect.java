@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.AgentName;
 import io.systole.kernel.Durable;
 import io.systole.kernel.Epoch;
 import java.util.Optional;
@@ -44,6 +45,11 @@ public sealed interface ExecutorEffect {
   record SetTimer(long callId, long delayMillis) implements ExecutorEffect {}
 
   record CancelTimer(long callId) implements ExecutorEffect {}
+
+  /** Watch the processes or the unit of a resource, in place of any earlier watch on it. */
+  record Watch(String resource, AgentName agent) implements ExecutorEffect {}
+
+  record Unwatch(String resource) implements ExecutorEffect {}
 
   /** Report the result of an operation to the subscribers. */
   record Tell(Entry entry) implements ExecutorEffect {}

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 
@@ -42,6 +43,20 @@ public sealed interface ExecutorEvent {
 
   /** It is time to repeat a recurring call. */
   record TimerFired(long callId) implements ExecutorEvent {}
+
+  /**
+   * The configuration asks for a watch on these primitives, and on no others.
+   *
+   * @param resources without the number of an instance
+   */
+  record WatchesWanted(ImmutableSortedSet<String> resources) implements ExecutorEvent {}
+
+  /**
+   * A watch reports that a process or the unit of a resource has ended.
+   *
+   * @param evidence in words
+   */
+  record Hinted(String resource, String evidence) implements ExecutorEvent {}
 
   /**
    * The process of the executor has begun with what an earlier one remembered; no agent that the

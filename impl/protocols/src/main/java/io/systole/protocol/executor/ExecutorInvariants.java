@@ -2,6 +2,7 @@ package io.systole.protocol.executor;
 
 import static com.google.common.collect.Iterables.all;
 import static io.systole.kernel.Invariants.invariant;
+import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.Invariants;
 import java.util.LinkedHashSet;
@@ -22,6 +23,7 @@ public final class ExecutorInvariants {
                   "RunningWithinLimit",
                   state -> state.resources().queues().areWithin(state.limit())),
               invariant("NothingWaitsWithoutCause", ExecutorInvariants::nothingWaitsWithoutCause),
+              invariant("EachHintHasItsMonitor", ExecutorInvariants::eachHintHasItsMonitor),
               invariant(
                   "ResourcesAreBounded",
                   state -> state.resources().size() <= ExecutorState.MAX_RESOURCES))
@@ -72,6 +74,16 @@ public final class ExecutorInvariants {
 
   private static boolean nothingWaitsWithoutCause(ExecutorState state) {
     return state.resources().nextToRun(state.limit()).isEmpty();
+  }
+
+  private static boolean eachHintHasItsMonitor(ExecutorState state) {
+    return all(
+        state.watches().hints().keySet(),
+        id ->
+            state
+                .watchedBy(id)
+                .filter(call -> requireNonNull(state.resources().get(id)).isActive(call.id()))
+                .isPresent());
   }
 
   private static boolean eachCallOnce(ManagedResource resource) {

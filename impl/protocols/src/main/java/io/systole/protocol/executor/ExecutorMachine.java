@@ -1,7 +1,6 @@
 package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.OcfResult;
@@ -16,9 +15,11 @@ import io.systole.protocol.executor.ExecutorEvent.Ended;
 import io.systole.protocol.executor.ExecutorEvent.EpochSeen;
 import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import io.systole.protocol.executor.ExecutorEvent.ForgetOrdered;
+import io.systole.protocol.executor.ExecutorEvent.Hinted;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
 import io.systole.protocol.executor.ExecutorEvent.Restarted;
 import io.systole.protocol.executor.ExecutorEvent.TimerFired;
+import io.systole.protocol.executor.ExecutorEvent.WatchesWanted;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,7 @@ import java.util.Optional;
  *       older one that have not begun are dropped.
  *   <li>A recurring call is repeated until it is cancelled, the resource is ordered into another
  *       role, or a probe finds it stopped. Its result is reported once, and then whenever it
- *       changes.
+ *       changes. A monitor may run ahead of its time: see {@link Hints}.
  *   <li>A result is stored before it is reported, and an order before it runs, so that an executor
  *       that is killed and comes back knows what it had promised.
  *   <li>A new process does not trust the journal about the state of a resource: see {@link
@@ -51,6 +52,8 @@ public final class ExecutorMachine
       case FailureCleaned cleaned -> failureCleaned(state, cleaned);
       case Ended ended -> ended(state, ended);
       case TimerFired(long callId) -> timerFired(state, callId);
+      case WatchesWanted wanted -> Hints.watchesWanted(state, wanted.resources());
+      case Hinted hinted -> Hints.hinted(state, hinted);
       case Restarted(long atMillis) -> restarted(state, atMillis);
     };
   }
@@ -165,7 +168,7 @@ public final class ExecutorMachine
     Optional.ofNullable(resource.recurring().get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
         .map(Recurrence::call)
-        .filter(call -> !isActive(resource, call.id()))
+        .filter(call -> !resource.isActive(call.id()))
         .ifPresent(call -> draft.act(new SetTimer(call.id(), call.operation().intervalMillis())));
   }
 
@@ -183,7 +186,7 @@ public final class ExecutorMachine
     } else if (call.isReprobe()) {
       Reprobes.ended(draft, resource, entry);
     } else if (call.operation().isRecurring()) {
-      endedRecurring(draft, resource.idle(), entry);
+      endedRecurring(draft, resource.idle(), Hints.explained(state.watches(), entry));
     } else {
       ManagedResource ended = resource.ended(entry);
       boolean foundStopped = call.operation().isProbe() && entry.showsStopped();
@@ -214,14 +217,18 @@ public final class ExecutorMachine
     if (recurrence == null) {
       throw new IllegalStateException("nobody wants the result of call " + entry.callId());
     }
-    draft.act(new SetTimer(entry.callId(), entry.order().operation().intervalMillis()));
+    ManagedResource next = resource;
+    if (Hints.answered(draft, entry)) {
+      next = resource.queue(recurrence.call());
+    } else {
+      draft.act(new SetTimer(entry.callId(), entry.order().operation().intervalMillis()));
+    }
     if (recurrence.isNews(entry.outcome())) {
-      Entry news = resource.history().dated(entry);
-      draft.put(
-          resource.recur(recurrence.told(news.outcome())).with(resource.history().with(news)));
+      Entry news = next.history().dated(entry);
+      draft.put(next.recur(recurrence.told(news.outcome())).with(next.history().with(news)));
       draft.act(new Tell(news));
     } else {
-      draft.put(resource);
+      draft.put(next);
     }
   }
 
@@ -237,7 +244,7 @@ public final class ExecutorMachine
   private static Step<ExecutorState, ExecutorEffect> timerFired(ExecutorState state, long callId) {
     for (ManagedResource resource : state.resources().ofCall(callId)) {
       for (Recurrence recurrence : resource.recurring().values()) {
-        if (recurrence.call().id() == callId && !isActive(resource, callId)) {
+        if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
           draft.put(resource.queue(recurrence.call()));
           return draft.step();
@@ -247,10 +254,6 @@ public final class ExecutorMachine
     return Step.refuse(state, ExecutorRefusal.UNKNOWN_TIMER);
   }
 
-  private static boolean isActive(ManagedResource resource, long callId) {
-    return Iterables.any(resource.active(), call -> call.id() == callId);
-  }
-
   private static Step<ExecutorState, ExecutorEffect> restarted(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {
@@ -258,7 +261,7 @@ public final class ExecutorMachine
           Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
       for (Recurrence recurrence : resumed.recurring().values()) {
         Call call = recurrence.call();
-        if (!isActive(resumed, call.id())) {
+        if (!resumed.isActive(call.id())) {
           draft.act(new SetTimer(call.id(), call.operation().intervalMillis()));
         }
       }

@@ -26,5 +26,8 @@ public enum ExecutorRefusal implements Refusal {
   UNKNOWN_CALL,
 
   /** No such call waits for its time. */
-  UNKNOWN_TIMER
+  UNKNOWN_TIMER,
+
+  /** The watch that a hint came from has ended. */
+  NOT_WATCHED
 }

@@ -13,7 +13,12 @@ import java.util.Optional;
  * @param resources by id
  */
 public record ExecutorState(
-    Epoch epoch, long lastCallId, int limit, ReceivedOrders received, ResourceTable resources) {
+    Epoch epoch,
+    long lastCallId,
+    int limit,
+    ReceivedOrders received,
+    ResourceTable resources,
+    Watches watches) {
 
   /** Orders of one resource that may wait; a coordinator has few under way for each. */
   public static final int MAX_WAITING = 64;
@@ -23,7 +28,8 @@ public record ExecutorState(
 
   /** An executor that knows nothing yet. */
   public static ExecutorState initial(Epoch epoch, int limit) {
-    return new ExecutorState(epoch, 0, limit, ReceivedOrders.NOTHING, ResourceTable.EMPTY);
+    return new ExecutorState(
+        epoch, 0, limit, ReceivedOrders.NOTHING, ResourceTable.EMPTY, Watches.NONE);
   }
 
   public ExecutorState {
@@ -71,8 +77,17 @@ public record ExecutorState(
     return Optional.empty();
   }
 
+  /** The monitor that a hint about this resource would run; empty if it is not watched. */
+  public Optional<Call> watchedBy(String resource) {
+    return Optional.ofNullable(resources.get(resource)).flatMap(watches::monitor);
+  }
+
+  ExecutorState with(Watches newWatches) {
+    return new ExecutorState(epoch, lastCallId, limit, received, resources, newWatches);
+  }
+
   ExecutorState with(Epoch newEpoch) {
-    return new ExecutorState(newEpoch, lastCallId, limit, received, resources);
+    return new ExecutorState(newEpoch, lastCallId, limit, received, resources, watches);
   }
 
   ExecutorState with(ManagedResource resource) {
@@ -80,17 +95,17 @@ public record ExecutorState(
   }
 
   ExecutorState with(ResourceTable changed) {
-    return new ExecutorState(epoch, lastCallId, limit, received, changed);
+    return new ExecutorState(epoch, lastCallId, limit, received, changed, watches);
   }
 
   /** With one more order taken; its call is the last. */
   ExecutorState took(TransitionKey key) {
-    return new ExecutorState(epoch, lastCallId + 1, limit, received.with(key), resources);
+    return new ExecutorState(epoch, lastCallId + 1, limit, received.with(key), resources, watches);
   }
 
   /** The next call has a greater id than this. */
   public ExecutorState withLastCall(long callId) {
-    return new ExecutorState(epoch, callId, limit, received, resources);
+    return new ExecutorState(epoch, callId, limit, received, resources, watches);
   }
 
   ExecutorState without(String resource) {
@@ -98,6 +113,6 @@ public record ExecutorState(
   }
 
   ExecutorState with(ReceivedOrders newReceived) {
-    return new ExecutorState(epoch, lastCallId, limit, newReceived, resources);
+    return new ExecutorState(epoch, lastCallId, limit, newReceived, resources, watches);
   }
 }

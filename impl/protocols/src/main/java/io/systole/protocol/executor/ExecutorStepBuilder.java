@@ -64,12 +64,20 @@ final class ExecutorStepBuilder {
     state = state.with(resource);
   }
 
+  void put(Watches watches) {
+    state = state.with(watches);
+  }
+
   void act(ExecutorEffect effect) {
     acts.add(effect);
   }
 
   Step<ExecutorState, ExecutorEffect> step() {
     runWhatMayRun();
+    boolean sameList = before.watches().wanted().equals(state.watches().wanted());
+    for (String id : sameList ? state.resources().changed() : state.resources().keySet()) {
+      Hints.follow(this, before, id);
+    }
     if (orderReleased) {
       remember.add(new RememberReceived(state.received(), state.lastCallId()));
     }

@@ -58,6 +58,10 @@ public record ManagedResource(
         : ImmutableList.<Call>builder().add(running.get()).addAll(waiting).build();
   }
 
+  boolean isActive(long callId) {
+    return Iterables.any(active(), call -> call.id() == callId);
+  }
+
   /** The order by which the node holds a connection that has not failed since, if it does. */
   public Optional<OperationOrder> connection() {
     return history

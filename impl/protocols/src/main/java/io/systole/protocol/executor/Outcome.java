@@ -66,6 +66,12 @@ public record Outcome(
     this(rcCode, opStatus, exitReason, Optional.empty());
   }
 
+  /** The same, with an earlier observation before the agent's own reason. */
+  Outcome after(String evidence) {
+    String both = exitReason.isEmpty() ? evidence : evidence + "; " + exitReason;
+    return new Outcome(rcCode, opStatus, both, restartParameters);
+  }
+
   /** Whether it is not what was expected. */
   boolean isFailure(TransitionKey expectation) {
     return opStatus != CANCELLED

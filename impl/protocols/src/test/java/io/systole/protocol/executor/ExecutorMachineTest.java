@@ -98,6 +98,8 @@ final class ExecutorMachineTest {
               + ":"
               + entry.outcome().rcCode();
       case TellForgotten(String resource, String key) -> "forgotten " + resource + " " + key;
+      case ExecutorEffect.Watch watch -> "watch " + watch.resource();
+      case ExecutorEffect.Unwatch(String resource) -> "unwatch " + resource;
       case ExecutorEffect.RememberEpoch _ -> "epoch";
       case ExecutorEffect.RememberOrder _, ExecutorEffect.RememberReceived _ -> "order";
       case ExecutorEffect.RememberResource _ -> "resource";

@@ -2,6 +2,8 @@ package io.systole.protocol.executor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Runner;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -53,6 +56,7 @@ final class ExecutorPropertiesTest {
     final Map<Long, String> running = new HashMap<>();
     final Set<String> everRun = new HashSet<>();
     final List<Long> timers = new ArrayList<>();
+    final Set<String> watched = new HashSet<>();
     long now = 1000;
 
     World(long seed) {
@@ -70,10 +74,16 @@ final class ExecutorPropertiesTest {
           case Run(Call call, boolean _) -> run(call);
           case SetTimer(long callId, long _) -> timers.add(callId);
           case ExecutorEffect.CancelTimer(long callId) -> timers.remove(callId);
+          case ExecutorEffect.Watch watch -> watched.add(watch.resource());
+          case ExecutorEffect.Unwatch(String resource) -> watched.remove(resource);
           case ExecutorEffect.Kill _, ExecutorEffect.Tell _, ExecutorEffect.TellForgotten _ -> {}
         }
       }
       assertEquals(lasting(runner.state()), lasting(remembered));
+      assertEquals(
+          Sets.filter(
+              runner.state().resources().keySet(), id -> runner.state().watchedBy(id).isPresent()),
+          watched);
       Collection<ManagedResource> all = runner.state().resources().values();
       assertEquals(
           all.stream().filter(one -> one.running().isPresent()).count(), runner.state().running());
@@ -88,7 +98,7 @@ final class ExecutorPropertiesTest {
     }
 
     private static String lasting(ExecutorState state) {
-      ExecutorState lasting = state;
+      ExecutorState lasting = state.with(Watches.NONE);
       for (ManagedResource resource : state.resources().values()) {
         lasting = lasting.with(resource.lasting());
       }
@@ -127,6 +137,13 @@ final class ExecutorPropertiesTest {
 
     ExecutorEvent event() {
       now += random.nextInt(40);
+      if (random.nextInt(30) == 0) {
+        return new ExecutorEvent.WatchesWanted(
+            ImmutableSortedSet.copyOf(Stream.generate(this::resource).limit(3).toList()));
+      }
+      if (random.nextInt(8) == 0) {
+        return new ExecutorEvent.Hinted(resource(), "it has ended");
+      }
       int draw = random.nextInt(100);
       TransitionKey key =
           new TransitionKey(random.nextInt(30), now / 300 - random.nextInt(2), 0, "u" + now / 2000);
@@ -157,6 +174,7 @@ final class ExecutorPropertiesTest {
     private ExecutorEvent killed() {
       running.clear();
       timers.clear();
+      watched.clear();
       runner = Samples.runner(remembered);
       return new Restarted(now);
     }

@@ -22,6 +22,8 @@ public enum Rule {
   REASON_HOLDS,
   /** Monitors keep their interval. */
   MONITOR_INTERVAL,
+  /** The monitor of a watched resource runs at once when that breaks. */
+  CRASH_NOTICED,
   /** No unrelated event turns a live migration into a restart. */
   MIGRATION_STAYS_LIVE,
   /** A deleted resource ends up stopped. */
@@ -43,6 +45,7 @@ public enum Rule {
             new NotificationCheck(run).findings(),
             new ReasonCheck(run).findings(),
             new MigrationCheck(run).findings(),
+            new HintCheck(run).findings(),
             new DelayCheck(run).findings())
         .flatMap(found -> found)
         .sorted(Comparator.comparingLong(Finding::at))

@@ -40,7 +40,9 @@ public record Service(
     /** It is the container of a bundle. */
     CONTAINER,
     /** It runs in that container. */
-    BUNDLED
+    BUNDLED,
+    /** It has {@code monitor-on-evidence}. */
+    WATCHED
   }
 
   public static Service of(String id, String family, Trait... traits) {

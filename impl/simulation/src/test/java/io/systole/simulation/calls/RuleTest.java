@@ -126,6 +126,17 @@ class RuleTest {
   }
 
   @Test
+  void theFailureOfAWatchedResourceIsLookedAtAtOnce() {
+    Run run =
+        run(A.withIf(true, Trait.WATCHED))
+            .call("monitor a n1", 95, 96)
+            .incident(Kind.FAILURE, "a", 100, 100);
+    run.call("monitor a n1", 101, 102).breaks(Rule.CRASH_NOTICED);
+    run.call("monitor a n1", 100, 101).keeps(Rule.CRASH_NOTICED);
+    run.incident(Kind.EXECUTOR_RESTART, "n1", 97, 97).keeps(Rule.CRASH_NOTICED);
+  }
+
+  @Test
   void aBystanderDoesNotEndAMigration() {
     Run run = run(A).call("migrate_to a n1", 0, 60);
     Run cold = run.call("stop a n2", 61, 62).call("start a n2", 63, 64);

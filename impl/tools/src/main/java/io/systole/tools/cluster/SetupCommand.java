@@ -11,6 +11,7 @@ import io.systole.admin.nodes.Procedure;
 import io.systole.admin.nodes.Setup;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.DefaultConfiguration;
+import io.systole.node.disk.NewCib;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -37,7 +38,9 @@ final class SetupCommand implements Command {
             + " set them up, or name it with --key. A key that is there is kept unless --key and"
             + " --force are given. Other files that are there are replaced with --force only,"
             + " except for the example that Corosync's package brings. A new cluster begins with"
-            + " the default resource-stickiness=100; a stored configuration is never changed.",
+            + " the defaults "
+            + NewCib.defaultsInWords()
+            + "; a stored configuration is never changed.",
         ImmutableList.of(
             new Example(
                 "systole cluster setup --name shop --nodes a=10.0.0.1,b=10.0.0.2 --self a",

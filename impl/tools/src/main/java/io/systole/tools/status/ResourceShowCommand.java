@@ -39,7 +39,7 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
   @Override
   public ResourceDefinition ask(Context context, CommandLine line) throws AdminException {
     String id = context.oneArgument(line, "RESOURCE");
-    return ResourceDefinition.of(context.cib().query(""), id);
+    return ResourceDefinition.of(context, context.cib().query(""), id);
   }
 
   @Override
@@ -59,5 +59,6 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
     // Standard output stays one document, which can be edited and loaded again.
     result.settings().forEach(setting -> context.terminal().err().println(setting.text()));
     result.progress().sentences().forEach(context.terminal().err()::println);
+    result.watches().forEach(watch -> context.terminal().err().println(watch.sentence()));
   }
 }

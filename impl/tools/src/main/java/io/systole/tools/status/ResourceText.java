@@ -7,6 +7,7 @@ import io.systole.admin.edits.Pairs;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ResourceDefinition;
+import io.systole.admin.status.Watch;
 import io.systole.cib.SecretRule;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
@@ -53,6 +54,7 @@ final class ResourceText {
             .map(one -> one.id() + ": " + one.text())
             .toList());
     section("Under way", resource.progress().sentences());
+    section("Crashes", resource.watches().stream().map(Watch::sentence).toList());
   }
 
   private void settings(String title, ResourceDefinition resource, SetKind kind) {

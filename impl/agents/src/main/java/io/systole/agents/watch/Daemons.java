@@ -1,0 +1,91 @@
+package io.systole.agents.watch;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Range;
+import io.systole.agents.ProcessGroups;
+import io.systole.posix.ProcessStatus;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The processes of a machine that have no parent of their own, at one moment. An agent leaves such
+ * processes behind, and init starts them. Workers are not among them: their parent looks after
+ * them.
+ */
+record Daemons(ImmutableList<Daemon> all) {
+  /** The most processes that are watched for one resource. */
+  static final int MAX_PER_RESOURCE = 8;
+
+  private static final Path PROC = Path.of("/proc");
+  private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
+
+  /**
+   * One of them.
+   *
+   * @param resource as its environment names it; empty if it has cleared or overwritten that
+   */
+  record Daemon(long pid, long startTicks, String name, String resource) {
+    @Override
+    public String toString() {
+      return "process " + pid + " (" + UNPRINTABLE.replaceFrom(name, '?') + ")";
+    }
+  }
+
+  static Daemons now() throws IOException {
+    Map<Long, ProcessStatus> table = new HashMap<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      for (Path entry : entries) {
+        long pid = Long.parseLong(entry.getFileName().toString());
+        ProcessStatus.of(pid).ifPresent(status -> table.put(pid, status));
+      }
+    }
+    Set<Long> adopters = adopters(table);
+    ImmutableList.Builder<Daemon> found = ImmutableList.builder();
+    table.forEach((pid, status) -> {
+      if (adopters.contains(status.parent()) && !adopters.contains(pid)) {
+        String resource = ProcessGroups.variable(pid, "OCF_RESOURCE_INSTANCE").orElse("");
+        found.add(new Daemon(pid, status.startTicks(), status.name(), resource));
+      }
+    });
+    return new Daemons(found.build());
+  }
+
+  /** An orphan goes to init, or to an ancestor of the executor that has asked for orphans. */
+  private static Set<Long> adopters(Map<Long, ProcessStatus> table) {
+    Set<Long> adopters = new HashSet<>(Set.of(1L));
+    ProcessStatus status = table.get(ProcessHandle.current().pid());
+    while (status != null && status.parent() > 1 && adopters.add(status.parent())) {
+      status = table.get(status.parent());
+    }
+    return adopters;
+  }
+
+  /**
+   * Those that name the resource, or that name none and were born during its operations. So a
+   * process may be taken for the wrong resource, which costs one monitor when it ends.
+   */
+  ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
+    return all.stream()
+        .filter(daemon ->
+            daemon.resource().isEmpty()
+                ? operations.stream().anyMatch(span -> span.contains(daemon.startTicks()))
+                : daemon.resource().equals(resource))
+        .sorted(
+            Comparator.comparing((Daemon daemon) -> daemon.resource().isEmpty())
+                .thenComparingLong(Daemon::startTicks)
+                .thenComparingLong(Daemon::pid))
+        .limit(MAX_PER_RESOURCE)
+        .collect(toImmutableList());
+  }
+}

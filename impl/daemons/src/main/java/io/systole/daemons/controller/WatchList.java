@@ -1,0 +1,66 @@
+package io.systole.daemons.controller;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.Cib;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.WatchedResources;
+import io.systole.daemons.inquiry.Inquiries;
+import io.systole.xml.Digest;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Sends this node's executor the list of {@link WatchedResources}: an executor reads no CIB. A
+ * cluster that does not use watches sends nothing, so an executor of an older build is left alone.
+ */
+final class WatchList {
+  private final DaemonLink executor;
+  private Optional<Digest> readFrom = Optional.empty();
+  private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
+
+  /** The executor's list; empty if it has one from an earlier controller. */
+  private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
+
+  WatchList(DaemonLink executor) {
+    this.executor = executor;
+  }
+
+  void cibChanged(Cib cib) {
+    if (!readFrom.equals(Optional.of(cib.configurationDigest()))) {
+      readFrom = Optional.of(cib.configurationDigest());
+      wanted = WatchedResources.of(ResolvedConfiguration.of(cib.root(), executor.nowSeconds()));
+      send();
+    }
+  }
+
+  /** An executor has answered the subscription, and has said whether it has a list. */
+  void connected(boolean hasList) {
+    sent = hasList ? Optional.empty() : Optional.of(ImmutableSortedSet.of());
+    send();
+  }
+
+  private void send() {
+    if (readFrom.isPresent() && executor.isConnected() && !sent.equals(Optional.of(wanted))) {
+      sent = Optional.of(wanted);
+      Element.Builder request = Element.builder("set-watches");
+      wanted.forEach(id -> request.child(Element.of("primitive", "id", id)));
+      executor.ask(request.build());
+    }
+  }
+
+  /** Answers the question {@code <watches>} of any node, and passes other questions on. */
+  Inquiries.Answerer before(Inquiries.Answerer others) {
+    return (question, receiver) -> {
+      if (!question.is("watches")) {
+        others.answer(question, receiver);
+      } else if (executor.isConnected()) {
+        executor.ask(
+            Element.of("watches").withChildren(question.children("primitive")),
+            receiver,
+            reason -> receiver.accept(Inquiries.failure(reason.error().toString())));
+      } else {
+        receiver.accept(Inquiries.failure("its executor does not run"));
+      }
+    };
+  }
+}

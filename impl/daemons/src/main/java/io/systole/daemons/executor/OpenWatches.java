@@ -1,0 +1,71 @@
+package io.systole.daemons.executor;
+
+import com.google.common.collect.Maps;
+import io.systole.agents.watch.Watcher;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.kernel.AgentName;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/** The watches of one node's resources, with their subjects. For the event loop alone. */
+final class OpenWatches {
+  private final Supplier<Watcher> watcher;
+  private final EventLoop loop;
+  private final BiConsumer<String, String> hinted;
+  private final Map<String, Open> open = new TreeMap<>();
+
+  /** Passes each resource and its evidence to {@code hinted}, on the loop. */
+  OpenWatches(Supplier<Watcher> watcher, EventLoop loop, BiConsumer<String, String> hinted) {
+    this.watcher = watcher;
+    this.loop = loop;
+    this.hinted = hinted;
+  }
+
+  void open(String resource, AgentName agent) {
+    Open watch = new Open(resource);
+    open.put(resource, watch);
+    watcher.get().watch(resource, agent, watch);
+  }
+
+  void close(String resource) {
+    open.remove(resource);
+    watcher.get().unwatch(resource);
+  }
+
+  void close() {
+    List.copyOf(open.keySet()).forEach(this::close);
+  }
+
+  /** By resource. The text is empty while nothing is known that could be watched. */
+  Map<String, String> subjects() {
+    return Maps.transformValues(open, watch -> watch.subject);
+  }
+
+  private final class Open implements Watcher.Listener {
+    private final String resource;
+    private volatile String subject = "";
+
+    Open(String resource) {
+      this.resource = resource;
+    }
+
+    @Override
+    public void watching(String newSubject) {
+      subject = newSubject;
+    }
+
+    @Override
+    public void ended(String evidence) {
+      loop.post(
+          "hint",
+          () -> {
+            if (open.containsKey(resource)) {
+              hinted.accept(resource, evidence);
+            }
+          });
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.systole.daemons.executor;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import io.systole.agents.watch.Watcher;
+import io.systole.kernel.AgentName;
+import io.systole.remote.Lrmd;
+import io.systole.remote.MessageChannel;
+import io.systole.remote.RemoteLink;
+import io.systole.xml.Element;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Carries watches across the connection to a remote node. Both ends are here. */
+final class RemoteWatcher implements Watcher {
+  private static final int MAX_CHARACTERS = 400;
+
+  /** Completes when the last request was sent. The next one follows it. */
+  private CompletableFuture<RemoteLink> link;
+
+  RemoteWatcher(CompletableFuture<RemoteLink> link) {
+    this.link = link;
+  }
+
+  /** On the remote node: sends the news of a watch to the cluster. */
+  static Listener sendingTo(MessageChannel channel, String resource) {
+    Element news = Element.of("lrmd_notify", Lrmd.WATCH, resource);
+    return new Listener() {
+      @Override
+      public void watching(String subject) {
+        channel.send("notify", "0", news.with(Lrmd.SUBJECT, subject));
+      }
+
+      @Override
+      public void ended(String evidence) {
+        channel.send("notify", "0", news.with(Lrmd.EVIDENCE, evidence));
+      }
+    };
+  }
+
+  @Override
+  public void watch(String resource, AgentName agent, Listener listener) {
+    inTurn(open -> open.watch(resource, agent, news -> received(news, listener)));
+  }
+
+  @Override
+  public void unwatch(String resource) {
+    inTurn(open -> open.unwatch(resource));
+  }
+
+  private synchronized void inTurn(Consumer<RemoteLink> request) {
+    link =
+        link.thenApply(open -> {
+          request.accept(open);
+          return open;
+        });
+  }
+
+  private static void received(Element news, Listener listener) {
+    news.attribute(Lrmd.SUBJECT).map(RemoteWatcher::plain).ifPresent(listener::watching);
+    news.attribute(Lrmd.EVIDENCE).map(RemoteWatcher::plain).ifPresent(listener::ended);
+  }
+
+  private static String plain(String text) {
+    return Ascii.truncate(
+        CharMatcher.javaIsoControl().replaceFrom(text, '?'), MAX_CHARACTERS, "...");
+  }
+}

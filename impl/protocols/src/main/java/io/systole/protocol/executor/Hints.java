@@ -1,0 +1,86 @@
+package io.systole.protocol.executor;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Step;
+import io.systole.protocol.executor.ExecutorEffect.CancelTimer;
+import io.systole.protocol.executor.ExecutorEffect.Unwatch;
+import io.systole.protocol.executor.ExecutorEffect.Watch;
+import io.systole.protocol.executor.ExecutorEvent.Hinted;
+import io.systole.protocol.executor.Watches.Hint;
+import java.util.Optional;
+
+/**
+ * Runs a resource's monitor ahead of its time when its process or unit ends. A hint decides
+ * nothing: only the monitor's result counts.
+ *
+ * <p>Spec: MonitorsNode.
+ */
+final class Hints {
+  private Hints() {}
+
+  static Step<ExecutorState, ExecutorEffect> watchesWanted(
+      ExecutorState state, ImmutableSortedSet<String> wanted) {
+    ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
+    draft.put(new Watches(wanted, state.watches().hints()));
+    return draft.step();
+  }
+
+  /** The monitor takes its place behind the other operations of the resource. */
+  static Step<ExecutorState, ExecutorEffect> hinted(ExecutorState state, Hinted event) {
+    Optional<Call> monitor = state.watchedBy(event.resource());
+    if (monitor.isEmpty()) {
+      return Step.refuse(state, ExecutorRefusal.NOT_WATCHED);
+    }
+    ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
+    ManagedResource resource = draft.known(event.resource()).orElseThrow();
+    long callId = monitor.get().id();
+    boolean runs = resource.running().filter(call -> call.id() == callId).isPresent();
+    draft.put(state.watches().with(resource.id(), new Hint(event.evidence(), runs)));
+    if (!resource.isActive(callId)) {
+      draft.act(new CancelTimer(callId));
+      draft.put(resource.queue(monitor.get()));
+    }
+    return draft.step();
+  }
+
+  /**
+   * Settles the hint that a recurring call has answered. Returns whether the call has to run again
+   * at once, because it may have looked too early.
+   */
+  static boolean answered(ExecutorStepBuilder draft, Entry result) {
+    String id = result.order().resource();
+    Watches watches = draft.state().watches();
+    Optional<Hint> hint = watches.hint(id);
+    if (hint.isEmpty() || draft.state().watchedBy(id).orElseThrow().id() != result.callId()) {
+      return false;
+    }
+    boolean again = hint.get().missed() && !result.isFailure();
+    draft.put(
+        again ? watches.with(id, new Hint(hint.get().evidence(), false)) : watches.without(id));
+    return again;
+  }
+
+  /** A failure names the hint that came before it. */
+  static Entry explained(Watches watches, Entry result) {
+    return watches
+        .hint(result.order().resource())
+        .filter(_ -> result.isFailure())
+        .map(hint ->
+            new Entry(
+                result.callId(),
+                result.order(),
+                result.outcome().after(hint.evidence()),
+                result.times()))
+        .orElse(result);
+  }
+
+  /** Lets the watch of a resource follow its monitor. Spec: MonitorsNode!GoOn. */
+  static void follow(ExecutorStepBuilder draft, ExecutorState before, String id) {
+    Optional<Call> was = before.watchedBy(id);
+    Optional<Call> is = draft.state().watchedBy(id);
+    if (!was.map(Call::id).equals(is.map(Call::id))) {
+      draft.put(draft.state().watches().without(id));
+      draft.act(is.isPresent() ? new Watch(id, is.get().order().agent()) : new Unwatch(id));
+    }
+  }
+}

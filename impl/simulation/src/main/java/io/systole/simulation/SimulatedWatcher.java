@@ -1,0 +1,34 @@
+package io.systole.simulation;
+
+import io.systole.agents.watch.Watcher;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * Reports when a resource of one machine ceases to work. Some watches also have a process that ends
+ * without harm.
+ *
+ * @param carrier brings a report to the executor
+ */
+record SimulatedWatcher(Cluster cluster, NodeName node, Consumer<Runnable> carrier)
+    implements Watcher {
+
+  private static final int FALSE_ALARMS_PER_MILLE = 300;
+
+  @Override
+  public void watch(String resource, AgentName agent, Listener listener) {
+    Runnable report = () -> carrier.accept(() -> listener.ended("a process has ended"));
+    cluster.world().watch(node, resource, report);
+    Draws draws = cluster.draws(RandomStream.AGENTS);
+    if (draws.chance(FALSE_ALARMS_PER_MILLE)) {
+      cluster.network().time().after(draws.between(Duration.ZERO, Duration.ofMinutes(2)), report);
+    }
+  }
+
+  @Override
+  public void unwatch(String resource) {
+    cluster.world().watch(node, resource, () -> {});
+  }
+}
