@@ -70,7 +70,7 @@ lab_deploy() {
   mkdir -p "$lab_stack"/{field,ocf/resource.d/lab}
   cp -a "$1" "$lab_stack/systole"
   cp "$top"/lab/stacks/*.sh "$lab_stack/"
-  cp "$top"/lab/agents/{Witness,Machine,Held,Slow} "$lab_stack/ocf/resource.d/lab/"
+  cp "$top"/lab/agents/{Witness,Machine,Held,Slow,Sleeper} "$lab_stack/ocf/resource.d/lab/"
   printf 'JAVA_HOME=%s\nSYSTOLE_MODE=%s\n' "$JAVA_HOME" "${2:-node}" >"$lab_stack/stack.env"
   # A node's configuration is not where the host has one, and a node has no variables.
   # shellcheck disable=SC2016 # the script that is written expands $0 and $@
@@ -122,6 +122,16 @@ lab_up() {
 # Runs the trials of the module $1 on the lab's nodes. The other arguments are its command line.
 lab_trials() {
   PATH=$lab_system_path "$top/lab/harness/run" "$@"
+}
+
+# The same in a network namespace on the lab's switch, as a client of the nodes' services. The lab removes it with its own.
+lab_client() {
+  ip netns add lab-client
+  ip -n lab-client link add eth0 type veth peer name client netns lab-sw
+  ip -n lab-sw link set client master br0 up
+  ip -n lab-client address add 10.77.0.99/24 dev eth0
+  ip -n lab-client link set eth0 up
+  PATH=$lab_system_path nsenter --net=/run/netns/lab-client "$top/lab/harness/run" "$@"
 }
 
 lab_down() {

@@ -159,6 +159,7 @@ class Catalogue:
                          "lab/trials/own-kernels memory-hog memory-hog-with-swap cpu-hog", 600,
                          DEBIAN),
                 on_image("kernel-storage", "lab/trials/own-kernels storage", 600, DEBIAN),
+                on_image("crashes", "lab/trials/crashes", 1500, LAB),
                 on_image("long-life", "lab/trials/long-life", 4200, LAB)]
 
     def trials(self) -> list[Stage]:

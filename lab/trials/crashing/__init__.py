@@ -1,0 +1,1 @@
+"""Services whose processes are killed."""
