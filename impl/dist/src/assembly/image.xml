@@ -24,6 +24,11 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/rootfs</directory>
+      <outputDirectory>rootfs</outputDirectory>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>../../schemas</directory>
       <outputDirectory>schemas</outputDirectory>
       <fileMode>0644</fileMode>
