@@ -1,6 +1,6 @@
 """The back end for nodes with their own kernels: Debian 12 on User-mode Linux, without KVM.
 
-A node has a watchdog (softdog), a spare disk /dev/ubdb, and the shared disk /dev/ubdc. A loss of
+A node has a watchdog (softdog), a spare disk /dev/sdb, and the shared disk /dev/sdc. A loss of
 power drops its page cache. After a reset by the watchdog it stays off until it is switched on.
 """
 import os
@@ -12,6 +12,7 @@ import socketserver
 import subprocess
 import threading
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,13 +20,15 @@ from harness.commands import TOP, call, in_namespace, run, run_session, say
 from harness.debian import NODE_TOOL, unpack
 from harness.machines import BOOT_SECONDS, HOST, Machine, Rack, network_of, table
 from harness.promises import Event
-from harness.software import debian_archive, make_packages
+from harness.software import archive_after, debian_archive, make_packages
 from harness.waiting import wait_until
 
-NEEDED = ("corosync, libvotequorum8, resource-agents, pacemaker-resource-agents, drbd-utils,"
-          " dlm-controld, gfs2-utils, user-mode-linux, udev, kmod, psmisc")
+NEEDED = ("corosync, libvotequorum8, resource-agents, pacemaker-resource-agents,"
+          " user-mode-linux, udev, kmod, psmisc")
 UNWANTED = "pacemaker, pacemaker-cli-utils, bsd-mailx, mailutils, python3-googleapi"
 SWITCH_PORT = 623  # known to fence_machine, too
+# A node has one slow processor, so it starts only what the trials need.
+QUIET = "find /etc/systemd/system/*.target.wants -type l ! -name ssh.service -delete"
 PREPARE = r"""
 cd /root
 dpkg --install systole.deb
@@ -33,17 +36,14 @@ install -D -t /usr/lib/ocf/resource.d/lab Ledger Hog
 install -t /usr/sbin fence_machine writer ask.py
 # The ledger has to outlast a loss of power.
 ln -s /dev/console /var/log/ledger
-# Debian 12 has DLM's agent in the package of Pacemaker.
-apt-get -qq -o APT::Sandbox::User=root download pacemaker
-dpkg-deb --fsys-tarfile pacemaker_*.deb | tar -xC / ./usr/lib/ocf/resource.d/pacemaker/controld
 mkdir -p /usr/lib/modules
 mv /usr/lib/uml/modules/* /usr/lib/modules
 printf '%s\n' '#!/bin/sh' 'ip address add "$address" dev vec0 && ip link set vec0 up' \
   'modprobe softdog nowayout=0 soft_panic=1' 'exec /sbin/init' >/usr/sbin/machine-init
 chmod +x /usr/sbin/machine-init
 echo 'UsePAM no' >/etc/ssh/sshd_config.d/quick.conf
-# A node has one slow processor, so it starts only what the trials need.
-find /etc/systemd/system/*.target.wants -type l ! -name ssh.service -delete
+# The manual has the usual names of the spare disk and the shared disk.
+printf 'L /dev/sd%s - - - - ubd%s\n' b b c c >/etc/tmpfiles.d/disks.conf
 systemctl --quiet --root=/ mask timers.target getty.target ldconfig.service \
   systemd-udev-trigger.service systemd-logind.service systemd-binfmt.service
 rm -rf /etc/hostname /etc/corosync/corosync.conf /var/lib/apt/lists /usr/share/doc ./*.deb
@@ -54,10 +54,14 @@ SSH = ("ControlMaster=auto ControlPersist=600 BatchMode=yes StrictHostKeyCheckin
        " ConnectTimeout=30 ServerAliveInterval=5 ServerAliveCountMax=12")
 
 
-def install_system(folder: Path) -> Path:
-    """Fills a folder with the kernel, a disk with this build's package, and root's key."""
+def install_system(folder: Path, installations: Sequence[str] = ()) -> Path:
+    """Fills a folder with the kernel, a disk with this build's package, and root's key.
+
+    The commands install more packages, whose units stay as Debian has enabled them.
+    """
     tree = folder / "tree"
-    unpack(debian_archive(NEEDED, folder, UNWANTED), tree)
+    unpack(archive_after(debian_archive(NEEDED, folder, UNWANTED),
+                         "\n".join([QUIET, *installations]), folder), tree)
     make_packages(tree / "root")
     for file in (*(TOP / "lab/agents/kernels").iterdir(), TOP / "lab/agents/Ledger",
                  TOP / "docs/clients/ask.py"):
@@ -89,7 +93,7 @@ class KernelNode(Machine):
         call("ip", "-n", self.network, "link", "set", self.name, "master", "br0", "up")
 
     def begin(self) -> None:
-        number, work = int(self.name.removeprefix("node")), self.stem.parent
+        number, work = int(self.address[-1]), self.stem.parent
         processors = sorted(os.sched_getaffinity(0))
         # The kernel's processes run three times as fast on one processor. They have a namespace, so
         # that one signal ends them all. Its first process is a shell, which a panic cannot end.
@@ -181,10 +185,12 @@ class Kernels(Rack[KernelNode]):
     fence_agent = "fence_machine"
     command_seconds = wait_seconds = 600
 
-    def __init__(self, count: int, system: Path, work: Path) -> None:
-        """`system` is the folder of `install_system`."""
+    def __init__(self, count: int, system: Path, work: Path, client: bool = False) -> None:
+        """`system` is the folder of `install_system`. The client is a machine, but no node."""
         super().__init__([KernelNode(name, address, system, work)
                           for name, address, _ in table(count)], work)
+        if client:
+            self.nodes.append(KernelNode("client", table(count + 1)[-1][1], system, work))
         self.power_switch: NetworkSwitch | None = None
 
     def start(self) -> None:

@@ -158,8 +158,9 @@ class Catalogue:
                 on_image("kernel-hogs",
                          "lab/trials/own-kernels memory-hog memory-hog-with-swap cpu-hog", 600,
                          DEBIAN),
-                on_image("kernel-storage", "lab/trials/own-kernels storage", 600, DEBIAN),
                 on_image("crashes", "lab/trials/crashes", 1500, LAB),
+                *(on_image(f"recipe-{name}", f"lab/trials/own-kernels --slow {name}", 1800, DEBIAN)
+                  for name in ("gfs2",)),
                 on_image("long-life", "lab/trials/long-life", 4200, LAB)]
 
     def trials(self) -> list[Stage]:

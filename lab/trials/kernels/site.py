@@ -26,9 +26,11 @@ X
 cat >/etc/systole/systole.xml <<X
 <systole cluster='lab' node='$(uname -n)'><engine type='corosync'/>
 <supervision start-timeout='200s' {supervision}/>{elements}</systole>
-X
-systemctl --quiet enable corosync systole
-sync""")
+X""")
+        self.start_cluster()
+
+    def start_cluster(self) -> None:
+        self.each("systemctl --quiet enable corosync systole; sync")
         self.each("systemctl start corosync systole")
         self.await_members()
         self.note("all nodes have joined")

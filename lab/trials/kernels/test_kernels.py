@@ -9,21 +9,26 @@ import pytest
 from harness.kernels import Kernels, install_system
 from harness.machines import memory_disk
 from harness.plugin import use
-from kernels import hogs, power, storage, watchdog
+from kernels import gfs2, hogs, power, watchdog
+from kernels.recipe import KernelSite
 from kernels.site import Site
+from recipes.page import Page
 
 Boot = Callable[[int], Site]
+
+pytestmark = pytest.mark.skipif(platform.machine() != "x86_64",
+                                reason="Debian has User-mode Linux only for x86")
 
 
 def add_options(parser: ArgumentParser) -> None:
     parser.add_argument("--count", type=int, default=20, help="losses of power")
     parser.add_argument("--nodes", type=int, default=2, help="that lose their power")
+    parser.add_argument("--slow", action="store_true",
+                        help="stretch the timeouts and intervals of a recipe, for a busy machine")
 
 
 @pytest.fixture(scope="module")
 def system(disk: Path) -> Path:
-    if platform.machine() != "x86_64":
-        pytest.skip("Debian has User-mode Linux only for x86")
     return install_system(disk)
 
 
@@ -46,8 +51,21 @@ def test_power(boot: Boot, options: Namespace) -> None:
     power.trial(boot(options.nodes), options.count)
 
 
-def test_storage(boot: Boot) -> None:
-    storage.trial(boot(2))
+def follow(request: pytest.FixtureRequest, page: Page, run: Callable[[KernelSite], None],
+           client: bool = False) -> None:
+    request.getfixturevalue("disk")
+    system = install_system(use(request, memory_disk()), page.installations())
+    site = KernelSite(use(request, Kernels(2, system, use(request, memory_disk()), client)))
+    site.backend.start()
+    site.set_up_for(page)
+    if request.getfixturevalue("options").slow:
+        site.slow_down()
+    run(site)
+    page.check_all_followed()
+
+
+def test_gfs2(request: pytest.FixtureRequest) -> None:
+    follow(request, Page("gfs2"), gfs2.run)
 
 
 def test_memory_hog(boot: Boot) -> None:

@@ -112,6 +112,22 @@ final class RecipesTest {
   }
 
   @Test
+  void aNodeLeavesGfs2InOrderAndTheOtherKeepsItMounted() throws Exception {
+    apply("gfs2");
+    assertFalse(act().toString().contains("shared-"));
+    cluster.run("resource start shared-clone");
+    assertInOrder(act(), "shared-volume start on node1", "shared-files start on node1");
+    cluster.run("node standby node2");
+    assertEquals(
+        List.of(
+            "shared-files stop on node2",
+            "shared-volume stop on node2",
+            "lvmlockd stop on node2",
+            "dlm stop on node2"),
+        act());
+  }
+
+  @Test
   void theGuestMigratesAndDoesNotBootAgain() throws Exception {
     apply("virtual-machine");
     assertEquals(List.of("counter start on node1"), act());
