@@ -1,9 +1,9 @@
 package io.systole.admin.why;
 
-import io.systole.admin.Cibs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Iterables;
+import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.actions.Restart;
@@ -56,14 +56,21 @@ final class PlainReasonsTest {
   }
 
   @Test
-void nodesWithTheSameObstacleAreCounted() throws Exception {
-Element cib = Cibs.of("<p id='a'/>", "<nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3' uname='n3'/><node id='4' uname='n4'/></nodes>");
-Element offline = cib.withoutChildren(part -> part.is("status")).plus(Element.of("status"));
-assertEquals("No node can run a: n1 is offline (also 3 other nodes).",
- Reasons.of(Plan.explained(offline, 0, Origin.SAVED), Progress.NONE, "a", Optional.empty()).answer().getLast());
-}
+  void nodesWithTheSameObstacleAreCounted() throws Exception {
+    Element cib =
+        Cibs.of(
+            "<p id='a'/>",
+            "<nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3' uname='n3'/><node id='4' uname='n4'/></nodes>");
+    Element offline = cib.withoutChildren(part -> part.is("status")).plus(Element.of("status"));
+    assertEquals(
+        "No node can run a: n1 is offline (also 3 other nodes).",
+        Reasons.of(Plan.explained(offline, 0, Origin.SAVED), Progress.NONE, "a", Optional.empty())
+            .answer()
+            .getLast());
+  }
 
-@Test void aRestartIsPreviewedWithItsCauseAndItsStart() throws Exception {
+  @Test
+  void aRestartIsPreviewedWithItsCauseAndItsStart() throws Exception {
     Preview preview =
         SimulatedCluster.running("<p id='a'/>")
             .preview(new Restart("a", Optional.empty(), SimulatedCluster.LIMIT, _ -> {}));

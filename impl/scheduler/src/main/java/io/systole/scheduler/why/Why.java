@@ -1,8 +1,8 @@
 package io.systole.scheduler.why;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Contribution;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class Why {
 
   /** More nodes with the same obstacle are only counted. */
-private static final int MAX_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
-private final Plan plan;
+  private final Plan plan;
   private final Evidence evidence;
   private final ScoreTables tables;
   private final List<String> answer = new ArrayList<>();
@@ -260,16 +260,18 @@ private final Plan plan;
       }
     }
     ListMultimap<String, String> nodes = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-table.rows().forEach(row -> nodes.put(obstacle(row).substring(row.node().length()), row.node()));
-List<String> reasons = new ArrayList<>();
-for (String obstacle : nodes.keySet()) {
-  List<String> names = nodes.get(obstacle);
-  if (names.size() > MAX_NAMED) {
-    reasons.add(names.getFirst() + obstacle + " (also " + (names.size() - 1) + " other nodes)");
-  } else {
-    names.forEach(name -> reasons.add(name + obstacle));
-  }
-}
+    table
+        .rows()
+        .forEach(row -> nodes.put(obstacle(row).substring(row.node().length()), row.node()));
+    List<String> reasons = new ArrayList<>();
+    for (String obstacle : nodes.keySet()) {
+      List<String> names = nodes.get(obstacle);
+      if (names.size() > MAX_NAMED) {
+        reasons.add(names.getFirst() + obstacle + " (also " + (names.size() - 1) + " other nodes)");
+      } else {
+        names.forEach(name -> reasons.add(name + obstacle));
+      }
+    }
     answer.add("No node can run " + resource.id() + ": " + String.join("; ", reasons) + ".");
   }
 
