@@ -1,5 +1,6 @@
 package io.systole.admin.past;
 
+import java.time.temporal.ChronoUnit;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -62,7 +63,7 @@ public final class LookBack {
    */
   public static Selection when(String time, ZonedDateTime now, List<String> nodes, boolean ssh)
       throws AdminException {
-    Instant at = TimeSpan.time(time, now);
+    Instant at = TimeSpan.time(time, now).truncatedTo(ChronoUnit.MILLIS);
     if (at.isAfter(now.toInstant().plus(CLOCK_DIFFERENCE))) {
       throw AdminException.usage(
           "'" + time + "' is " + EventTexts.TIME.format(at) + ", which is still to come",

@@ -87,8 +87,8 @@ public final class ReportCommand implements Command, PacemakerCommand {
         "report",
         "[NAME]",
         summary(),
-        "Writes NAME.tar.bz2 with a timeline, the inputs of the plans, and each node's logs, CIB, fencing"
-            + " history and configuration files. Keys are left out. Secrets are"
+        "Writes NAME.tar.bz2 with a timeline, the inputs of the plans, and each node's logs,"
+            + " CIB, fencing history and configuration files. Keys are left out. Secrets are"
             + " hidden if cibsecret keeps them or their names show what they are."
             + " Other nodes are asked by ssh.",
         ImmutableList.of(
