@@ -1,6 +1,5 @@
 package io.systole.admin.past;
 
-import java.time.temporal.ChronoUnit;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -19,6 +18,7 @@ import io.systole.node.snapshots.SnapshotQuery.Order;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
