@@ -1,10 +1,12 @@
 package io.systole.admin.report;
 
-import com.google.common.base.Splitter;
 import io.systole.cib.SecretNames;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.kernel.NodeName;
+import io.systole.node.journal.ClusterEvent;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Digests;
@@ -25,8 +27,9 @@ import java.util.regex.Pattern;
  */
 final class DigestRenewal {
 
+  private static final String UNFENCING = "stonith-on";
   private static final String STALE = "0".repeat(32);
-  private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}");
+  private static final Pattern DEVICE_DIGEST = Pattern.compile("([^,:]*)(:[^,]*:)([0-9a-f]{32})");
   private static final List<String> ATTRIBUTES =
       List.of("op-digest", "op-restart-digest", "digest");
 
@@ -34,7 +37,15 @@ final class DigestRenewal {
   private final Plan masked;
   private final Digests realDigests;
   private final Digests maskedDigests;
-  private final Map<String, String> renewed = new HashMap<>();
+  private final Map<Place, Map<String, String>> renewed = new HashMap<>();
+
+  /** An outdated digest may be the right one of another resource, node or operation. */
+  private record Place(String node, String resource, String task, long intervalMillis) {
+    Place {
+      node = NodeName.key(node);
+      resource = ClusterEvent.primitive(resource);
+    }
+  }
 
   private record Call(Resource resource, Node node, String task, long intervalMillis) {}
 
@@ -67,7 +78,7 @@ final class DigestRenewal {
     }
     return masked.withChildren(
         masked.children().stream()
-            .map(part -> part.is("status") ? renewal.rewritten(part) : part)
+            .map(part -> part.is("status") ? renewal.rewritten(part, "", "") : part)
             .toList());
   }
 
@@ -87,7 +98,7 @@ final class DigestRenewal {
   private void unfencings(Resource resource) {
     if (real.cluster().unfencingDevices().contains(resource.id())) {
       for (Node node : real.cluster().nodes()) {
-        Call call = new Call(resource, node, "stonith-on", 0);
+        Call call = new Call(resource, node, UNFENCING, 0);
         renew(call, UnaryOperator.identity());
         renew(call, all -> Digests.withoutSecrets(all, SecretNames.NOT_IN_DIGESTS, resource));
       }
@@ -95,7 +106,7 @@ final class DigestRenewal {
   }
 
   private void operation(Resource resource, Intent.Call call) {
-    String id = Splitter.on(':').splitToList(call.resource()).getFirst();
+    String id = ClusterEvent.primitive(call.resource());
     Node node = resource.configId().equals(id) ? real.cluster().node(call.node().value()) : null;
     if (node != null) {
       renew(
@@ -112,28 +123,46 @@ final class DigestRenewal {
           realDigests.parameters(call.resource(), call.node(), call.task(), call.intervalMillis());
       Map<String, String> after =
           maskedDigests.parameters(resource, node, call.task(), call.intervalMillis());
-      renewed.put(Digests.digest(part.apply(before)), Digests.digest(part.apply(after)));
+      renewed
+          .computeIfAbsent(
+              new Place(node.name(), resource.id(), call.task(), call.intervalMillis()),
+              _ -> new HashMap<>())
+          .put(Digests.digest(part.apply(before)), Digests.digest(part.apply(after)));
     }
   }
 
-  private Element rewritten(Element element) {
+  /** Takes an element of the status, with the node and the resource that it is part of. */
+  private Element rewritten(Element element, String outerNode, String outerResource) {
+    String node = element.attribute(element.is("node_state") ? "uname" : "node", outerNode);
+    String resource =
+        element.attribute(element.is("lrm_resource") ? "id" : "resource", outerResource);
     Element result =
         element
-            .withChildren(element.children().stream().map(this::rewritten).toList())
+            .withChildren(
+                element.children().stream().map(one -> rewritten(one, node, resource)).toList())
             .without("op-secure-digest");
     for (String name : ATTRIBUTES) {
       String digest = element.attribute(name, "");
       if (!digest.isEmpty()) {
-        result = result.with(name, renewed.getOrDefault(digest, STALE));
+        OperationRecord call = new OperationRecord(element);
+        String task = element.attribute("task", call.operation());
+        result =
+            result.with(
+                name, fitting(new Place(node, resource, task, call.intervalMillis()), digest));
       }
     }
     if (element.attribute("name", "").matches("#digests-(all|secure)")) {
       String value =
-          DIGEST
+          DEVICE_DIGEST
               .matcher(element.attribute("value", ""))
-              .replaceAll(found -> renewed.getOrDefault(found.group(), STALE));
+              .replaceAll(one ->
+                  "$1$2" + fitting(new Place(node, one.group(1), UNFENCING, 0), one.group(3)));
       return result.with("value", value);
     }
     return result;
+  }
+
+  private String fitting(Place place, String digest) {
+    return renewed.getOrDefault(place, Map.of()).getOrDefault(digest, STALE);
   }
 }

@@ -79,13 +79,17 @@ public final class DrawnInput {
     return RunningOperations.inLedger(cib);
   }
 
-  private static Element parameters(String id) {
-    return set("instance_attributes", id + "-own", "password", PASSWORD)
+  private Element parameters(String id) {
+    return set("instance_attributes", id + "-own", "password", password())
         .plus(Element.of("nvpair", "id", id + "-port", "name", "port", "value", "1"));
   }
 
+  private String password() {
+    return random.nextInt(6) == 0 ? OLD_PASSWORD : PASSWORD;
+  }
+
   private Element entry(Element entry) {
-    String password = random.nextInt(6) == 0 ? OLD_PASSWORD : PASSWORD;
+    String password = password();
     Element dated = entry.with("last-rc-change", FAILED).with("op-digest", digest(password));
     return switch (random.nextInt(3)) {
       case 0 -> dated;

@@ -76,7 +76,7 @@ final class PastPage {
             "form.card.body",
             attr("action", PATH),
             input(AT, "Time", "Such as 30min, 14:05 or 2026-12-24 14:05; in UTC.", time),
-                input(ABOUT, "Resource or node", "Empty for the whole cluster.", about),
+            input(ABOUT, "Resource or node", "Empty for the whole cluster.", about),
             tag("div.buttons", tag("button.primary", "Show")));
     return Page.fixed(
         "Look back",
