@@ -17,6 +17,8 @@ class Figure(NamedTuple):
 
 
 FIGURES = [
+    Figure("from the crash of nginx until it answers, with a monitor every 30 s", "crashes.md",
+           "nginx as a unit", "s"),
     Figure("from the loss of a node until its service runs elsewhere", "cluster.md",
            "node killed until its resource runs elsewhere", "s"),
     Figure("the same if the node was the coordinator", "cluster.md",

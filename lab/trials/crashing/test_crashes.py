@@ -56,7 +56,7 @@ def spread(values: list[float], digits: int) -> str:
 
 
 def test_crash(site: Site, options: Namespace) -> None:
-    """Both managers get the same moments. They are spread evenly over the monitor's interval."""
+    """The pauses before the crashes are spread evenly over the monitor's interval."""
     for name, victim in VICTIMS.items():
         draws, outages, delays = random.Random(name), [], []
         for part in draws.sample(range(options.repeats), options.repeats):
