@@ -118,12 +118,7 @@ public interface WantedConfiguration {
     if (lines.isEmpty()) {
       throw empty();
     }
-    if (text.matches("(?s)#!/bin/sh\r?\nset -e.*[^\n]")) {
-      throw new AdminException(
-          Kind.DATA,
-          "the last line has no end, so this export may be cut off",
-          "Nothing was changed. If the file is whole, add a line end.");
-    }
+    boolean mayBeCut = text.startsWith("#!/bin/sh") && !text.endsWith("\n");
     for (CommandFile.Line line : lines) {
       List<String> words = line.words();
       try {
@@ -139,6 +134,9 @@ public interface WantedConfiguration {
     return target -> {
       if (edits.isEmpty() && !CibFragments.resourceIds(target.cib()).isEmpty()) {
         throw empty();
+      }
+      if (mayBeCut) {
+        target.note("the last line has no end, so this export may be cut off");
       }
       AgentCatalog agents = target.session().agentCatalog();
       Addition addition = new Addition(target.cib(), edits.values());

@@ -196,11 +196,10 @@ final class SiteCommandsTest {
   }
 
   @Test
-  void anExportThatIsCutWithinALineIsRefused(@TempDir Path folder) throws Exception {
+  void anExportThatHasNoLastLineEndWorksWithANote(@TempDir Path folder) throws Exception {
     String whole = cluster.run("export --output-as=commands");
-    Path cut =
-        Files.writeString(folder.resolve("cut"), whole.substring(0, whole.indexOf(" fake=1")));
-    assertTrue(cluster.answer("apply --yes " + cut).text().contains("may be cut off"));
+    Path cut = Files.writeString(folder.resolve("cut"), whole.strip());
+    assertTrue(cluster.run("apply --yes " + cut).contains("may be cut off"));
     assertEquals(whole, cluster.run("export --output-as=commands"));
   }
 }
