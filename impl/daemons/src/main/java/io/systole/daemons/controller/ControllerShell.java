@@ -203,7 +203,7 @@ final class ControllerShell implements AutoCloseable {
       } else if (next.event() instanceof ControllerEvent.CibChanged changed) {
         revert.cibChanged(changed.cib());
         states.cibChanged(changed.cib());
-        services.executor().watches().cibChanged(changed.cib());
+        services.executor().watches().cibChanged(changed.cib(), changed.nowSeconds());
       }
       alerts.stepped(before, next.event(), machine.state(), nodeList.last());
     }

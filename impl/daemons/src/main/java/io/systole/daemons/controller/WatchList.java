@@ -25,10 +25,11 @@ final class WatchList {
     this.executor = executor;
   }
 
-  void cibChanged(Cib cib) {
+  /** Rules are evaluated when the configuration changes. */
+  void cibChanged(Cib cib, long nowSeconds) {
     if (!readFrom.equals(Optional.of(cib.configurationDigest()))) {
       readFrom = Optional.of(cib.configurationDigest());
-      wanted = WatchedResources.of(ResolvedConfiguration.of(cib.root(), executor.nowSeconds()));
+      wanted = WatchedResources.of(ResolvedConfiguration.of(cib.root(), nowSeconds));
       send();
     }
   }

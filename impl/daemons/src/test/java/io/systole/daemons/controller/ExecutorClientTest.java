@@ -80,7 +80,7 @@ class ExecutorClientTest extends DaemonClientTests {
                 </meta_attributes></primitive></resources><constraints/></configuration><status/></cib>
                 """
                     .formatted(revision, watched)));
-    onLoop(() -> clients.executor().watches().cibChanged(cib));
+    onLoop(() -> clients.executor().watches().cibChanged(cib, 0));
   }
 
   @Test
