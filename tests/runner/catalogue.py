@@ -160,7 +160,7 @@ class Catalogue:
                          DEBIAN),
                 on_image("crashes", "lab/trials/crashes", 1500, LAB),
                 *(on_image(f"recipe-{name}", f"lab/trials/own-kernels --slow {name}", 1800, DEBIAN)
-                  for name in ("gfs2",)),
+                  for name in ("nfs", "gfs2")),
                 on_image("long-life", "lab/trials/long-life", 4200, LAB)]
 
     def trials(self) -> list[Stage]:

@@ -9,7 +9,7 @@ import pytest
 from harness.kernels import Kernels, install_system
 from harness.machines import memory_disk
 from harness.plugin import use
-from kernels import gfs2, hogs, power, watchdog
+from kernels import gfs2, hogs, nfs, power, watchdog
 from kernels.recipe import KernelSite
 from kernels.site import Site
 from recipes.page import Page
@@ -62,6 +62,10 @@ def follow(request: pytest.FixtureRequest, page: Page, run: Callable[[KernelSite
         site.slow_down()
     run(site)
     page.check_all_followed()
+
+
+def test_nfs(request: pytest.FixtureRequest) -> None:
+    follow(request, Page("nfs"), nfs.run, client=True)
 
 
 def test_gfs2(request: pytest.FixtureRequest) -> None:

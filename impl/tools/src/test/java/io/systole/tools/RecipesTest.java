@@ -112,6 +112,26 @@ final class RecipesTest {
   }
 
   @Test
+  void theAddressOfNfsGoesFirstAndComesLastAroundTheChangeOfThePrimary() throws Exception {
+    apply("nfs");
+    attribute("master-nfs-disk", 1000, 100);
+    assertInOrder(act(), "nfs-disk promote on node1", "nfs-volume start on node1");
+    attribute("master-nfs-disk", -1, 1000);
+    assertInOrder(
+        act(),
+        "nfs-address stop on node1",
+        "nfs-export stop on node1",
+        "nfs-clients stop on node1",
+        "nfs-files stop on node1",
+        "nfs-volume stop on node1",
+        "nfs-disk demote on node1",
+        "nfs-disk promote on node2",
+        "nfs-volume start on node2",
+        "nfs-export start on node2",
+        "nfs-address start on node2");
+  }
+
+  @Test
   void aNodeLeavesGfs2InOrderAndTheOtherKeepsItMounted() throws Exception {
     apply("gfs2");
     assertFalse(act().toString().contains("shared-"));
