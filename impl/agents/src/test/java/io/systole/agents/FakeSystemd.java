@@ -217,6 +217,12 @@ final class FakeSystemd implements Manager, AutoCloseable {
 
   /** A job whose gate is open ends before its caller knows that it began. */
   private DBusPath job(String verb, String name, String during, String after) {
+    // A test that has seen the call expects the state.
+    try {
+      unit(name).is(during);
+    } catch (DBusException e) {
+      throw new IllegalStateException(e);
+    }
     calls.add(verb + " " + name);
     long id = jobs.incrementAndGet();
     DBusPath job = new DBusPath(OBJECT + "/job/" + id);
@@ -224,7 +230,6 @@ final class FakeSystemd implements Manager, AutoCloseable {
         () -> {
           try {
             Unit unit = unit(name);
-            unit.is(during);
             unit.gate.await();
             unit.is(unit.ends.isEmpty() ? after : unit.ends);
             connection.sendMessage(new JobRemoved(OBJECT, new UInt32(id), job, name, unit.result));

@@ -13,6 +13,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +58,16 @@ final class SystemdUnitsTest {
 
   private AgentResult run(String type, String action) {
     return runner.run(call(type, action, LONG));
+  }
+
+  /** The timeout of the test ends this wait. */
+  private void awaitCalls(String call, int count) throws InterruptedException {
+    while (Collections.frequency(systemd.calls, call) < count) {
+      LockSupport.parkNanos(10_000_000);
+      if (Thread.interrupted()) {
+        throw new InterruptedException("only these calls have come: " + systemd.calls);
+      }
+    }
   }
 
   private Path dropIn() {
@@ -105,9 +116,7 @@ final class SystemdUnitsTest {
   void aStopOutlastsARestartOfTheBus() throws Exception {
     systemd.unit("web.service").is("active").gate = new CountDownLatch(1);
     AgentRun stop = runner.start(call("web", "stop", LONG));
-    while (!systemd.calls.contains("stop web.service")) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    awaitCalls("stop web.service", 1);
     systemd.killBus();
     systemd = new FakeSystemd(folder.resolve("bus"), folder.resolve("units"), "web.service");
     AgentResult result = stop.result().join();
@@ -133,13 +142,9 @@ final class SystemdUnitsTest {
     FakeSystemd.Unit web = systemd.unit("web.service").is("inactive");
     web.gate = new CountDownLatch(1);
     AgentRun start = runner.start(call("web", "start", LONG));
-    while (!systemd.calls.contains("start web.service")) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    awaitCalls("start web.service", 1);
     AgentRun monitor = runner.start(call("web", "monitor", LONG));
-    while (systemd.calls.stream().filter("subscribe"::equals).count() < 2) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    awaitCalls("subscribe", 2);
     assertFalse(start.result().isDone());
     assertFalse(monitor.result().isDone());
     web.gate.countDown();
@@ -159,9 +164,7 @@ final class SystemdUnitsTest {
   void aStartCanBeCancelled() throws Exception {
     systemd.unit("web.service").is("inactive").gate = new CountDownLatch(1);
     AgentRun start = runner.start(call("web", "start", LONG));
-    while (!systemd.calls.contains("start web.service")) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    awaitCalls("start web.service", 1);
     start.cancel();
     assertEquals(OperationStatus.CANCELLED, start.result().join().status());
   }
