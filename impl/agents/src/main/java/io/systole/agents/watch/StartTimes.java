@@ -1,5 +1,9 @@
 package io.systole.agents.watch;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -49,6 +53,11 @@ public final class StartTimes {
       if (call.action().equals("stop")) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.action())) {
+        // The file is made now, since the call may end after the node has stopped.
+        if (!Files.isDirectory(folder)) {
+          Files.createDirectories(folder);
+        }
+        Files.write(file(call), new byte[0], CREATE, APPEND);
         long from = ProcessStatus.nowTicks();
         return start.get().followedBy(() -> add(call, from));
       }
@@ -86,14 +95,14 @@ public final class StartTimes {
         spans.remove(1);
       }
       spans.add(Range.closed(from, ProcessStatus.nowTicks()));
-      if (!Files.isDirectory(folder)) {
-        Files.createDirectories(folder);
-      }
       Files.writeString(
           file(call),
           spans.stream()
               .map(span -> span.lowerEndpoint() + " " + span.upperEndpoint() + "\n")
-              .collect(Collectors.joining()));
+              .collect(Collectors.joining()),
+          TRUNCATE_EXISTING);
+    } catch (NoSuchFileException stopped) {
+      log.fine(call.resource() + " was stopped before the end of its " + call.action());
     } catch (IOException e) {
       warn(call.resource(), e);
     }
