@@ -5,8 +5,10 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -19,9 +21,13 @@ import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -52,6 +58,7 @@ public record HiddenParts(Set<String> shared) {
         throw refusal("a hidden part of the configuration uses " + id + " too");
       }
     }
+    keepInherited(before, after);
     long now = SavedCib.now(after.whole());
     EffectiveSettings was = new EffectiveSettings(before.visibility().seen(), now);
     EffectiveSettings seems = new EffectiveSettings(after.visibility().seen(), now);
@@ -101,6 +108,50 @@ public record HiddenParts(Set<String> shared) {
         throw refusal("a hidden value of a member overrules " + name + " of " + id);
       }
     }
+  }
+
+  /** An edit cannot hand a hidden value down to a resource that leaves its group or clone. */
+  private static void keepInherited(CibView before, CibView after) throws AdminException {
+    References seen = References.of(before.visibility().seen());
+    SetMultimap<String, String> hidden = names(before.whole(), id -> seen.find(id) == null);
+    SetMultimap<String, String> kept = names(after.whole(), _ -> true);
+    References young = References.of(after.whole());
+    for (String id : hidden.keySet()) {
+      if (seen.find(id) != null
+          && young.find(id) != null
+          && !kept.get(id).containsAll(hidden.get(id))) {
+        throw refusal(id + " would lose a hidden value");
+      }
+    }
+  }
+
+  /** By primitive, the settings that it or its containers have in pairs with such an id. */
+  private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
+    SetMultimap<String, String> found = LinkedHashMultimap.create();
+    References references = References.of(cib);
+    Deque<Map.Entry<Element, ImmutableSet<String>>> open = new ArrayDeque<>();
+    cib.at("configuration", "resources")
+        .ifPresent(all -> open.add(Map.entry(all, ImmutableSet.of())));
+    while (!open.isEmpty()) {
+      Element resource = open.element().getKey();
+      ImmutableSet.Builder<String> names =
+          ImmutableSet.<String>builder().addAll(open.remove().getValue());
+      for (SetKind kind : List.of(SetKind.OPTIONS, SetKind.PARAMETERS)) {
+        resource.children(kind.tag()).stream()
+            .flatMap(set -> references.resolve(set).children("nvpair").stream())
+            .map(references::resolve)
+            .filter(pair -> ids.test(pair.id()))
+            .forEach(pair -> names.add(kind + " " + pair.attribute("name", "")));
+      }
+      ImmutableSet<String> all = names.build();
+      if (resource.is("primitive")) {
+        found.putAll(resource.id(), all);
+      }
+      resource.children().stream()
+          .filter(CibFragments::isResource)
+          .forEach(member -> open.add(Map.entry(member, all)));
+    }
+    return found;
   }
 
   /** It compares no hidden value, so that a refusal confirms no guess. */

@@ -24,6 +24,7 @@ import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.CreateResource;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.edits.Ungroup;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.admin.plan.Step;
@@ -107,6 +108,15 @@ final class PromiseTest {
       cluster.apply(delete("a"));
       assertEquals(List.of(), cluster.operations());
     }
+  }
+
+  @Test
+  void aMemberDoesNotLeaveAHiddenValueOfItsGroupBehind() throws Exception {
+    running(
+            "<group id='g'><params password='x'/><p id='a'/><p id='b'/></group>",
+            acls("write /cib", "deny //nvpair[@name='password']"))
+        .asAlice()
+        .refuses(new Ungroup("b"), "b would lose a hidden value");
   }
 
   @Test
