@@ -88,8 +88,15 @@ class ConsoleCommandsTest {
             List.of(), JsonSchemaCheck.problems(command.group(1), document), path.getKey());
       }
     }
-    // This node has no fencer, no agents and no Corosync.
-    assertEquals(List.of("fence-history 503", "agent show 404", "cluster check 422"), unanswered);
+    // This node has no fencer, no agents, no kept plans and no Corosync.
+    assertEquals(
+        List.of(
+            "fence-history 503",
+            "agent show 404",
+            "status --at 404",
+            "why --at 404",
+            "cluster check 422"),
+        unanswered);
     assertEquals(
         JsonParser.parseString(systole(node, "why", "web", "--output-as=json"))
             .getAsJsonObject()
