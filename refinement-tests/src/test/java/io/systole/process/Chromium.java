@@ -147,6 +147,7 @@ final class Chromium implements AutoCloseable {
               window.unreached = new Set(
                 [...document.querySelectorAll("a, button, input, select, textarea, summary")]
                   .filter(one => one.checkVisibility() && !one.disabled)
+                  .filter(one => one.ariaDisabled !== "true")
                   .filter(one => one.type !== "radio" || one.checked));
               addEventListener("focusin", event => unreached.delete(event.target));
               return unreached.size + document.querySelectorAll("[tabindex]").length;

@@ -1,6 +1,7 @@
 package io.systole.tools;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableMap;
 import java.util.Collection;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -10,6 +11,16 @@ public final class Help {
 
   private static final int LEFT = 30;
   private static final int WIDTH = 96;
+
+  /** A command that does something else without one of its arguments has a line for each form. */
+  private static final ImmutableMap<String, ShortForm> SHORT_FORMS =
+      ImmutableMap.of(
+          "resource move",
+          new ShortForm("RESOURCE", "Move a resource away from its node", "RESOURCE NODE"),
+          "resource cleanup",
+          new ShortForm("", "Forget the failures of all resources", "RESOURCE [NODE]"));
+
+  private record ShortForm(String arguments, String summary, String fullArguments) {}
 
   private Help() {}
 
@@ -70,7 +81,12 @@ public final class Help {
   private static void listing(Collection<Command> commands, StringBuilder out) {
     for (Command command : commands) {
       Command.Usage usage = command.usage();
-      entry(usage.words() + " " + usage.arguments(), usage.summary(), out);
+      ShortForm form = SHORT_FORMS.get(usage.words());
+      if (form != null) {
+        entry(usage.words() + " " + form.arguments(), form.summary(), out);
+      }
+      String arguments = form == null ? usage.arguments() : form.fullArguments();
+      entry(usage.words() + " " + arguments, usage.summary(), out);
     }
   }
 
