@@ -245,7 +245,7 @@ class ConsoleBrowserTest {
   @Test
   @Order(7)
   void theOutputOfAnAgentIsBesideItsFailure() throws Exception {
-    String path = "/no-folder/<b>/";
+    String path = "/dev/null/<b>/";
     try (ClusterClient client = cluster.client(own)) {
       client.modify(
           "resources",

@@ -75,6 +75,7 @@ class WaitsPageTest {
       LoopWatchdog.LIMIT JoinedGroup.RETRY Memberships.KEPT MessagingClient.RETRY
       NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL CurrentConfiguration.INTERVAL
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
+      StateKeeper.ATTRIBUTES_ALONE StateKeeper.FIRST_LOOK StateKeeper.LONGEST_WAIT StateKeeper.LOOK
       RoleLink.SLOWEST_RETRY StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
       ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
