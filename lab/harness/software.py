@@ -11,6 +11,7 @@ from harness.commands import COMMAND_SECONDS, call, say
 from harness.debian import NODE_TOOL, unpack
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "systole"
+DEBIAN = os.environ.get("SYSTOLE_DEBIAN") or "12"  # the release; debian-node reads it too
 INSTALLATION_SECONDS = 5 * COMMAND_SECONDS
 # Runs in a tree before it is copied: root logs in from node to node, and ipmitool is the test's.
 PREPARATION = """
@@ -44,7 +45,7 @@ def pack(tree: Path, archive: Path) -> None:
 
 
 def debian_archive(needed: str, work: Path, without: str = "") -> Path:
-    """A clean Debian 12 with the packages that are needed."""
+    """A clean Debian with the packages that are needed."""
     wishes = [needed, f"Conflicts: {without}"] if without else [needed]
     tree = work / "debian"
 
@@ -53,13 +54,13 @@ def debian_archive(needed: str, work: Path, without: str = "") -> Path:
         pack(tree, archive)
 
     def install(archive: Path) -> None:
-        unpack(cached("debian/bare.tar", bootstrap), tree)
+        unpack(cached(f"debian/bare-{DEBIAN}.tar", bootstrap), tree)
         call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", *wishes,
              seconds=INSTALLATION_SECONDS)
         pack(tree, archive)
 
     key = hashlib.sha256((needed + without + PREPARATION).encode()).hexdigest()[:12]
-    return cached(f"debian/{key}.tar", install)
+    return cached(f"debian/{DEBIAN}-{key}.tar", install)
 
 
 def archive_after(base: Path, script: str, work: Path) -> Path:
