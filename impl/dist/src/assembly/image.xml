@@ -29,6 +29,12 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <!-- The agents of rootfs must also work where only that folder is installed. -->
+      <directory>src/agents/lib</directory>
+      <outputDirectory>rootfs/usr/lib/ocf/lib/systole</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>../../schemas</directory>
       <outputDirectory>schemas</outputDirectory>
       <fileMode>0644</fileMode>

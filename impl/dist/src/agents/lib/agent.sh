@@ -10,6 +10,7 @@
   ERROR=1
   INVALID=2
   UNIMPLEMENTED=3
+  NOT_INSTALLED=5
   NOT_CONFIGURED=6
   NOT_RUNNING=7
   PROMOTED=8
@@ -52,4 +53,21 @@ alive() {
 # keep FILE TEXT: writes FILE whole or not at all.
 keep() {
   mkdir -p "${1%/*}" && echo "$2" >"$1.new" && mv -f "$1.new" "$1"
+}
+
+# role_status FILE: the result of a monitor, for a resource that keeps its role in FILE.
+role_status() {
+  role_now=
+  if [ -f "$1" ]; then
+    read -r role_now <"$1"
+  fi
+  case "$role_now" in
+    Promoted) return "$PROMOTED" ;;
+    Unpromoted) return "$OK" ;;
+    "") return "$NOT_RUNNING" ;;
+    *)
+      reason "the role in $1 is '$role_now'"
+      return "$ERROR"
+      ;;
+  esac
 }

@@ -1,6 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.agents.ConnectionAgent;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
 import java.io.IOException;
@@ -21,6 +22,20 @@ public final class FrontEndFiles {
         *) echo "usage: $0 metadata|version" >&2 && exit 64 ;;
       esac
       """;
+
+  private static final String CONNECTION_AGENT =
+      """
+      #!/bin/sh
+      # ocf:pacemaker:remote: the executor holds the connection, so this agent only has metadata.
+      if [ "${1:-}" != meta-data ]; then
+        echo "ocf-exit-reason:only the cluster can run ocf:pacemaker:remote" >&2
+        exit 1
+      fi
+      cat <<'END'
+      <?xml version="1.0"?>
+      """
+          + ConnectionAgent.METADATA
+          + "END\n";
 
   /**
    * {@code pcs} checks the XML of commands by this file, and the one of an older Pacemaker refuses
@@ -56,10 +71,10 @@ public final class FrontEndFiles {
     Path root = Path.of(arguments[0]);
     Path daemons = Files.createDirectories(root.resolve("usr/lib/pacemaker"));
     for (String name : ImmutableList.of("based", "controld", "fenced", "schedulerd")) {
-      Files.setPosixFilePermissions(
-          Files.writeString(daemons.resolve("pacemaker-" + name), DAEMON),
-          PosixFilePermissions.fromString("rwxr-xr-x"));
+      writeProgram(daemons.resolve("pacemaker-" + name), DAEMON);
     }
+    Path agents = Files.createDirectories(root.resolve("usr/lib/ocf/resource.d/pacemaker"));
+    writeProgram(agents.resolve("remote"), CONNECTION_AGENT);
     Path schemas = Files.createDirectories(root.resolve("usr/share/pacemaker"));
     Files.writeString(
         Files.createDirectories(schemas.resolve("api")).resolve("api-result.rng"), RESULT);
@@ -68,5 +83,10 @@ public final class FrontEndFiles {
           schemas.resolve(name + ".rng"),
           CibSchemas.shared().grammar(GrammarName.of(name).orElseThrow()).inXmlSyntax());
     }
+  }
+
+  private static void writeProgram(Path file, String text) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 }
