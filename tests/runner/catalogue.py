@@ -110,6 +110,7 @@ class Catalogue:
         return [
             on_image("commands", f"{compare} commands", 120),
             on_image("file-cases", f"tests/acceptance/file_cases.py --bin {IMAGE}/bin", 60),
+            on_image("agents", f"tests/agents/run {IMAGE}", 15),
             on_image("releases", "tests/releases/check", 40),
             on_image("plans", f"{compare} plans {self.sample(20)}", 600 if self.whole else 15),
             on_image("graphs", f"{compare} graphs {self.sample(200)}", 60 if self.whole else 15)]
