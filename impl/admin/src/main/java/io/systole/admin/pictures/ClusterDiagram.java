@@ -127,8 +127,8 @@ public final class ClusterDiagram {
           primitive.states().entrySet().stream()
               .map(one -> one.getValue() + " on " + one.getKey())
               .toList();
-      return new Box.Row(
-          primitive.id(), name, String.join(", ", brief(states, MAX_NOTES)), Tone.CHANGING);
+      Tone tone = primitive.uncleanOn().isEmpty() ? Tone.CHANGING : Tone.DOWN;
+      return new Box.Row(primitive.id(), name, String.join(", ", brief(states, MAX_NOTES)), tone);
     }
     if (primitive.active().isEmpty()) {
       return primitive.wanted().filter("Stopped"::equalsIgnoreCase).isPresent()

@@ -84,6 +84,7 @@ public record ClusterStatus(
    * @param agent such as {@code ocf:systole:Dummy}; empty for all but primitives
    * @param active where it is active, with its role there; for a bundle where its containers are;
    *     empty for groups and clones
+   * @param uncleanOn the lost nodes on which it may still run, because they are not fenced yet
    * @param underWay its running operations, or those of its containers. A role counts as {@code
    *     active} from the end of the operation that leads to it
    * @param wanted the role that its meta-attribute {@code target-role} asks for, if any
@@ -94,6 +95,7 @@ public record ClusterStatus(
       String kind,
       String agent,
       ImmutableSortedMap<String, Role> active,
+      ImmutableList<String> uncleanOn,
       ImmutableList<RunningOperation> underWay,
       Optional<String> wanted,
       ImmutableList<Resource> children,
@@ -108,6 +110,7 @@ public record ClusterStatus(
           states.put(one.node(), one.activity().word());
         }
       }
+      uncleanOn.forEach(node -> states.put(node, Condition.UNCLEAN.word()));
       return ImmutableSortedMap.copyOfSorted(states);
     }
 

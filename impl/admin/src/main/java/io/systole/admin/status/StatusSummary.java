@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Sums up the state of a cluster, as the scheduler understands it, for a short display. */
 final class StatusSummary {
@@ -137,6 +138,7 @@ final class StatusSummary {
                   "primitive",
                   agent(element.id()),
                   active(element.id()),
+                  uncleanOn(instances.get(element.id()).stream()),
                   underWay(element.id()),
                   wanted(element.id()),
                   ImmutableList.of(),
@@ -148,6 +150,7 @@ final class StatusSummary {
                   element.name(),
                   "",
                   element.is("bundle") ? hosts(element.id()) : ImmutableSortedMap.of(),
+                  uncleanOn(element.is("bundle") ? containers(element.id()) : Stream.of()),
                   element.is("bundle") ? ofContainers(element.id()) : ImmutableList.of(),
                   wanted(element.id()),
                   element.children().stream()
@@ -165,8 +168,7 @@ final class StatusSummary {
   }
 
   private ImmutableList<RunningOperation> ofContainers(String bundle) {
-    return instances.get(bundle).stream()
-        .flatMap(one -> one.instances().stream())
+    return containers(bundle)
         .flatMap(container -> underWay(container.configId()).stream())
         .collect(ImmutableList.toImmutableList());
   }
@@ -203,10 +205,23 @@ final class StatusSummary {
   /** The nodes on which the containers of a bundle are active. */
   private ImmutableSortedMap<String, Role> hosts(String bundle) {
     TreeMap<String, Role> hosts = new TreeMap<>();
-    instances.get(bundle).stream()
-        .flatMap(one -> one.instances().stream())
-        .forEach(container -> hosts.putAll(active(container.configId())));
+    containers(bundle).forEach(container -> hosts.putAll(active(container.configId())));
     return ImmutableSortedMap.copyOfSorted(hosts);
+  }
+
+  private Stream<io.systole.scheduler.state.Resource> containers(String bundle) {
+    return instances.get(bundle).stream().flatMap(one -> one.instances().stream());
+  }
+
+  private static ImmutableList<String> uncleanOn(
+      Stream<io.systole.scheduler.state.Resource> resources) {
+    return resources
+        .flatMap(resource -> resource.status().running().stream())
+        .filter(node -> node.unclean() && !node.online())
+        .map(io.systole.scheduler.state.Node::name)
+        .distinct()
+        .sorted()
+        .collect(ImmutableList.toImmutableList());
   }
 
   static Role role(io.systole.scheduler.state.Resource instance) {

@@ -161,6 +161,11 @@ public record StatusFilter(Visibility visibility) {
               one.kind(),
               one.agent(),
               real.map(known -> places(known.active())).orElse(ImmutableSortedMap.of()),
+              real.stream()
+                  .flatMap(known -> known.uncleanOn().stream())
+                  .map(visibility::name)
+                  .distinct()
+                  .collect(toImmutableList()),
               real.map(known -> running(known.underWay())).orElse(ImmutableList.of()),
               one.wanted(),
               resources(one.children(), whole),

@@ -243,7 +243,7 @@ final class PastPage {
   }
 
   private static Stream<ClusterStatus.Resource> leaves(ClusterStatus.Resource resource) {
-    return resource.children().isEmpty() || !resource.active().isEmpty()
+    return resource.children().isEmpty() || !resource.states().isEmpty()
         ? Stream.of(resource)
         : resource.children().stream().flatMap(PastPage::leaves);
   }

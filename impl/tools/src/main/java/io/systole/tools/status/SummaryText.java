@@ -128,14 +128,17 @@ public final class SummaryText {
       return terminal.bad("Stopped") + asked + agent;
     }
     return resource.states().entrySet().stream()
-            .map(SummaryText::place)
-            .map(place -> place.startsWith(Role.FAILED.word()) ? terminal.bad(place) : place)
+            .map(this::place)
             .collect(Collectors.joining(", "))
         + agent;
   }
 
-  private static String place(Map.Entry<String, String> place) {
-    return place.getValue() + " " + place.getKey();
+  private String place(Map.Entry<String, String> place) {
+    String state = place.getValue();
+    String text = state + " " + place.getKey();
+    return state.equals(Role.FAILED.word()) || state.equals(Condition.UNCLEAN.word())
+        ? terminal.bad(text)
+        : text;
   }
 
   private String deviceTest(FenceDeviceTest test) {

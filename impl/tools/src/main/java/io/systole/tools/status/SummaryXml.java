@@ -11,6 +11,7 @@ import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.status.RunningOperation;
 import io.systole.xml.Element;
 import java.util.Map;
+import java.util.Optional;
 
 /** The status for programs, in Pacemaker's words as far as it has them. */
 public final class SummaryXml {
@@ -132,6 +133,7 @@ public final class SummaryXml {
     return resource.active().values().stream()
         .findFirst()
         .map(Role::word)
+        .or(() -> resource.uncleanOn().isEmpty() ? Optional.empty() : Optional.of("Unknown"))
         .or(() -> resource.states().values().stream().findFirst())
         .orElse(resource.stateHidden() ? "Unknown" : "Stopped");
   }

@@ -142,6 +142,17 @@ final class ClusterStatusTest {
   }
 
   @Test
+  void aResourceIsNotStoppedUntilItsLostNodeIsFenced() throws XmlException {
+    String gone = "in_ccm='false' crmd='offline' join='down' expected=";
+    ClusterStatus lost = status(gone + "'member'", operation(1, "start", 0));
+    assertEquals(Map.of("n1", "UNCLEAN"), lost.resources().getFirst().states());
+    ClusterStatus fenced = status(gone + "'down'", "");
+    assertEquals(Map.of(), fenced.resources().getFirst().states());
+    ClusterStatus stoppedBefore = status(gone + "'member'", operation(1, "stop", 0));
+    assertEquals(Map.of(), stoppedBefore.resources().getFirst().states());
+  }
+
+  @Test
   void aFailureIsShownWithItsReturnCode() throws XmlException {
     ClusterStatus failed = status(ONLINE, operation(1, "start", 5));
     assertEquals(Map.of("n1", Role.FAILED), failed.resources().getFirst().active());
