@@ -181,7 +181,7 @@ record Outlook(
             : "The store goes on when these members are fenced: "
                 + names(missing())
                 + ". If that fails, switch them off")
-        + " and run 'stonith_admin --confirm'. Without fencing, "
+        + " and run 'systole fence-confirm NODE'. Without fencing, "
         + CONSENT
         + ".";
   }

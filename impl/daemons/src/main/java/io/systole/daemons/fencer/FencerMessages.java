@@ -147,7 +147,7 @@ final class FencerMessages {
       return new IpcError(
           code,
           "the node takes part in the cluster, so it is not off",
-          "fence it (stonith_admin --fence), or turn it off and confirm that then");
+          "fence it (systole fence NODE --action off), or turn it off and confirm that then");
     }
     return new IpcError(code, "the fencer refused: " + code, "see the fencer's log");
   }

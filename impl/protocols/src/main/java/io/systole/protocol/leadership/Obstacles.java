@@ -56,7 +56,7 @@ record Obstacles(NodeName self, NodeName holder, Census census, Set<NodeName> al
                 ? " is fenced, because it may still run on its own"
                 : " are fenced, because they may still run on their own"),
         "correct a wrong fence device in one command, which is tried at once. In maintenance"
-            + " mode, run 'stonith_admin --reboot "
+            + " mode, run 'systole fence "
             + nodes.iterator().next()
             + "'. Or, "
             + unblock(nodes),

@@ -25,7 +25,7 @@ public enum WatchdogRefusal {
       "raise the option"),
   OLD_TARGET(
       "the target runs a version that may feed its watchdog while it is fenced",
-      "update it; if it is lost, switch it off and run stonith_admin --confirm"),
+      "update it; if it is lost, switch it off and run 'systole fence-confirm NODE'"),
   NO_WATCHDOG(
       "the cluster does not rely on a watchdog on the target or on this node",
       "configure one on each node, and set fencing-watchdog-timeout");

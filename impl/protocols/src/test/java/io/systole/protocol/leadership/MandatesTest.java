@@ -70,8 +70,8 @@ class MandatesTest {
           123  | 1   | 1  | false | 1 | ''  | '' | changed without a quorum                               | start Systole on n2, n3;
           12   | 1   | 1  | true  | 2 | ''  | '' | yet: n1 has left the cluster before n2, which          | start Systole on n2;
           12   | 1   | 1  | false | 2 | ''  | '' | without a quorum: n1 has left the cluster before n2    | start Systole on n2;
-          12   | 1   | 1  | true  | 1 | 1   | '' | until n2 is fenced, because it may                     | stonith_admin --reboot n2
-          1234 | 12  | 12 | true  | 1 | 12  | '' | until n3, n4 are fenced, because they may              | stonith_admin --reboot n3
+          12   | 1   | 1  | true  | 1 | 1   | '' | until n2 is fenced, because it may                     | systole fence n2
+          1234 | 12  | 12 | true  | 1 | 12  | '' | until n3, n4 are fenced, because they may              | systole fence n3
           """)
   void anObstacleNamesItsCauseAndItsRemedy(
       String listed,
