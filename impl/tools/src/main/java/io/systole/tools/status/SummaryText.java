@@ -127,9 +127,7 @@ public final class SummaryText {
       String asked = resource.wanted().map(role -> " (asked to be " + role + ")").orElse("");
       return terminal.bad("Stopped") + asked + agent;
     }
-    return resource.states().entrySet().stream()
-            .map(this::place)
-            .collect(Collectors.joining(", "))
+    return resource.states().entrySet().stream().map(this::place).collect(Collectors.joining(", "))
         + agent;
   }
 
