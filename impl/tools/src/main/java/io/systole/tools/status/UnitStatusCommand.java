@@ -2,6 +2,7 @@ package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.status.LocalNode;
 import io.systole.admin.status.UnitStates;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -13,7 +14,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code systole cluster status}: the systemd units of this node. */
-public final class UnitStatusCommand implements ReadingCommand<UnitStates> {
+public final class UnitStatusCommand implements ReadingCommand<LocalNode> {
 
   @Override
   public Usage usage() {
@@ -22,24 +23,25 @@ public final class UnitStatusCommand implements ReadingCommand<UnitStates> {
         "",
         "Show the units of this node",
         "Runs systemctl status for the units corosync and systole."
-            + " The exit status is 1 unless both are active.",
+            + " The exit status is 1 unless both are active."
+            + " JSON also has the cluster and the nodes for which this machine is set up.",
         ImmutableList.of(new Example("systole cluster status", "shows both units")),
         new Options());
   }
 
   @Override
-  public Class<UnitStates> result() {
-    return UnitStates.class;
+  public Class<LocalNode> result() {
+    return LocalNode.class;
   }
 
   @Override
-  public UnitStates ask(Context context, CommandLine line) throws AdminException {
+  public LocalNode ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    return UnitStates.ask();
+    return LocalNode.of(UnitStates.ask(), context);
   }
 
   @Override
-  public void print(Context context, CommandLine line, UnitStates result) throws AdminException {
+  public void print(Context context, CommandLine line, LocalNode result) throws AdminException {
     List<String> command = new ArrayList<>(List.of("systemctl", "status", "--no-pager"));
     command.addAll(UnitStates.NAMES);
     try {
@@ -52,7 +54,7 @@ public final class UnitStatusCommand implements ReadingCommand<UnitStates> {
   }
 
   @Override
-  public ExitCode exitCode(UnitStates result) {
-    return result.allActive() ? ExitCode.OK : ExitCode.ERROR;
+  public ExitCode exitCode(LocalNode result) {
+    return new UnitStates(result.units()).allActive() ? ExitCode.OK : ExitCode.ERROR;
   }
 }

@@ -1,0 +1,78 @@
+package io.systole.admin.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.node.config.DefaultConfiguration;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.NewCib;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * This machine as a node, by its units and files. It needs no daemon, so automation can ask a
+ * machine that is stopped or new.
+ *
+ * @param setup empty if the machine is not set up, or its files cannot be used
+ * @param problem why its files cannot be used
+ * @param hasCib whether it has stored a CIB; empty if the user may not see that
+ */
+public record LocalNode(
+    ImmutableList<UnitStates.Unit> units,
+    Optional<Setup> setup,
+    Optional<String> problem,
+    Optional<Boolean> hasCib) {
+
+  /**
+   * The cluster for which the machine is set up.
+   *
+   * @param node the machine's name in it
+   */
+  public record Setup(
+      String cluster,
+      String node,
+      NodeConfiguration.EngineType engine,
+      ImmutableList<Member> members) {}
+
+  /** A node of the engine, with an address per link. */
+  public record Member(String name, ImmutableList<String> addresses) {}
+
+  public static LocalNode of(UnitStates states, Session session) {
+    Optional<NodeConfiguration> configuration = Optional.empty();
+    Optional<String> problem = Optional.empty();
+    try {
+      configuration = session.isNode() ? Optional.of(session.configuration()) : Optional.empty();
+    } catch (AdminException e) {
+      problem = Optional.ofNullable(e.getMessage());
+    }
+    return new LocalNode(
+        states.units(),
+        configuration.map(LocalNode::setup),
+        problem,
+        hasCib(configuration.map(NodeConfiguration::state).orElse(DefaultConfiguration.STATE)));
+  }
+
+  static Setup setup(NodeConfiguration configuration) {
+    return new Setup(
+        configuration.cluster(),
+        configuration.node().value(),
+        configuration.engine().type(),
+        configuration.engine().members().stream()
+            .map(member -> new Member(member.node().value(), member.addresses()))
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  static Optional<Boolean> hasCib(Path state) {
+    try (Stream<Path> files = Files.list(state.resolve("cib"))) {
+      return Optional.of(files.anyMatch(file -> !file.endsWith(NewCib.FILE)));
+    } catch (NoSuchFileException neverStarted) {
+      return Optional.of(false);
+    } catch (IOException notAllowed) {
+      return Optional.empty();
+    }
+  }
+}
