@@ -32,7 +32,7 @@ public final class AgentCatalog {
 
   /** Debian's packages for the providers of OCF agents. */
   private static final ImmutableMap<String, String> PACKAGES =
-      ImmutableMap.of("heartbeat", "resource-agents", "pacemaker", "pacemaker-resource-agents");
+      ImmutableMap.of("heartbeat", "resource-agents");
 
   private final Settings settings;
   private final Map<AgentName, AgentMetadata> described = new ConcurrentHashMap<>();
