@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """Lists the libraries that an image ships, to compare them with a database of advisories.
 
-    ci/sbom.py [--cyclonedx] [IMAGE]
+    ci/sbom.py [--cyclonedx] [--runtime FOLDER] [IMAGE]
 
 Prints a line for each library: its package URL, its licence and its file. With --cyclonedx it
 prints a software bill of materials in the format CycloneDX 1.6 (JSON), which scanners read. It asks
 nobody: a library's Maven coordinates are found in its jar, or in the local Maven repository from
-which the image was built.
+which the image was built. With --runtime it lists that Java runtime too.
 """
 
 import argparse
@@ -18,11 +18,13 @@ import sys
 import zipfile
 from dataclasses import dataclass
 from pathlib import Path
+from urllib.parse import quote
 
 TOP = Path(__file__).resolve().parent.parent
 OURS = "io.systole"
 # Unpacked in the image, since processes could not load it from the jar.
 NATIVE = "lib/late/jni"
+RUNTIME_LICENCE = "GPL-2.0-only WITH Classpath-exception-2.0"
 
 
 @dataclass(frozen=True)
@@ -142,7 +144,28 @@ def component(library: Library) -> dict[str, object]:
     return entry
 
 
-def cyclonedx(image: Path, found: list[Library]) -> dict[str, object]:
+def runtime_component(home: Path) -> dict[str, object]:
+    """A Java runtime as CycloneDX has it. Databases of advisories know OpenJDK by its CPE."""
+    try:
+        release = dict(re.findall(r'(?m)^(\w+)="(.*)"$', (home / "release").read_text()))
+        version, build = release["JAVA_VERSION"], release["JAVA_RUNTIME_VERSION"]
+        supplier = release["IMPLEMENTOR"]
+    except (OSError, KeyError) as e:
+        sys.exit(f"{home} is no Java runtime: its file 'release' is missing or incomplete: {e}")
+    purl = f"pkg:generic/openjdk@{quote(build)}"
+    return {
+        "type": "platform",
+        "bom-ref": purl,
+        "supplier": {"name": supplier},
+        "name": "openjdk",
+        "version": build,
+        "purl": purl,
+        "cpe": f"cpe:2.3:a:oracle:openjdk:{version}:*:*:*:*:*:*:*",
+        "licenses": [{"expression": RUNTIME_LICENCE}],
+    }
+
+
+def cyclonedx(image: Path, components: list[dict[str, object]]) -> dict[str, object]:
     """The bill of materials. It has no time and no random number: one image has one."""
     build = (image / "build-id").read_text().strip()
     return {
@@ -158,8 +181,8 @@ def cyclonedx(image: Path, found: list[Library]) -> dict[str, object]:
                 "version": build,
             }
         },
-        "components": [component(library) for library in found],
-        "dependencies": [{"ref": "systole", "dependsOn": [library.purl for library in found]}],
+        "components": components,
+        "dependencies": [{"ref": "systole", "dependsOn": [one["purl"] for one in components]}],
     }
 
 
@@ -167,13 +190,18 @@ def main() -> None:
     """Prints what was asked for."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n", maxsplit=1)[0])
     parser.add_argument("--cyclonedx", action="store_true", help="print a bill in JSON")
+    parser.add_argument("--runtime", type=Path, help="the Java runtime that comes with the image")
     default = TOP / "impl/dist/target/systole"
     parser.add_argument("image", nargs="?", type=Path, default=default)
     arguments = parser.parse_args()
     found = libraries(arguments.image)
+    runtimes = [runtime_component(arguments.runtime)] if arguments.runtime else []
     if arguments.cyclonedx:
-        print(json.dumps(cyclonedx(arguments.image, found), indent=2))
+        components = [*map(component, found), *runtimes]
+        print(json.dumps(cyclonedx(arguments.image, components), indent=2))
     else:
+        for runtime in runtimes:
+            print(f"{runtime['purl']}  {RUNTIME_LICENCE}  runtime")
         for library in found:
             print(f"{library.purl}  {library.licence}  {library.file}")
 

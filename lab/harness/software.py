@@ -83,7 +83,7 @@ def make_packages(folder: Path, rpm: bool = False) -> list[Path]:
     """
     names = {"systole_*.deb": "systole.deb", "systole-pacemaker_*.deb": "systole-pacemaker.deb"}
     if rpm:
-        names["systole-*.rpm"] = "systole.rpm"
+        names["systole-[0-9]*.rpm"] = "systole.rpm"
     with tempfile.TemporaryDirectory() as scratch:
         source = os.environ.get("SYSTOLE_PACKAGES") or scratch
         if source == scratch:

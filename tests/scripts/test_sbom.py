@@ -60,6 +60,17 @@ class SbomTest(unittest.TestCase):
             ],
         )
 
+    def test_lists_the_runtime(self) -> None:
+        """Scanners find advisories by the CPE, and a folder that is no runtime is refused."""
+        self.assertIn("is no Java runtime", self.run_sbom("--runtime", str(self.image)).stderr)
+        (self.image / "release").write_text(
+            'JAVA_VERSION="25.0.3"\nIMPLEMENTOR="Some One"\nJAVA_RUNTIME_VERSION="25.0.3+9"\n')
+        bill = json.loads(self.run_sbom("--cyclonedx", "--runtime", str(self.image)).stdout)
+        runtime = bill["components"][-1]
+        self.assertEqual(runtime["purl"], "pkg:generic/openjdk@25.0.3%2B9")
+        self.assertEqual(runtime["cpe"], "cpe:2.3:a:oracle:openjdk:25.0.3:*:*:*:*:*:*:*")
+        self.assertIn(runtime["purl"], bill["dependencies"][0]["dependsOn"])
+
     def test_writes_a_bill_of_materials(self) -> None:
         """CycloneDX needs these members."""
         bill = json.loads(self.run_sbom("--cyclonedx").stdout)

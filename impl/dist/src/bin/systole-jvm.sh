@@ -16,10 +16,12 @@ is_our_java() {
 }
 
 find_java() {
-  if is_our_java "$systole_home/runtime"; then # a package's own
-    java=$systole_home/runtime/bin/java
-    return 0
-  fi
+  for home in "$systole_home/runtime" "$systole_home/java"; do # a package's own, or its link to the distribution's
+    if is_our_java "$home"; then
+      java=$home/bin/java
+      return 0
+    fi
+  done
   if [ -n "${SYSTOLE_JAVA:-}" ] && is_our_java "${SYSTOLE_JAVA%/bin/java}"; then # that of the daemon whose agent calls
     java=$SYSTOLE_JAVA
     return 0
@@ -51,6 +53,8 @@ set_class_path() {
   common_jars=
   last_jars=
   for jar in "$systole_home"/lib/*.jar "$systole_home"/lib/late/*.jar; do
+    # A package has links with the names of an earlier release, for daemons that still run.
+    case $jar in *-0.1.0-SNAPSHOT.jar) [ ! -L "$jar" ] || continue ;; esac
     case ${jar##*/} in
       systole-daemons-* | systole-tools-*) first_jars=$first_jars:$jar ;;
       systole-cluster-* | guava-*) early_jars=:$jar$early_jars ;;

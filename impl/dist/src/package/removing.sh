@@ -7,6 +7,6 @@ remove | 0)
     systemctl disable --now systole.service systole-remote.service systole-metrics.service systole-console.service systole-fence-test.timer
   fi
   /usr/lib/systole/libexec/shared-paths release
-  rm -rf /usr/lib/systole/archive
+  rm -rf /usr/lib/systole/archive /usr/lib/systole/java
   ;;
 esac

@@ -2,6 +2,8 @@
 # Runs after the package that replaces Pacemaker was installed or upgraded.
 set -e
 [ -d /var/lib/pacemaker/cib ] || install -d -m 750 /var/lib/pacemaker/cib
+# pcs and crmsh write the key of remote nodes there.
+[ -d /etc/pacemaker ] || install -d -m 750 -g haclient /etc/pacemaker
 # Without its signature, Systole reads the CIB that Pacemaker has left, unless it has had one itself.
 [ ! -e /var/lib/pacemaker/cib/cib.xml.sig ] || {
   # The mark of `systole cluster setup` is no CIB.
@@ -11,4 +13,3 @@ set -e
   rm /var/lib/pacemaker/cib/cib.xml.sig
 }
 /usr/lib/systole/libexec/shared-paths claim
-[ ! -d /run/systemd/system ] || systemctl daemon-reload

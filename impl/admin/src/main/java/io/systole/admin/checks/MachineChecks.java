@@ -24,6 +24,8 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
           + " redhat password CHANGEME)) { print qq(known) if length $F[1] > 12 &&"
           + " crypt($word, $F[1]) eq $F[1] }'";
 
+  private static final String SHARED_PATHS = "/usr/lib/systole/libexec/shared-paths";
+
   void check(String self) throws AdminException, CorosyncConf.MalformedException {
     files();
     for (CorosyncConf.Node node : conf.nodes()) {
@@ -51,6 +53,14 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
               .filter(text -> !text.isEmpty())
               .orElse("none"),
           "install the same version of " + name);
+    }
+    List<String> taken = shell.ask(SHARED_PATHS + " check").orElse("").lines().toList();
+    if (!taken.isEmpty()) {
+      out.add(
+          Check.FOREIGN_COMMANDS,
+          taken.size() + " of Systole's files are replaced or missing, such as " + taken.getLast(),
+          "Systole's own, which agents need",
+          SHARED_PATHS + " repair");
     }
     if (shell.ask(DEFAULT_PASSWORD).orElse("").contains("known")) {
       out.add(

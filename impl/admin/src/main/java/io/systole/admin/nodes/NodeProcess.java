@@ -48,7 +48,7 @@ public final class NodeProcess {
           NodeShell.local(NodeShell.LONG)
               .must(
                   "systemctl start systole ||"
-                      + " { journalctl -u systole -n 10 --no-pager; exit 1; }");
+                      + " { journalctl -u systole -u pacemaker -n 10 --no-pager; exit 1; }");
       return;
     }
     Path console = configuration.log().resolve("console.log");

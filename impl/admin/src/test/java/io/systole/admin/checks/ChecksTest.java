@@ -124,6 +124,7 @@ final class ChecksTest {
           PERMANENT_BAN         | meta migration-threshold=1
           FORGOTTEN_MAINTENANCE | option maintenance-mode=true
           FORGOTTEN_MAINTENANCE | meta is-managed=false
+          FOREIGN_COMMANDS      | timedatectl :: yes -> shared-paths check :: /usr/sbin/crm_mon
           AGENT_MISSING         | Dummy -> Missing
           DEFAULT_PASSWORD      | nothing -> known
           NODELIST              | name: b, nodeid: 2, ring0_addr: bee, ring1_addr: 10.1.0.2 -> nodeid: 2
