@@ -8,8 +8,9 @@ from harness.software import INSTALLATION_SECONDS, cached
 
 RELEASE = "9cb55544"  # the last one
 BUILD = ('git archive $0 | tar -xC "$1"; unset SYSTOLE_IMAGE;'
-         'echo -Pquick >>"$1/.mvn/maven.config";'
-         '"$1/ci/package"; mv "$1"/target/systole_*.deb "$2"')
+         'echo -Pquick >>"$1/.mvn/maven.config"; "$1/ci/package";'
+         'find "$1/target" -name "systole-pacemaker_*.deb" -exec mv {} "${2%/*}" ";";'
+         'mv "$1"/target/systole_*.deb "$2"')
 
 
 def released(commit: str = RELEASE) -> list[Path]:

@@ -76,18 +76,23 @@ def archive_after(base: Path, script: str, work: Path) -> Path:
     return cached(f"debian/{key}.tar", install)
 
 
-def make_packages(folder: Path, rpm: bool = False) -> list[Path]:
+def make_packages(folder: Path, rpm: bool = False, name: bool = False) -> list[Path]:
     """Puts systole.deb, systole-pacemaker.deb and on request systole.rpm into a folder.
 
+    With `name` it adds pacemaker.deb, and the two RPMs that stand in for Pacemaker's.
     SYSTOLE_PACKAGES names a folder in which ci/package has made them already.
     """
     names = {"systole_*.deb": "systole.deb", "systole-pacemaker_*.deb": "systole-pacemaker.deb"}
     if rpm:
         names["systole-[0-9]*.rpm"] = "systole.rpm"
+    if name:
+        names["pacemaker_*.deb"] = "pacemaker.deb"
+    if name and rpm:
+        names |= {f"{one}-[0-9]*.rpm": f"{one}.rpm" for one in ("systole-pacemaker", "pacemaker")}
     with tempfile.TemporaryDirectory() as scratch:
         source = os.environ.get("SYSTOLE_PACKAGES") or scratch
         if source == scratch:
             call("ci/package", "--out", scratch, "deb", *(["rpm"] if rpm else []),
                  seconds=INSTALLATION_SECONDS)
-        return [Path(shutil.copy(max(Path(source).glob(pattern)), folder / name))
-                for pattern, name in names.items()]
+        return [Path(shutil.copy(max(Path(source).glob(pattern)), folder / file))
+                for pattern, file in names.items()]

@@ -36,10 +36,9 @@ def plan(options: Namespace) -> list[str]:
 @pytest.fixture(scope="module")
 def cluster(request: pytest.FixtureRequest, disk: Path, options: Namespace) -> WebCluster:
     machines = use(request, Machines(table(), disk))
-    deb, _, rpm = make_packages(disk, rpm=True)
-    new = [file.rename(file.with_stem("new")) for file in (deb, rpm)]
+    new = make_packages(disk)[0].rename(disk / "new.deb")
     old = released() if "update" in options.trials else []
-    machines.install(debian_archive(NEEDED, disk), [*new, *old])
+    machines.install(debian_archive(NEEDED, disk), [new, *old])
     return WebCluster(machines)
 
 

@@ -1,4 +1,4 @@
-"""A rolling update from the last release, and the rest of the life of both packages."""
+"""A rolling update from the last release, and the removal of the package."""
 from harness.web_cluster import INSTALL, WebCluster
 
 UPDATE = "systole cluster update --with new.deb"
@@ -29,5 +29,3 @@ def run(cluster: WebCluster, rounds: list[bool]) -> None:
                        "! systole node drain node2", "node3 is drained", "would have no quorum")
         cluster.each(f"dpkg --remove systole; {NOTHING_LEFT}; test -d /var/lib/systole/cib;"
                      "dpkg --purge systole; test ! -e /var/lib/systole; test ! -e /etc/systole")
-    cluster.run("rpm --install --nodeps new.rpm; rpm --upgrade --nodeps --replacepkgs new.rpm;"
-                f"crm_mon --version; rpm --erase systole; {NOTHING_LEFT}")

@@ -76,7 +76,7 @@ def set_up_site(site: Site, node: Node) -> None:
     site.run(f"crm_resource --wait; systemctl stop pacemaker; {REPLACE_PACEMAKER};"
              "systemctl enable --now pacemaker")
     site.until("crm_resource --locate -r booth | grep 'running on'")
-    site.expect("crm_mon --version", "0.1.0")
+    site.expect("crm_mon --version", "(systole ")
 
 
 def booth(site: Site) -> None:

@@ -50,7 +50,7 @@ def replacement(site: Site) -> None:
         for node in site.nodes:
             node.run(f"{REPLACE_PACEMAKER}; systemctl start systole")
             site.settle()
-            node.run("dpkg --purge pacemaker pacemaker-cli-utils; systemctl is-enabled systole")
+            node.run("dpkg --purge pacemaker pacemaker-cli-utils; systemctl is-enabled pacemaker")
     site.each("dpkg -s pcs crmsh booth-pacemaker resource-agents-paf pacemaker-resource-agents"
               " | grep -c 'install ok installed' | grep -x 5")
     site.run("crm configure primitive extra ocf:pacemaker:Dummy op monitor interval=10s")

@@ -75,6 +75,6 @@ class Site(WebCluster):
             self.settle()
         if (after := [node.run(traces) for node in self.machines]) != before:
             raise Failure(f"a resource was restarted:\n{before}\n{after}")
-        self.expect("crm_mon --version", "Pacemaker 2" if direction == "back" else "0.1.0")
+        self.expect("crm_mon --version", "Pacemaker 2" if direction == "back" else "(systole ")
         if "Failed Resource" in (status := self.run("crm_mon -1")) or "unmanaged" in status:
             raise Failure(f"the cluster is not healthy after the takeover:\n{status}")

@@ -1,0 +1,1 @@
+"""Trials of the packages: in place of Pacemaker, as RPMs, and on other platforms."""
