@@ -14,7 +14,7 @@ DAEMONS = "impl/daemons/src/main/java/io/systole/daemons/"
 TOOLS = "impl/tools/src/main/java/io/systole/tools/"
 ADMIN = "impl/admin/src/main/java/io/systole/admin/"
 PROTOCOLS = "impl/protocols/src/main/java/io/systole/protocol/"
-MACHINES = ("lab/nodes/debian-node", "lab/trials/machines/", "ci/package", "impl/dist/src/package/",
+MACHINES = ("lab/nodes/debian-node", "lab/trials/machines/", "ci/packag", "impl/dist/src/package/",
             *(f"lab/harness/{name}" for name in ("machines", "debian", "software", "web_cluster")),
             "impl/dist/src/libexec/", "impl/dist/src/units/")
 
@@ -159,6 +159,10 @@ class Catalogue:
                 on_image("kernel-hogs",
                          "lab/trials/own-kernels memory-hog memory-hog-with-swap cpu-hog", 600,
                          DEBIAN),
+                on_image("replacement", "lab/trials/replacement", 600, DEBIAN),
+                on_image("replacement-13", "env SYSTOLE_DEBIAN=13 lab/trials/replacement", 600,
+                         DEBIAN),
+                on_image("platforms", "lab/trials/platforms", 1200, DEBIAN),
                 on_image("crashes", "lab/trials/crashes", 1500, LAB),
                 *(on_image(f"recipe-{name}", f"lab/trials/own-kernels --slow {name}", 1800, DEBIAN)
                   for name in ("nfs", "gfs2")),
