@@ -80,11 +80,12 @@ def make_packages(folder: Path, rpm: bool = False, name: bool = False) -> list[P
     """Puts systole.deb, systole-pacemaker.deb and on request systole.rpm into a folder.
 
     With `name` it adds pacemaker.deb, and the two RPMs that stand in for Pacemaker's.
-    SYSTOLE_PACKAGES names a folder in which ci/package has made them already.
+    SYSTOLE_PACKAGES names a folder in which ci/package or ci/release has made them already.
     """
-    names = {"systole_*.deb": "systole.deb", "systole-pacemaker_*.deb": "systole-pacemaker.deb"}
+    names = {f"systole_*_{call('dpkg', '--print-architecture').strip()}.deb": "systole.deb",
+             "systole-pacemaker_*.deb": "systole-pacemaker.deb"}
     if rpm:
-        names["systole-[0-9]*.rpm"] = "systole.rpm"
+        names[f"systole-[0-9]*.{os.uname().machine}.rpm"] = "systole.rpm"
     if name:
         names["pacemaker_*.deb"] = "pacemaker.deb"
     if name and rpm:

@@ -3,8 +3,8 @@ from harness.debian import Node
 from packaged.files import rpm_files
 
 # What the distribution provides. The node has these programs and libraries from Debian.
-SYSTEM = """Provides: /bin/sh, /usr/sbin/useradd, /usr/sbin/groupadd, coreutils, findutils, grep, sed
-Provides: systemd, util-linux = 2.37.4, corosync = 3.1.8, resource-agents
+SYSTEM = """Provides: /bin/sh, /usr/sbin/useradd, /usr/sbin/groupadd, coreutils, findutils, grep
+Provides: sed, systemd, util-linux = 2.37.4, corosync = 3.1.8, resource-agents
 Provides: libcpg.so.4()(64bit), libquorum.so.5()(64bit), libcmap.so.4()(64bit)
 Provides: libvotequorum.so.8()(64bit)
 """ + "".join(f"Provides: libc.so.6(GLIBC_2.{minor})(64bit)\n" for minor in range(2, 35))

@@ -6,6 +6,7 @@ dnf, zypper        the RPMs beside stand-ins for Pacemaker's, in their place, an
 distribution-java  the package without a runtime, and an update of Debian's Java
 arm64              a node of that package starts a resource under qemu-user
 """
+import os
 import re
 import shutil
 from pathlib import Path
@@ -40,7 +41,7 @@ NEEDS_ARCHIVE = ("ls /usr/lib/systole/archive/tools.*.aot;"
 EMULATE = """
 mkdir /opt/arm64; for file in arm64/*.deb; do dpkg-deb -x $file /opt/arm64; done
 ln -s usr/lib /opt/arm64/lib
-dpkg-deb -x systole_*_arm64.deb /opt/arm64
+dpkg-deb -x other/*_arm64.deb /opt/arm64
 cd /opt/arm64/usr/lib/systole/runtime/bin
 mv java java.arm64
 printf '#!/bin/sh\\nexec qemu-aarch64 -L /opt/arm64 %s/java.arm64 "$@"\\n' $PWD >java; chmod +x java
@@ -73,10 +74,15 @@ def node(machines: Machines, disk: Path) -> Node:
     return only
 
 
-def package(node: Node, folder: str, *arguments: str) -> None:
-    """Makes packages in a folder of root's home."""
-    call("ci/package", "--out", str(node.tree / "root" / folder), *arguments,
-         seconds=INSTALLATION_SECONDS)
+def package(node: Node, pattern: str, *arguments: str) -> None:
+    """Puts a package into the folder `other`. SYSTOLE_PACKAGES may name a release that has it."""
+    folder = node.tree / "root/other"
+    folder.mkdir()
+    made = os.environ.get("SYSTOLE_PACKAGES")
+    if found := sorted(Path(made).glob(pattern)) if made else []:
+        shutil.copy(found[-1], folder)
+    else:
+        call("ci/package", "--out", str(folder), *arguments, seconds=INSTALLATION_SECONDS)
 
 
 def start_alone(machines: Machines) -> WebCluster:
@@ -115,7 +121,7 @@ def test_glibc(node: Node) -> None:
 def test_dnf(machines: Machines, node: Node) -> None:
     """With an upgrade under a running node."""
     stand_ins.build(node)
-    package(node, "other", "--distribution-java", "rpm")
+    package(node, "distribution-java/*.x86_64.rpm", "--distribution-java", "rpm")
     rpms.beside_pacemaker(node, rpms.DNF, "./systole.rpm")
     rpms.their_update(node, rpms.DNF)
     rpms.replacement(node, rpms.DNF)
@@ -141,7 +147,7 @@ def test_zypper(node: Node) -> None:
 
 
 def test_distribution_java(machines: Machines, node: Node) -> None:
-    package(node, "other", "--distribution-java")
+    package(node, "distribution-java/*_amd64.deb", "--distribution-java")
     node.run(f"{INSTALL} ./other/systole_*.deb; {NEEDS_ARCHIVE}")
     cluster = start_alone(machines)
     cluster.expect(f"readlink /proc/$({SUPERVISOR})/exe", "/usr/lib/jvm/java-25-openjdk")
@@ -155,8 +161,9 @@ def test_distribution_java(machines: Machines, node: Node) -> None:
 
 def test_arm64(machines: Machines, node: Node) -> None:
     """The daemons and Corosync's libraries are emulated. Corosync and the agent are native."""
-    package(node, "", "--architecture", "arm64")
-    foreign, needed = CACHE / "java/arm64-libraries", node.run("dpkg-deb -f *_arm64.deb Depends")
+    package(node, "*_arm64.deb", "--architecture", "arm64")
+    foreign = CACHE / "java/arm64-libraries"
+    needed = node.run("dpkg-deb -f other/*_arm64.deb Depends")
     call("ci/packaging/foreign-apt", "arm64", str(foreign), "satisfy", "-y", "--download-only",
          "--no-install-recommends", needed.strip(), seconds=INSTALLATION_SECONDS)
     (node.tree / "root/arm64").mkdir()

@@ -38,7 +38,7 @@ END
 chmod +x {AGENTS}/Witness
 cd /etc/systemd/system; mkdir -p pacemaker.service.d
 printf '[Service]\\nExecStart=sleep infinity\\n' >storage.service
-printf '[Unit]\\nWants=storage.service\\nAfter=storage.service\\n[Service]\\nEnvironment=SITE=a\\n' \\
+printf '%s\\n' '[Unit]' {{Wants,After}}=storage.service '[Service]' Environment=SITE=a \\
   >pacemaker.service.d/site.conf
 systemctl daemon-reload
 """
@@ -127,7 +127,7 @@ def test_files(cluster: WebCluster) -> None:
 
 
 def test_unit(cluster: WebCluster) -> None:
-    """Both names work, and a drop-in of pacemaker.service holds until the resources have stopped."""
+    """Both names work, and a drop-in of pacemaker.service holds until all resources stop."""
     node = cluster.machines[0]
     node.run(WITNESSES)
     try_both_names(node)
