@@ -11,14 +11,14 @@ lay_out() {
   rm -rf "$home/archive"
   find "$home/lib/late/jni" "$home/lib/zstd/linux" -mindepth 1 -maxdepth 1 \
     ! -name "$processor-Linux" ! -name "$processor" ! -name "$architecture" -exec rm -r {} +
-  chmod 644 "$home/bin/systole-jvm.sh" "$home"/agents/lib/*
+  chmod 644 "$home/bin/systole-jvm.sh" "$home/libexec/systole-relay.py" "$home"/agents/lib/*
   keep_earlier_library_paths "$home"
   [ -z "$bundled" ] || make_runtime "$home/runtime"
   link_commands "$root" "$home/rootfs"
   install -D -m 644 -t "$root/usr/lib/systemd/system" "$image"/units/*
   install -D -m 644 -t "$root/usr/lib/firewalld/services" "$parts"/firewalld/*
   install -D -m 644 -t "$root/etc/systole" "$parts/systole.xml.example"
-  install -D -m 644 -t "$root/usr/share/systole/recipes" "$top"/docs/recipes/*.sh
+  install -D -m 755 -t "$root/usr/share/systole/recipes" "$top"/docs/recipes/*.sh
   write_documents "$root" "$home"
 }
 
@@ -60,6 +60,7 @@ write_documents() {
   "$top/ci/sbom.py" --cyclonedx ${bundled:+--runtime "$home/runtime"} "$image" >"$manual/systole.cdx.json"
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$image/lib/*" io.systole.tools.ManPages "$work/man"
   mv "$work/man/systole.bash" "$root/$completions/systole"
+  cp "$parts/systoled.1" "$work/man/man1/"
   gzip -9nr "$work/man"
   mv "$work/man/man8" "$home/rootfs/usr/share/man/"
   mv "$work/man/"* "$root/usr/share/man/"

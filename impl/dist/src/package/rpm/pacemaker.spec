@@ -4,9 +4,10 @@ Name: pacemaker
 Epoch: 1
 Version: %{pacemaker_version}~systole%{systole_version}
 Release: 1
-Summary: Package name of Pacemaker for Systole
+Summary: Package name that crmsh asks for, as provided by Systole
 License: Apache-2.0
 Group: Productivity/Clustering/HA
+Packager: The Systole authors
 BuildArch: noarch
 AutoReqProv: no
 Requires: systole-pacemaker >= %{systole_version}

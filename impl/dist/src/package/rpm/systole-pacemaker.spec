@@ -5,6 +5,7 @@ Release: 1
 Summary: Systole in place of Pacemaker
 License: Apache-2.0
 Group: Productivity/Clustering/HA
+Packager: The Systole authors
 BuildArch: noarch
 AutoReqProv: no
 Requires: systole >= %{version}, resource-agents

@@ -5,6 +5,7 @@ Release: 1
 Summary: Cluster resource manager
 License: Apache-2.0
 Group: Productivity/Clustering/HA
+Packager: The Systole authors
 # The libraries of the runtime are private, and Corosync's are opened by name.
 AutoReqProv: no
 Requires: corosync >= 3.1, systemd, %{native_needs}
