@@ -4,6 +4,9 @@ set -e
 [ -d /var/lib/pacemaker/cib ] || install -d -m 750 /var/lib/pacemaker/cib
 # pcs and crmsh write the key of remote nodes there.
 [ -d /etc/pacemaker ] || install -d -m 750 -g haclient /etc/pacemaker
+# `crm cluster init` makes keys as this user, whose home belongs to root.
+keys=$(getent passwd hacluster | cut -d: -f6)/.ssh
+[ -e "$keys" ] || [ -L "$keys" ] || install -d -m 700 -o hacluster -g haclient "$keys"
 # Without its signature, Systole reads the CIB that Pacemaker has left, unless it has had one itself.
 [ ! -e /var/lib/pacemaker/cib/cib.xml.sig ] || {
   # The mark of `systole cluster setup` is no CIB.
