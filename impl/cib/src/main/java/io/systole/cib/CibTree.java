@@ -7,15 +7,11 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /** Finding and swapping elements in a tree that is never changed in place. */
 final class CibTree {
-
-  /** So few changed children are quicker summed up again than all of them. */
-  private static final int FEW = 32;
 
   private static final ImmutableSet<String> NOT_IN_HISTORY =
       ImmutableSet.of("node_state", "lrm", "transient_attributes");
@@ -80,12 +76,8 @@ final class CibTree {
   /** {@code here} with other children at these places. */
   static Element withAll(Element here, SortedMap<Integer, Element> changed) {
     changed.entrySet().removeIf(c -> same(c.getValue(), here.children().get(c.getKey())));
-    if (changed.size() <= FEW) {
-      Element one = here;
-      for (Map.Entry<Integer, Element> change : changed.entrySet()) {
-        one = one.withChild(change.getKey(), change.getValue());
-      }
-      return one;
+    if (changed.isEmpty()) {
+      return here;
     }
     List<Element> children = new ArrayList<>(here.children());
     changed.forEach(children::set);

@@ -20,6 +20,22 @@ final class ChildIndex {
     }
   }
 
+  /** Whether the index of some siblings holds for others too. */
+  @SuppressWarnings("ReferenceEquality") // most are the very same, and need no look at their id
+  static boolean alike(List<Element> some, List<Element> others) {
+    if (some.size() != others.size()) {
+      return false;
+    }
+    for (int i = 0; i < some.size(); i++) {
+      Element one = some.get(i);
+      Element other = others.get(i);
+      if (one != other && !(one.is(other.name()) && one.id().equals(other.id()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** The place of the first from 0, or -1. */
   int of(String name, String id) {
     Integer place = places.get(new Key(name, id));

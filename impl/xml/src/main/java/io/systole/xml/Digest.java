@@ -1,11 +1,8 @@
 package io.systole.xml;
 
-import com.google.common.hash.HashCode;
 import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.Longs;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -20,48 +17,33 @@ public record Digest(long high, long low) {
   private static final HashFunction SHA_256 = Hashing.sha256();
 
   static Digest of(Element element) {
-    Hasher hasher = SHA_256.newHasher();
-    put(hasher, element.name());
-    String[] names = element.attributes().keySet().toArray(new String[0]);
+    DigestInput input = new DigestInput();
+    input.put(element.name());
+    String[] names = element.attributeNames();
     Arrays.sort(names);
-    hasher.putInt(names.length);
+    input.put(names.length);
     for (String name : names) {
-      put(hasher, name);
-      put(hasher, element.attribute(name, ""));
+      input.put(name);
+      input.put(element.attribute(name, ""));
     }
-    put(hasher, element.text());
-    hasher.putInt(element.children().size());
+    input.put(element.text());
+    input.put(element.children().size());
     if (element.children().size() > ManyChildren.FEW) {
-      element.many().digest().putInto(hasher);
+      input.put(element.many().digest());
     } else {
-      element.children().forEach(child -> child.digest().putInto(hasher));
+      element.children().forEach(child -> input.put(child.digest()));
     }
-    return of(hasher.hash());
-  }
-
-  static Hasher hasher() {
-    return SHA_256.newHasher();
-  }
-
-  void putInto(Hasher hasher) {
-    hasher.putLong(high).putLong(low);
+    return input.digest();
   }
 
   /** The digest of bytes, for what is stored or sent as a whole. */
   public static Digest of(byte[] bytes) {
-    return of(SHA_256.hashBytes(bytes));
+    return of(bytes, bytes.length);
   }
 
-  static Digest of(HashCode hash) {
-    byte[] bytes = hash.asBytes();
-    return new Digest(
-        Longs.fromByteArray(bytes), Longs.fromByteArray(Arrays.copyOfRange(bytes, 8, 16)));
-  }
-
-  /** Length before content, so that no two sequences of strings read the same. */
-  private static void put(Hasher hasher, String value) {
-    byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-    hasher.putInt(bytes.length).putBytes(bytes);
+  static Digest of(byte[] bytes, int length) {
+    ByteBuffer hash = ByteBuffer.wrap(SHA_256.hashBytes(bytes, 0, length).asBytes());
+    return new Digest(hash.getLong(0), hash.getLong(Long.BYTES));
   }
 
   /** Reads what {@link #toString} writes. */

@@ -37,7 +37,8 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // Caches for elements with many children. An edit of one child passes them to the new element.
+  // Caches for elements with many children. An edit passes them to the new element, whose groups
+  // are then those of an earlier version until they are needed.
   private volatile @Nullable ManyChildren many;
   private volatile @Nullable ChildIndex index;
 
@@ -211,7 +212,7 @@ public final class Element {
     }
     Iterable<Integer> candidates =
         children.size() > ManyChildren.FEW
-            ? many().differing(other.many(), children.size())
+            ? many().differing(other.many())
             : ContiguousSet.closedOpen(0, children.size());
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
     for (int i : candidates) {
@@ -227,9 +228,8 @@ public final class Element {
     int known = height;
     if (known == 0) {
       // The groups have digests too, which cost far more than a height. So none is made here.
-      ManyChildren groups = many;
-      if (groups != null) {
-        known = groups.height();
+      if (many != null) {
+        known = many().height();
       } else {
         for (Element child : children) {
           known = Math.max(known, child.height());
@@ -240,10 +240,15 @@ public final class Element {
     return known;
   }
 
+  /** The names of its attributes, in an array of the caller's own. */
+  String[] attributeNames() {
+    return names.toArray();
+  }
+
   ManyChildren many() {
     ManyChildren known = many;
-    if (known == null) {
-      known = ManyChildren.of(children);
+    if (known == null || !known.isOf(children)) {
+      known = ManyChildren.of(children, known);
       many = known;
     }
     return known;
@@ -306,34 +311,30 @@ public final class Element {
   }
 
   public Element withChildren(Iterable<Element> newChildren) {
-    return new Element(name, names, values, ImmutableList.copyOf(newChildren), text, line, column);
+    Element changed =
+        new Element(name, names, values, ImmutableList.copyOf(newChildren), text, line, column);
+    if (changed.children.size() > ManyChildren.FEW) {
+      changed.many = many;
+      ChildIndex known = index;
+      changed.index = known != null && ChildIndex.alike(children, changed.children) ? known : null;
+    }
+    return changed;
   }
 
   /** This element with {@code child} as its last. */
   public Element plus(Element child) {
-    return new Element(
-        name,
-        names,
-        values,
+    return withChildren(
         ImmutableList.<Element>builderWithExpectedSize(children.size() + 1)
             .addAll(children)
             .add(child)
-            .build(),
-        text,
-        line,
-        column);
+            .build());
   }
 
   /** This element with the child at {@code place} replaced. */
   public Element withChild(int place, Element child) {
     Element[] copy = children.toArray(new Element[0]);
-    Element old = copy[place];
     copy[place] = child;
-    Element changed = withChildren(ImmutableList.copyOf(copy));
-    ManyChildren known = many;
-    changed.many = known == null ? null : known.with(changed.children, place);
-    changed.index = old.name.equals(child.name) && old.id().equals(child.id()) ? index : null;
-    return changed;
+    return withChildren(ImmutableList.copyOf(copy));
   }
 
   /** This element without the children that {@code unwanted} is true of. */

@@ -1,10 +1,11 @@
 package io.systole.xml;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.hash.Hasher;
 import com.google.common.math.IntMath;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Digest and height of many children together, as a tree of groups, so that when one of ten
@@ -15,75 +16,86 @@ final class ManyChildren {
   /** Fewer children are summed up one by one. Also how many a group has. */
   static final int FEW = 32;
 
+  private final List<Element> children;
+
   /** The groups of each level, from groups of children up to one group alone. */
   private final Sum[][] levels;
 
-  private ManyChildren(Sum[][] levels) {
+  private ManyChildren(List<Element> children, Sum[][] levels) {
+    this.children = children;
     this.levels = levels;
   }
 
   /** The digest and height of a group of children. */
   private record Sum(Digest digest, int height) {}
 
-  static ManyChildren of(List<Element> children) {
+  /** Sums up the children. A group whose members are those of the earlier version keeps its sum. */
+  static ManyChildren of(List<Element> children, @Nullable ManyChildren earlier) {
     int depth = 0;
     for (int count = groups(children.size()); count > 1; count = groups(count)) {
       depth++;
     }
-    Sum[][] levels = new Sum[depth + 1][];
-    int count = children.size();
+    ManyChildren made = new ManyChildren(children, new Sum[depth + 1][]);
     for (int level = 0; level <= depth; level++) {
-      count = groups(count);
-      levels[level] = new Sum[count];
-      for (int group = 0; group < count; group++) {
-        levels[level][group] = sum(levels, children, level, group);
+      List<?> members = made.members(level);
+      Sum[] sums = new Sum[groups(members.size())];
+      for (int group = 0; group < sums.length; group++) {
+        sums[group] =
+            earlier != null && earlier.hasGroupOf(members, level, group)
+                ? earlier.levels[level][group]
+                : made.sum(level, group);
       }
+      made.levels[level] = sums;
     }
-    return new ManyChildren(levels);
+    return made;
   }
 
-  /**
-   * The same of as many children, of which only that at {@code index} is another.
-   *
-   * @param children all of them
-   */
-  ManyChildren with(List<Element> children, int index) {
-    Sum[][] changed = new Sum[levels.length][];
-    int group = index;
-    for (int level = 0; level < levels.length; level++) {
-      group /= FEW;
-      changed[level] = levels[level].clone();
-      changed[level][group] = sum(changed, children, level, group);
+  @SuppressWarnings("ReferenceEquality") // equality would compute the digests
+  boolean isOf(List<Element> others) {
+    return children == others;
+  }
+
+  private List<?> members(int level) {
+    return level == 0 ? children : Arrays.asList(levels[level - 1]);
+  }
+
+  /** Whether a group consists of the very objects that it has among the other members. */
+  @SuppressWarnings("ReferenceEquality") // equality would compute the digests
+  private boolean hasGroupOf(List<?> others, int level, int group) {
+    if (level >= levels.length) {
+      return false;
     }
-    return new ManyChildren(changed);
+    List<?> mine = members(level);
+    int end = end(group, others.size());
+    if (end != end(group, mine.size())) {
+      return false;
+    }
+    for (int i = group * FEW; i < end; i++) {
+      if (mine.get(i) != others.get(i)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The places of children that may differ from those of as many others; of most groups none. */
-  ImmutableList<Integer> differing(ManyChildren others, int children) {
+  ImmutableList<Integer> differing(ManyChildren others) {
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
-    differing(others, new Group(levels.length - 1, 0, children), places);
+    differing(others, levels.length - 1, 0, places);
     return places.build();
   }
 
-  /**
-   * A group of a level.
-   *
-   * @param children how many there are in all
-   */
-  private record Group(int level, int number, int children) {}
-
-  private void differing(ManyChildren others, Group group, ImmutableList.Builder<Integer> places) {
-    Sum mine = levels[group.level()][group.number()];
-    if (mine.digest().equals(others.levels[group.level()][group.number()].digest())) {
+  private void differing(
+      ManyChildren others, int level, int group, ImmutableList.Builder<Integer> places) {
+    if (levels[level][group].digest().equals(others.levels[level][group].digest())) {
       return;
     }
-    int members = group.level() == 0 ? group.children() : levels[group.level() - 1].length;
-    int end = Math.min((group.number() + 1) * FEW, members);
-    for (int i = group.number() * FEW; i < end; i++) {
-      if (group.level() == 0) {
+    int end = end(group, members(level).size());
+    for (int i = group * FEW; i < end; i++) {
+      if (level == 0) {
         places.add(i);
       } else {
-        differing(others, new Group(group.level() - 1, i, group.children()), places);
+        differing(others, level - 1, i, places);
       }
     }
   }
@@ -92,21 +104,21 @@ final class ManyChildren {
     return IntMath.divide(members, FEW, RoundingMode.CEILING);
   }
 
-  private static Sum sum(Sum[][] levels, List<Element> children, int level, int group) {
-    int members = level == 0 ? children.size() : levels[level - 1].length;
-    int end = Math.min((group + 1) * FEW, members);
-    Hasher hasher = Digest.hasher();
+  /** The place after the last member of a group. */
+  private static int end(int group, int members) {
+    return Math.min((group + 1) * FEW, members);
+  }
+
+  private Sum sum(int level, int group) {
+    DigestInput input = new DigestInput();
     int height = 0;
+    int end = end(group, members(level).size());
     for (int i = group * FEW; i < end; i++) {
-      if (level == 0) {
-        children.get(i).digest().putInto(hasher);
-        height = Math.max(height, children.get(i).height());
-      } else {
-        levels[level - 1][i].digest().putInto(hasher);
-        height = Math.max(height, levels[level - 1][i].height());
-      }
+      input.put(level == 0 ? children.get(i).digest() : levels[level - 1][i].digest());
+      height =
+          Math.max(height, level == 0 ? children.get(i).height() : levels[level - 1][i].height());
     }
-    return new Sum(Digest.of(hasher.hash()), height);
+    return new Sum(input.digest(), height);
   }
 
   Digest digest() {
