@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
-import io.systole.scheduler.state.Digests;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.LinkedHashMap;
@@ -91,7 +91,7 @@ final class TinyHistory {
         "op-status",
         "0",
         "op-digest",
-        Digests.digest(once ? ImmutableMap.of() : ImmutableMap.of("CRM_meta_timeout", "20000")),
+        ParameterDigest.of(once ? ImmutableMap.of() : ImmutableMap.of("CRM_meta_timeout", "20000")),
         "transition-key",
         "1:1:" + (once && task.equals("monitor") ? 7 : 0) + ":x");
     if (parts.group("time") != null) {
@@ -99,7 +99,7 @@ final class TinyHistory {
     }
     if (parts.group("reloadable") != null) {
       entry.attributes(
-          "op-force-restart", "", "op-restart-digest", Digests.digest(ImmutableMap.of()));
+          "op-force-restart", "", "op-restart-digest", ParameterDigest.of(ImmutableMap.of()));
     }
     if (parts.group("kept") != null) {
       entry.attribute("id", resource + "_last_failure_0");

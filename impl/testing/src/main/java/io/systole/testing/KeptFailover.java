@@ -1,6 +1,7 @@
 package io.systole.testing;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.options.OptionValues;
 import io.systole.node.disk.LocalDisk;
 import io.systole.node.snapshots.Series;
@@ -8,7 +9,6 @@ import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.scheduler.Planner;
-import io.systole.scheduler.state.Digests;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class KeptFailover {
       "parameter password="
           + PASSWORD
           + " & f2317cad3d54cec5d7d7aa7d0bf35cf8 -> "
-          + Digests.digest(Map.of("password", PASSWORD))
+          + ParameterDigest.of(Map.of("password", PASSWORD))
           + " & location liking=1";
 
   private static final String ON_B =

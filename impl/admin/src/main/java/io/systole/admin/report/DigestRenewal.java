@@ -3,6 +3,7 @@ package io.systole.admin.report;
 import io.systole.cib.SecretNames;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.kernel.NodeName;
@@ -127,7 +128,7 @@ final class DigestRenewal {
           .computeIfAbsent(
               new Place(node.name(), resource.id(), call.task(), call.intervalMillis()),
               _ -> new HashMap<>())
-          .put(Digests.digest(part.apply(before)), Digests.digest(part.apply(after)));
+          .put(ParameterDigest.of(part.apply(before)), ParameterDigest.of(part.apply(after)));
     }
   }
 

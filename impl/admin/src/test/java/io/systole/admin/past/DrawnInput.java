@@ -1,7 +1,7 @@
 package io.systole.admin.past;
 
+import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.history.RunningOperations;
-import io.systole.scheduler.state.Digests;
 import io.systole.testing.Laws;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -45,12 +45,12 @@ public final class DrawnInput {
 
   /** The digest of the parameters of each primitive. */
   public static String digest(String password) {
-    return Digests.digest(new TreeMap<>(Map.of("password", password, "port", "1")));
+    return ParameterDigest.of(new TreeMap<>(Map.of("password", password, "port", "1")));
   }
 
   /** The digest of those that a reload cannot change. */
   public static String restartDigest(String password) {
-    return Digests.digest(new TreeMap<>(Map.of("password", password)));
+    return ParameterDigest.of(new TreeMap<>(Map.of("password", password)));
   }
 
   private Element cib(int seed) throws IOException, XmlException {
@@ -100,7 +100,7 @@ public final class DrawnInput {
       default ->
           dated
               .with("op-force-restart", " port ")
-              .with("op-restart-digest", Digests.digest(new TreeMap<>(Map.of("port", "1"))));
+              .with("op-restart-digest", ParameterDigest.of(new TreeMap<>(Map.of("port", "1"))));
     };
   }
 

@@ -5,17 +5,13 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -97,28 +93,13 @@ public final class LrmHistory {
 
   /** As {@link #digest(OperationOrder)}, for the attributes of an {@code <rsc_op>} in a graph. */
   public static String digest(Map<String, String> parameters, boolean recurring) {
-    TreeMap<String, String> counted = new TreeMap<>();
-    parameters.forEach((name, value) -> {
-      boolean counts = name.equals(TIMEOUT) ? recurring : isOfTheResource(name);
-      if (counts) {
-        counted.put(name, value);
-      }
-    });
-    Element element = Element.builder("parameters").attributes(counted).build();
-    return md5(" " + element + "\n");
+    return ParameterDigest.of(
+        Maps.filterKeys(
+            parameters, name -> name.equals(TIMEOUT) ? recurring : isOfTheResource(name)));
   }
 
   private static boolean isOfTheResource(String name) {
     return !name.startsWith(META) && !name.equals("crm_feature_set") && !name.equals("id");
-  }
-
-  private static String md5(String text) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("MD5");
-      return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has MD5", e);
-    }
   }
 
   private static Element resource(String id, AgentName agent, ImmutableList<Element> operations) {

@@ -2,7 +2,6 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.cib.resources.FencingTopology;
@@ -63,10 +62,16 @@ public final class FenceDeviceConfig {
             .map(configured::plus)
             .orElse(configured);
     boolean dated = cib.configuration().descendants().anyMatch(e -> e.is("date_expression"));
+    StatusState.Devices sent =
+        new StatusState.Devices(
+            devices.children("device").stream()
+                .map(Element::id)
+                .collect(ImmutableList.toImmutableList()),
+            devices.digest());
     StatusState.Pushed pushed =
-        new StatusState.Pushed(epoch, cib, status.cibAtSeconds(), quorate, dated, devices.digest());
+        new StatusState.Pushed(epoch, cib, status.cibAtSeconds(), quorate, dated, sent);
     step.set(status.pushing(Optional.of(pushed)));
-    if (before.filter(last -> last.devices().equals(devices.digest())).isEmpty()) {
+    if (before.filter(last -> last.devices().equals(sent)).isEmpty()) {
       step.emit(new StatusEffect.PushDevices(epoch, devices));
     }
   }
@@ -84,7 +89,8 @@ public final class FenceDeviceConfig {
             && then.root().attribute("dc-uuid").equals(now.root().attribute("dc-uuid"))
             && (then.nodeState(self).equals(now.nodeState(self))
                 || (attributes(then, self).equals(attributes(now, self))
-                    && running(then, self).equals(running(now, self)))));
+                    && pushed.devices().ids().stream()
+                        .allMatch(id -> runs(then, self, id) == runs(now, self, id)))));
   }
 
   private static ImmutableList<Element> attributes(Cib cib, NodeName self) {
@@ -100,11 +106,10 @@ public final class FenceDeviceConfig {
    */
   public static Element devices(Cib cib, long nowSeconds, NodeName self) {
     ResolvedConfiguration configuration = ResolvedConfiguration.of(cib.root(), nowSeconds);
-    ImmutableSortedSet<String> running = running(cib, self);
     Element.Builder devices = Element.builder("devices");
     for (FenceDevices.Device device : FenceDevices.usableOn(configuration, self.value())) {
       if (!device.id().isEmpty() && !device.agent().isEmpty()) {
-        devices.child(device(device, running.contains(device.id())));
+        devices.child(device(device, runs(cib, self, device.id())));
       }
     }
     addLevels(configuration, devices);
@@ -132,18 +137,13 @@ public final class FenceDeviceConfig {
     return element.build();
   }
 
-  /** The devices that were started on the node and not stopped since, by its history. */
-  private static ImmutableSortedSet<String> running(Cib cib, NodeName self) {
-    ImmutableSortedSet.Builder<String> running = ImmutableSortedSet.naturalOrder();
-    Optional<Element> history = cib.nodeState(self).flatMap(all -> all.at("lrm", "lrm_resources"));
-    for (Element resource : history.map(Element::children).orElse(ImmutableList.of())) {
-      if (resource.attribute("class", "stonith").equals("stonith")
-          && resource.children().stream()
-              .anyMatch(entry -> new SeenResult(self, resource.id(), entry).leftItStarted())) {
-        running.add(resource.id());
-      }
-    }
-    return running.build();
+  /** Whether a device was started on the node and not stopped since, by its history. */
+  private static boolean runs(Cib cib, NodeName self, String device) {
+    return SeenResult.resource(cib.nodeState(self), device)
+        .filter(history -> history.attribute("class", "stonith").equals("stonith"))
+        .stream()
+        .flatMap(history -> history.children().stream())
+        .anyMatch(entry -> new SeenResult(self, device, entry).leftItStarted());
   }
 
   /** Resolves patterns and attributes to names: a fencer knows no node's attributes. */

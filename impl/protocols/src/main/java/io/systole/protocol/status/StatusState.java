@@ -1,5 +1,6 @@
 package io.systole.protocol.status;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.options.OptionValues;
@@ -70,7 +71,14 @@ public record StatusState(
    * @param dated whether the configuration has a rule about the time
    */
   public record Pushed(
-      Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Digest devices) {}
+      Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Devices devices) {}
+
+  /**
+   * Identifies a list of devices.
+   *
+   * @param digest of the whole message, with parameters and levels
+   */
+  public record Devices(ImmutableList<String> ids, Digest digest) {}
 
   /**
    * The limits of operations.

@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 
 import io.systole.cib.SecretNames;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -64,10 +65,10 @@ final class Unfencing {
     for (Resource device : devices()) {
       Map<String, String> parameters = digests.parameters(device, node, "stonith-on", 0);
       String head = device.id() + ":" + device.agent().type() + ":";
-      String allOfIt = head + Digests.digest(parameters);
+      String allOfIt = head + ParameterDigest.of(parameters);
       String openOfIt =
           head
-              + Digests.digest(
+              + ParameterDigest.of(
                   Digests.withoutSecrets(parameters, SecretNames.NOT_IN_DIGESTS, device));
       all.append(allOfIt).append(',');
       open.append(openOfIt).append(',');

@@ -2,6 +2,7 @@ package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
@@ -90,6 +91,6 @@ record OperationResult(
             .attribute("last-rc-change", nowEpochSeconds)
             .attributes("exec-time", "0", "queue-time", "0")
             .attributes(migration);
-    return entry.attribute("op-digest", Digests.digest(parameters)).build();
+    return entry.attribute("op-digest", ParameterDigest.of(parameters)).build();
   }
 }

@@ -1,15 +1,10 @@
 package io.systole.scheduler.state;
 
 import com.google.common.base.Splitter;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.SetKind;
 import io.systole.scheduler.Origin;
-import io.systole.xml.Element;
-import io.systole.xml.Xml;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,22 +185,6 @@ public final class Digests {
   }
 
   private String digestOnce(Map<String, String> parameters) {
-    return computed.computeIfAbsent(parameters, Digests::digest);
-  }
-
-  /** The digest that Pacemaker keeps of parameters. */
-  public static String digest(Map<String, String> parameters) {
-    Element element = Element.builder("parameters").attributes(new TreeMap<>(parameters)).build();
-    return md5(" " + Xml.write(element) + "\n");
-  }
-
-  @SuppressWarnings("InsecureCryptoUsage")
-  private static String md5(String text) {
-    try {
-      MessageDigest md5 = MessageDigest.getInstance("MD5");
-      return HexFormat.of().formatHex(md5.digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java has no MD5, which every Java must have", e);
-    }
+    return computed.computeIfAbsent(parameters, ParameterDigest::of);
   }
 }

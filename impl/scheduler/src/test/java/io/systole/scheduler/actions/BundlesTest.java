@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.TinyCib;
-import io.systole.scheduler.state.Digests;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -136,7 +136,7 @@ class BundlesTest {
     parameters
         .keySet()
         .removeIf(name -> name.startsWith("CRM_meta_") || name.equals("crm_feature_set"));
-    return Digests.digest(parameters);
+    return ParameterDigest.of(parameters);
   }
 
   @ParameterizedTest

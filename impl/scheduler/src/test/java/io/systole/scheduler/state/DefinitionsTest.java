@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.resources.BundleElements;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Planner;
@@ -114,7 +115,7 @@ class DefinitionsTest {
             .resources(primitive("box"), with(address, primitive("a", "container=box")));
     ClusterState cluster = ClusterState.read(cib.build(), 0);
     Resource resource = Objects.requireNonNull(cluster.resource("a"));
-    String onM = Digests.digest(ImmutableMap.of("addr", "m"));
+    String onM = ParameterDigest.of(ImmutableMap.of("addr", "m"));
     HistoryEntry start =
         HistoryEntry.of(Element.of("lrm_rsc_op", "operation", "start", "op-digest", onM));
 

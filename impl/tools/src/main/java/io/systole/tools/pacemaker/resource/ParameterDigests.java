@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Cleanup;
+import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.state.Digests;
@@ -73,7 +74,7 @@ final class ParameterDigests {
                 "interval",
                 interval + "ms");
     kinds.forEach((kind, parameters) -> {
-      String hash = Digests.digest(parameters);
+      String hash = ParameterDigest.of(parameters);
       text.item(hash + " (" + kind + " parameters)");
       digests.child(
           Element.of("digest", "type", kind, "hash", hash)
