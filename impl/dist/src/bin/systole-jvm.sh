@@ -84,8 +84,9 @@ prepare_java() {
   # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
   common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
     --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/late/jni"
-  # Unless it is named, the first socket has every jar searched for another provider.
-  common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
+  # Unless these are named, the first socket or grammar has every jar searched for another provider.
+  common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
+    -Djavax.xml.parsers.SAXParserFactory=com.sun.org.apache.xerces.internal.jaxp.SAXParserFactoryImpl"
 }
 
 # Remembers the limits that agents are to have, before a JVM raises its own. A daemon's launcher finds those of its supervisor.

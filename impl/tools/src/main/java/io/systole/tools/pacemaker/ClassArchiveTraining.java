@@ -6,9 +6,12 @@ import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Systole;
 import io.systole.tools.Terminal;
+import io.systole.tools.simulate.CrmSimulate;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -85,14 +88,14 @@ public final class ClassArchiveTraining {
    * @param arguments the configuration of a node that is alone and may be changed, and the id of
    *     its process
    */
-  public static void main(String[] arguments) throws CorosyncConf.MalformedException {
+  public static void main(String[] arguments) throws CorosyncConf.MalformedException, IOException {
     // Load the classes that a command needs on a node with Corosync, and to detect a terminal.
     int nodes = CorosyncConf.parse(COROSYNC).nodes().size();
     Terminal.ofProcess().err().println("a rehearsal with " + nodes + " node");
     System.exit(rehearse(arguments[0], Long.parseLong(arguments[1])).status());
   }
 
-  private static ExitCode rehearse(String config, long node) {
+  private static ExitCode rehearse(String config, long node) throws IOException {
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     Terminal terminal = new Terminal(nowhere, nowhere, false);
@@ -118,6 +121,21 @@ public final class ClassArchiveTraining {
         return code;
       }
     }
-    return Systole.rehearse(terminal, config);
+    ExitCode simulated = simulate(new Terminal(nowhere, System.err, false), config);
+    return simulated == ExitCode.OK ? Systole.rehearse(terminal, config) : simulated;
+  }
+
+  /** The CIB of a file is also checked by the schema. */
+  private static ExitCode simulate(Terminal terminal, String config) throws IOException {
+    Path file = Path.of(config).resolveSibling("simulated.xml");
+    try (PrintStream saved = new PrintStream(file.toFile(), StandardCharsets.UTF_8)) {
+      ExitCode _ =
+          new PacemakerCommands(
+                  PacemakerCommands.all(),
+                  new Terminal(saved, System.err, false),
+                  Caller::ofProcess)
+              .run(List.of("cibadmin", "-Q", "--config", config));
+    }
+    return new CrmSimulate(terminal).run(List.of("-x", file.toString(), "-S"));
   }
 }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
@@ -122,15 +123,15 @@ final class SimulateRun {
 
   private Simulation.Outcome simulate(Element cib, Request request) throws AdminException {
     Simulation.Outcome outcome = Simulation.run(cib, request);
-    save("save-input", Xml.writeBare(outcome.input()));
+    save("save-input", () -> Xml.writeBare(outcome.input()));
     Plan plan = outcome.plan();
     if (plan != null) {
-      save("save-graph", Xml.writeBare(plan.graph().toXml()));
-      save("save-dotfile", outcome.dot(line.hasOption("all-actions")));
+      save("save-graph", () -> Xml.writeBare(plan.graph().toXml()));
+      save("save-dotfile", () -> outcome.dot(line.hasOption("all-actions")));
     }
     saveOutput(outcome.output());
     if (hasReportFile()) {
-      save("output-to", outcome.report());
+      save("output-to", outcome::report);
     }
     return outcome;
   }
@@ -139,9 +140,9 @@ final class SimulateRun {
     if (output == null) {
       return;
     }
-    save("save-output", Xml.writeBare(output));
+    save("save-output", () -> Xml.writeBare(output));
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
-      save("xml-file", Xml.writeBare(output));
+      save("xml-file", () -> Xml.writeBare(output));
     } else if (line.hasOption("in-place") && !line.hasOption("xml-pipe") && context.isOfFile()) {
       // Never the running cluster, which would believe what was only simulated.
       CibAccess access = context.cib();
@@ -154,12 +155,13 @@ final class SimulateRun {
   }
 
   /** Writes in place: front ends hold the file open. */
-  private void save(String option, String text) throws AdminException {
+  private void save(String option, Supplier<String> content) throws AdminException {
     String name = line.getOptionValue(option);
     if (name == null) {
       return;
     }
     Path file = Path.of(name);
+    String text = content.get();
     try {
       if (!Files.exists(file) || Files.isRegularFile(file)) {
         PrivateFiles.overwrite(file, text);
