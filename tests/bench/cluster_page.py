@@ -100,7 +100,7 @@ def main() -> None:
 Made by `ci/bench cluster` in one run on {os.cpu_count()} processors: the lab's three nodes, the
 same corosync.conf (knet, token {token} ms), the same resources and fence agent, one stack after the
 other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is
-`systoled node`, as installed. *pacemaker* is Debian's 2.1.5.""")
+`systoled node`, as installed. *pacemaker* is Debian's {os.environ.get('PEER', 'package')}.""")
     if "evidence" in stacks:
         print("*evidence* is Systole with `recovery-on-evidence`.")
     if idle:

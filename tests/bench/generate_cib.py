@@ -13,7 +13,7 @@ import functools
 import hashlib
 from collections.abc import Iterator
 
-FEATURE_SET = "3.20.5"
+FEATURE_SET = "3.20.0"  # Pacemaker 3.0.0 refuses a newer one
 NOW = "1790000000"
 DUMMY = 'class="ocf" provider="pacemaker" type="Dummy"'
 DEVICE = 'class="stonith" type="fence_xvm"'

@@ -1,4 +1,5 @@
-"""Measures the lab's three nodes with many trivial resources, and prints a row of a table."""
+"""Measures the lab's three nodes with many trivial resources, and prints samples as JSON."""
+import json
 import os
 import statistics
 import sys
@@ -72,27 +73,31 @@ def bare(cluster: MeasuredCluster, action: str, calls: int) -> float:
     return time.time() - begun
 
 
-def floor(cluster: MeasuredCluster, count: int) -> str:
+def floor(cluster: MeasuredCluster, count: int) -> dict[str, float]:
     """The agent's calls alone: a probe per node and a start, or the starts of one node."""
     idle_share()
     lost = bare(cluster, "start", count // 3)
     loaded = bare(cluster, "start", count) + bare(cluster, "monitor", 3 * count)
     bare(cluster, "stop", 1)
-    return f"| bare agent calls | {count:,} | {loaded:.1f} | | | {lost:.2f} | |"
+    return {"load": loaded, "lost": lost}
+
+
+def report(stack: str, count: int, figures: dict[str, float]) -> None:
+    print(json.dumps({"stack": stack, "resources": count} | figures), flush=True)
 
 
 def main() -> None:
     stack, count, cluster = sys.argv[1], int(sys.argv[2]), MeasuredCluster(3)
     if stack != "pacemaker":
-        print(floor(cluster, count), flush=True)
+        report("bare agent calls", count, floor(cluster, count))
     before = cluster.processor_seconds()
     loaded = load(cluster, count)
     cost = (cluster.processor_seconds() - before) * 1000 / count
     moved = statistics.median(move(cluster) for _ in range(3))
     memory = max(sum(one.kilobytes for one in cluster.usage(node).values())
                  for node in cluster.names) / 1024
-    print(f"| {stack} | {count:,} | {loaded:.1f} | {cost:.0f} | {moved:.2f} |"
-          f" {lose(cluster, count):.2f} | {memory:.0f} |")
+    report(stack, count, {"load": loaded, "cost": cost, "move": moved, "memory": memory,
+                          "lost": lose(cluster, count)})
 
 
 if __name__ == "__main__":

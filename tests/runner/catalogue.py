@@ -172,7 +172,7 @@ class Catalogue:
         lasting = trials_in("lab/trials/lasting/test_lasting.py")
         neighbours = trials_in("lab/trials/neighbourhood/test_neighbours.py")
         twin_cases = sorted(map(str, Path("tests/acceptance/twin").glob("*.twin")))
-        services = on_image("services", "ci/services --stacks systole", 360, LAB)
+        services = on_image("services", "lab/trials/real-services --stacks systole", 360, LAB)
         routine = on_image("routine", "lab/trials/routine", 1200, DEBIAN)
         if not self.whole:
             services = replace(services, command=[*services.command, "--only", "unit redis"],

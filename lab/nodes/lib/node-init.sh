@@ -52,6 +52,9 @@ mount -t sysfs sysfs /sys
 mount -t proc proc /proc
 # A node must not reset the real machine.
 [ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger
+# With the load of all nodes together, Pacemaker would run one action at a time.
+echo '0.00 0.00 0.00 1/1 1' >/run/loadavg
+mount --bind /run/loadavg /proc/loadavg
 install -d -m 750 -o hacluster -g haclient /run/crm
 mkdir -m 1755 /run/resource-agents
 echo "$outer_pid" >"$disk/pid"

@@ -2,7 +2,6 @@
 import os
 import random
 import signal
-import statistics
 import time
 from argparse import ArgumentParser, Namespace
 from concurrent.futures import ThreadPoolExecutor
@@ -12,6 +11,7 @@ import pytest
 
 from crashing.site import Site
 from crashing.victims import INTERVAL, NODE, VICTIMS, primitive
+from harness.figures import spread
 from harness.plugin import use
 from harness.waiting import Failure, expect, wait_until
 
@@ -47,12 +47,6 @@ def recover(site: Site, name: str) -> tuple[float, float]:
     outage = time.time() - moment
     site.settle()
     return moment, outage
-
-
-def spread(values: list[float], digits: int) -> str:
-    median, least, most = (f"{value:.{digits}f}" for value
-                           in (statistics.median(values), min(values), max(values)))
-    return f"**{median}** ({least} to {most})"
 
 
 def test_crash(site: Site, options: Namespace) -> None:

@@ -1,19 +1,21 @@
 """The steps of ci/services: list the packages, and print the table of the trials."""
 import argparse
 import json
-import re
 import sys
 from pathlib import Path
 
+from harness.figures import publish, spread, table
 from services.trial import SERVICES
 
 
-def table(folders: list[Path]) -> str:
-    columns = [json.loads((folder / "outages.json").read_text()) for folder in folders]
-    rows = [["service", *(folder.name for folder in folders)], ["---"] * (1 + len(folders))]
-    rows += [[SERVICES[name].title, *(f"{column[name]:.1f}" for column in columns)]
-             for name in columns[0]]
-    return "".join(f"| {' | '.join(row)} |\n" for row in rows)
+def outages(folders: list[Path]) -> str:
+    """A folder is named after its stack, and has a folder for each repeat."""
+    columns = [[json.loads(file.read_text()) for file in folder.glob("*/outages.json")]
+               for folder in folders]
+    return table(["service", *(folder.name for folder in folders)],
+                 [[SERVICES[name].title,
+                   *(spread([run[name] for run in runs], 2) for runs in columns)]
+                  for name in columns[0][0]])
 
 
 def main() -> int:
@@ -23,10 +25,8 @@ def main() -> int:
     parser.add_argument("names", nargs="*", help="services, or for a table the folders of runs")
     chosen = parser.parse_intermixed_args()
     if chosen.step == "table":
-        text = table([Path(name) for name in chosen.names])
-        print(f"\noutage in seconds:\n{text}", end="")
-        if chosen.page:
-            chosen.page.write_text(re.sub(r"(?m)(^\|.*\n)+", text, chosen.page.read_text(), 1))
+        print("\noutage in seconds:")
+        publish(outages([Path(name) for name in chosen.names]), chosen.page)
         return 0
     names = chosen.names or list(SERVICES)
     if unknown := set(names) - set(SERVICES):
