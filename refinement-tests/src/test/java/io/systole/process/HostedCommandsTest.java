@@ -1,6 +1,7 @@
 package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.Image;
@@ -63,6 +64,45 @@ final class HostedCommandsTest {
       })
   void bothWaysGiveTheSame(String command) throws Exception {
     assertEquals(shell("SYSTOLE_RUN=/absent " + command), JVM + shell(command));
+  }
+
+  @Test
+  void aDaemonShowsThePipedCibAndNotItsOwn() throws Exception {
+    String command =
+        "cibadmin -Q >live; sed 's/uname=\"/&other-/g' live |"
+            + " CIB_file=/dev/stdin crm_mon -1 --exclude=times";
+    String hosted = shell(command);
+    assertTrue(hosted.contains("other-" + node.name()) && hosted.endsWith("status 0\n"), hosted);
+    assertEquals(JVM + hosted, shell(command.replace("CIB_file", "SYSTOLE_RUN=/absent CIB_file")));
+    assertEquals("status 1\n", shell("ls run | grep piped"));
+  }
+
+  @Test
+  void aDaemonTakesAPipedCibJustBelowTheLimit() throws Exception {
+    String output =
+        shell(
+            "(cibadmin -Q; head -c 2000000 /dev/zero | tr '\\0' ' ') |"
+                + " CIB_file=/dev/stdin crm_mon -1");
+    assertTrue(output.startsWith("Cluster Summary") && output.endsWith("status 0\n"), output);
+  }
+
+  /** The daemon declines, or the CIB is too large for it. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cibadmin -Q | CIB_file=/dev/stdin crm_mon -1 --output-to here && cat here",
+        "(cibadmin -Q; head -c 5000000 /dev/zero | tr '\\0' ' ') | CIB_file=/dev/stdin crm_mon -1"
+      })
+  void aPipedCibReachesTheCallersProcessWhole(String command) throws Exception {
+    String output = shell(command);
+    assertTrue(output.startsWith(JVM + "Cluster Summary") && output.endsWith("status 0\n"), output);
+  }
+
+  @Test
+  void theCallersProcessReportsAWrongPipedCib() throws Exception {
+    String output = shell("echo '<cib>' | CIB_file=/dev/stdin crm_mon -1");
+    assertTrue(output.startsWith(JVM) && output.contains("/dev/fd/"), output);
+    assertFalse(output.endsWith("status 0\n"), output);
   }
 
   @Test

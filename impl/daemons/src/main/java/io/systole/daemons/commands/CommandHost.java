@@ -12,8 +12,10 @@ import io.systole.node.Builds;
 import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
@@ -97,6 +99,37 @@ public final class CommandHost {
     if (!isOurs(environment) || commands.get().isEmpty()) {
       return DECLINED;
     }
+    Optional<Element> cib = call.child("cib-file");
+    return cib.isEmpty() ? answer(call, environment) : answerFrom(cib.get(), call, environment);
+  }
+
+  /**
+   * Runs a command on a copy of the caller's file. After a failure the caller repeats it, so that
+   * the message names its own file.
+   */
+  private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
+    try {
+      Path file = Files.createTempFile(context.configuration().run(), "piped-", ".xml");
+      try {
+        Files.write(file, bytes(cib));
+        Element answer =
+            answer(
+                call,
+                ImmutableMap.<String, String>builder()
+                    .putAll(environment)
+                    .put(HostedCommands.COPY_OF_CIB_FILE, file.toString())
+                    .buildKeepingLast());
+        return answer.attribute("exit", "").equals("0") ? answer : DECLINED;
+      } finally {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      context.log().log(Level.FINE, "a command needs a process of its own: " + e, e);
+      return DECLINED;
+    }
+  }
+
+  private Element answer(Element call, ImmutableMap<String, String> environment) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     OptionalInt status =
@@ -131,8 +164,11 @@ public final class CommandHost {
   }
 
   private static String value(Element element) {
-    return new String(
-        Base64.getMimeDecoder().decode(element.attribute("value", "")), StandardCharsets.UTF_8);
+    return new String(bytes(element), StandardCharsets.UTF_8);
+  }
+
+  private static byte[] bytes(Element element) {
+    return Base64.getMimeDecoder().decode(element.attribute("value", ""));
   }
 
   private static Element ran(int status, byte[] out, byte[] err) {

@@ -10,6 +10,9 @@ import java.util.OptionalInt;
  * provide it as a service. Source: ADR 24.
  */
 public interface HostedCommands {
+  /** The variable with the path of a copy, which a command reads in place of {@code CIB_file}. */
+  String COPY_OF_CIB_FILE = "SYSTOLE_COPY_OF_CIB_FILE";
+
   /**
    * Runs a command.
    *

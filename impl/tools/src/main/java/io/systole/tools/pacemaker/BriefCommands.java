@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.access.CibAccess;
 import io.systole.daemons.commands.HostedCommands;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
@@ -70,7 +71,15 @@ public final class BriefCommands implements HostedCommands {
     Terminal terminal = new Terminal(out, err, false);
     PacemakerCommands commands =
         new PacemakerCommands(
-            PacemakerCommands.all(), terminal, name -> environment.getOrDefault(name, ""));
+            PacemakerCommands.all(),
+            terminal,
+            name ->
+                environment.getOrDefault(
+                    name.equals(CibAccess.FILE_VARIABLE) ? COPY_OF_CIB_FILE : name, ""));
+    // Any other command could change the copy, and not the caller's file.
+    if (environment.containsKey(COPY_OF_CIB_FILE) && !arguments.getFirst().equals("crm_mon")) {
+      return OptionalInt.empty();
+    }
     boolean live = environment.keySet().stream().noneMatch(name -> name.startsWith("CIB_"));
     if (!live
         || commands.read(arguments).filter(line -> isBrief(arguments.getFirst(), line)).isEmpty()) {
