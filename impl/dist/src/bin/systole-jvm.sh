@@ -84,9 +84,8 @@ prepare_java() {
   # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
   common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
     --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/late/jni"
-  # Unless these are named, the first socket or grammar has every jar searched for another provider.
-  common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
-    -Djavax.xml.parsers.SAXParserFactory=com.sun.org.apache.xerces.internal.jaxp.SAXParserFactoryImpl"
+  # Unless it is named, the first socket has every jar searched for another provider.
+  common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
 }
 
 # Remembers the limits that agents are to have, before a JVM raises its own. A daemon's launcher finds those of its supervisor.
@@ -129,9 +128,11 @@ mark_as_sound() {
 }
 
 # Adds the archive of the kind $1 to common_options. Fails if there is none that works.
+# Mapped where it was made for, its pages need not be copied. Methods are compiled by their use, not by that in the rehearsal.
 use_archive() {
   [ -r "$archive/$1.$build.aot" ] && is_sound_archive "$archive/$1.$build.aot" &&
-    common_options="$common_options $archive_options -XX:AOTCache=$archive/$1.$build.aot -Xlog:disable"
+    common_options="$common_options $archive_options -XX:AOTCache=$archive/$1.$build.aot -Xlog:disable
+      -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining"
 }
 
 # What command line tools are started with besides: the console that can only ask and print, which takes a tenth of the time to find

@@ -1,8 +1,6 @@
 package io.systole.cib.schema;
 
 import com.google.common.collect.ImmutableList;
-import com.thaiopensource.datatype.xsd.DatatypeLibraryFactoryImpl;
-import com.thaiopensource.datatype.xsd.regex.java.RegexEngineImpl;
 import com.thaiopensource.util.PropertyMapBuilder;
 import com.thaiopensource.validate.IncorrectSchemaException;
 import com.thaiopensource.validate.Schema;
@@ -46,10 +44,6 @@ public final class Grammar {
     PropertyMapBuilder properties = new PropertyMapBuilder();
     StringBuilder faults = new StringBuilder();
     properties.put(ValidateProperty.RESOLVER, new SchemaFiles());
-    // Unless they are named, Jing opens every jar to search for its own data types.
-    properties.put(
-        RngProperty.DATATYPE_LIBRARY_FACTORY,
-        new DatatypeLibraryFactoryImpl(new RegexEngineImpl()));
     properties.put(ValidateProperty.ERROR_HANDLER, new Faults(faults));
     try {
       InputSource source = new InputSource(SchemaFiles.address(file));
