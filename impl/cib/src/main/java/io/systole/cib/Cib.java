@@ -133,6 +133,11 @@ public final class Cib {
     return configuration().digest();
   }
 
+  /** Whether the configuration has a rule about the time. It looks at every element. */
+  public boolean hasDateRule() {
+    return configuration().descendants().anyMatch(element -> element.is("date_expression"));
+  }
+
   public Cib withVersion(CibVersion newVersion) {
     return newVersion.equals(version) ? this : new Cib(newVersion.writtenTo(root), newVersion);
   }

@@ -27,6 +27,7 @@ final class UnitWatcher {
   private final Map<String, Watched> watched = new HashMap<>();
   private Optional<Systemd> connection = Optional.empty();
   private boolean away;
+  private long retryAtNanos;
 
   private static final class Watched {
     final String unit;
@@ -77,12 +78,21 @@ final class UnitWatcher {
   private void run() {
     while (true) {
       try {
-        Runnable task = away ? tasks.poll(RECONNECT_SECONDS, TimeUnit.SECONDS) : tasks.take();
-        Objects.requireNonNullElse(task, (Runnable) this::attach).run();
+        next().run();
       } catch (InterruptedException e) {
         lost("the watch was interrupted");
       }
     }
+  }
+
+  /** Other tasks do not put off the next attempt to reach systemd. */
+  private Runnable next() throws InterruptedException {
+    if (!away) {
+      return tasks.take();
+    }
+    long left = retryAtNanos - System.nanoTime();
+    Runnable task = left > 0 ? tasks.poll(left, TimeUnit.NANOSECONDS) : null;
+    return Objects.requireNonNullElse(task, (Runnable) this::attach);
   }
 
   /** A unit may have ended before the subscription, so its state is read once after that. */
@@ -138,6 +148,7 @@ final class UnitWatcher {
       log.warning("units are not watched until systemd is reached again: " + why);
     }
     away = true;
+    retryAtNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(RECONNECT_SECONDS);
     disconnect();
     for (Watched one : watched.values()) {
       one.path = "";

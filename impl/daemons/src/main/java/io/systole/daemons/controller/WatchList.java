@@ -16,6 +16,8 @@ import java.util.Optional;
 final class WatchList {
   private final DaemonLink executor;
   private Optional<Digest> readFrom = Optional.empty();
+  private boolean dated;
+  private long readAtSeconds;
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
 
   /** The executor's list; empty if it has one from an earlier controller. */
@@ -25,9 +27,15 @@ final class WatchList {
     this.executor = executor;
   }
 
-  /** Rules are evaluated when the configuration changes. */
+  /**
+   * Rules about the time are evaluated again when the status changes, as it does when monitors
+   * resume after a window of maintenance.
+   */
   void cibChanged(Cib cib, long nowSeconds) {
-    if (!readFrom.equals(Optional.of(cib.configurationDigest()))) {
+    boolean other = !readFrom.equals(Optional.of(cib.configurationDigest()));
+    if (other || (dated && nowSeconds != readAtSeconds)) {
+      dated = other ? cib.hasDateRule() : dated;
+      readAtSeconds = nowSeconds;
       readFrom = Optional.of(cib.configurationDigest());
       wanted = WatchedResources.of(ResolvedConfiguration.of(cib.root(), nowSeconds));
       send();

@@ -63,6 +63,27 @@ class ExecutorClientTest extends DaemonClientTests {
     assertEquals(Element.of("set-watches"), daemon.answer("set-watches", Element.of("accepted")));
   }
 
+  @Test
+  void aResourceIsWatchedAgainAfterAWindowOfMaintenance() throws Exception {
+    Cib cib =
+        Cib.of(
+            Xml.parse(
+                """
+                <cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
+                <resources><primitive id="a" class="lsb" type="a">
+                <meta_attributes id="m"><nvpair id="p" name="monitor-on-evidence" value="true"/>
+                </meta_attributes><meta_attributes id="window">
+                <rule id="r"><date_expression id="d" operation="lt" end="1970-01-03"/></rule>
+                <nvpair id="q" name="maintenance" value="true"/></meta_attributes>
+                </primitive></resources><constraints/></configuration><status/></cib>
+                """));
+    onLoop(() -> clients.executor().watches().cibChanged(cib, 0));
+    onLoop(() -> clients.executor().watches().cibChanged(cib, 1_000_000));
+    assertEquals(
+        Element.of("set-watches").plus(Element.of("primitive", "id", "a")),
+        daemon.answer("set-watches", Element.of("accepted")));
+  }
+
   private void reconnect(Element history) throws Exception {
     daemon.close();
     daemon = play();

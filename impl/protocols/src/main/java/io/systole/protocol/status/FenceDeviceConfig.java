@@ -61,7 +61,6 @@ public final class FenceDeviceConfig {
             .filter(_ -> quorate)
             .map(configured::plus)
             .orElse(configured);
-    boolean dated = cib.configuration().descendants().anyMatch(e -> e.is("date_expression"));
     StatusState.Devices sent =
         new StatusState.Devices(
             devices.children("device").stream()
@@ -69,7 +68,7 @@ public final class FenceDeviceConfig {
                 .collect(ImmutableList.toImmutableList()),
             devices.digest());
     StatusState.Pushed pushed =
-        new StatusState.Pushed(epoch, cib, status.cibAtSeconds(), quorate, dated, sent);
+        new StatusState.Pushed(epoch, cib, status.cibAtSeconds(), quorate, cib.hasDateRule(), sent);
     step.set(status.pushing(Optional.of(pushed)));
     if (before.filter(last -> last.devices().equals(sent)).isEmpty()) {
       step.emit(new StatusEffect.PushDevices(epoch, devices));
