@@ -8,7 +8,7 @@ import pytest
 
 from harness.plugin import use
 from harness.traces import Traces
-from remote import faults, features, guest, scale
+from remote import commands, faults, features, guest, scale
 from remote.site import GUEST, REMOTE, Site
 
 pytestmark = pytest.mark.steps
@@ -21,7 +21,8 @@ def add_options(parser: ArgumentParser) -> None:
 
 def plan(options: Namespace) -> list[str]:
     if "scale" not in options.trials:
-        return [*(options.trials or ["tools", "moves", "losses", "guest", "bundle"]), "memory"]
+        return [*(options.trials or ["tools", "commands", "moves", "losses", "guest", "bundle"]),
+                "memory"]
     if options.trials != ["scale"]:
         raise ValueError("scale runs alone")
     return ["scale"]
@@ -46,6 +47,10 @@ def inject(site: Site, *steps: tuple[Callable[[Site, str], None], str]) -> None:
 
 def test_tools(site: Site) -> None:
     features.tools(site)
+
+
+def test_commands(site: Site) -> None:
+    commands.check(site)
 
 
 def test_moves(site: Site) -> None:

@@ -1,6 +1,7 @@
 package io.systole.cib;
 
 import io.systole.cib.values.Values;
+import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -40,6 +41,11 @@ public record NodeState(Element element) {
 
   /** The attribute with the remedy for the {@link #OBSTACLE}. */
   public static final String REMEDY = "systole_remedy";
+
+  /** The XPath of the state of a node, by its name. */
+  public static String path(String node) {
+    return "/cib/status/node_state[@uname=" + CibXPath.quoted(node) + "]";
+  }
 
   /** The node's name; empty if the element has none that can be one. */
   public Optional<NodeName> name() {

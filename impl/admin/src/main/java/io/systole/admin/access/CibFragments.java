@@ -8,6 +8,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
+import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
@@ -150,7 +151,7 @@ public final class CibFragments {
     String name = UtilizationAttributes.nameInSet(attribute);
     if (value.isEmpty()) {
       String pair = "//" + kind + "/nvpair[@name=" + CibXPath.quoted(name) + "]";
-      return Element.of("delete", "xpath", statePath(node) + pair);
+      return Element.of("delete", "xpath", NodeState.path(node) + pair);
     }
     String id = node(cib, node).map(Element::id).orElse(node);
     Element known =
@@ -168,11 +169,6 @@ public final class CibFragments {
             value.get());
     return Element.of("modify", "section", "status", "create", "true")
         .plus(Element.of("node_state", "id", id, "uname", node).plus(bare(known).plus(set)));
-  }
-
-  /** The XPath of a node's state. */
-  public static String statePath(String node) {
-    return "/cib/status/node_state[@uname=" + CibXPath.quoted(node) + "]";
   }
 
   private static Element pair(String id, String name, String value) {

@@ -1,10 +1,8 @@
 package io.systole.admin.actions;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -18,10 +16,10 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
-import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryChanges;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -39,9 +37,6 @@ import java.util.TreeSet;
  * else with it.
  */
 public final class Cleanup {
-
-  /** The paths of one change have a common budget. */
-  private static final int PATHS_PER_CHANGE = 50;
 
   /** The results of a probe that are no failure. */
   private static final ImmutableSet<Integer> FOUND =
@@ -79,11 +74,8 @@ public final class Cleanup {
     this.cluster = cluster;
     this.operation = operation;
     for (Resource resource : meant) {
-      // Nothing would probe, and so stop, a resource that is not configured.
-      boolean removed = resource.orphan() && !resource.status().running().isEmpty();
       if (resource.isPrimitive()) {
-        (removed ? protectedIds : ids)
-            .add(resource.uniqueInstance() ? resource.id() : resource.configId());
+        (HistoryChanges.mustStay(resource) ? protectedIds : ids).add(HistoryChanges.id(resource));
       }
     }
   }
@@ -198,13 +190,8 @@ public final class Cleanup {
   }
 
   private Cleaned clean(CibAccess access, List<Node> nodes, boolean refresh) throws AdminException {
-    ListMultimap<String, Element> removals = removals(nodes, refresh);
-    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes.size()));
-    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
-      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
-      for (List<Element> change : Lists.partition(paths, PATHS_PER_CHANGE)) {
-        access.edit(change.toArray(Element[]::new));
-      }
+    for (List<Element> change : HistoryChanges.changes(removals(nodes, refresh), nodes.size())) {
+      access.edit(change.toArray(Element[]::new));
     }
     for (Node node : nodes) {
       for (String name : failureAttributes(node).keySet()) {
@@ -219,11 +206,11 @@ public final class Cleanup {
       throws AdminException {
     ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
     for (Node node : nodes) {
-      if (!node.online() && node.unclean()) {
+      if (HistoryChanges.mustStay(node)) {
         throw new AdminException(
             Kind.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
       }
-      toProbe(node, refresh).forEach(id -> removals.put(id, removal(node, id)));
+      toProbe(node, refresh).forEach(id -> removals.put(id, HistoryChanges.removal(node, id)));
     }
     return removals;
   }
@@ -237,7 +224,7 @@ public final class Cleanup {
 
   private List<String> toProbe(Node node, boolean refresh) {
     Set<String> meant = refresh ? ids : ImmutableSet.copyOf(failureAttributes(node).values());
-    return histories(cluster, node).stream()
+    return HistoryChanges.histories(cluster, node).stream()
         .filter(history -> meant.contains(history.id()) || hasFailed(history))
         .map(Element::id)
         .toList();
@@ -253,11 +240,6 @@ public final class Cleanup {
           .ifPresent(key -> found.put(name, key.resource()));
     }
     return found;
-  }
-
-  private static Element removal(Node node, String resource) {
-    String history = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(resource) + "]";
-    return Element.of("delete", "xpath", CibFragments.statePath(node.name()) + history);
   }
 
   /** A failed probe has no fail count. */
@@ -280,18 +262,5 @@ public final class Cleanup {
     String anonymous = key.resource().replaceFirst(":\\d+$", "");
     return (resources.contains(key.resource()) || resources.contains(anonymous))
         && operation.map(key.operation()::equals).orElse(true);
-  }
-
-  /** The {@code <lrm_resource>} elements of a node. */
-  public static List<Element> histories(ClusterState cluster, Node node) {
-    return cluster.cib().child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .filter(state -> state.id().equals(node.id()))
-        .flatMap(state -> histories(state).stream())
-        .toList();
-  }
-
-  public static List<Element> histories(Element state) {
-    return state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of());
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryChanges;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class RefreshTest {
         left,
         after.nodes().stream()
             .flatMap(one ->
-                Cleanup.histories(after, one).stream()
+                HistoryChanges.histories(after, one).stream()
                     .map(history -> one.name() + " " + history.id()))
             .sorted()
             .collect(Collectors.joining(", ")));

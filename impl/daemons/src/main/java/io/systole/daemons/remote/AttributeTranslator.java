@@ -1,17 +1,23 @@
 package io.systole.daemons.remote;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.values.Values;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.UtilizationAttributes;
+import io.systole.cib.resources.PosixPattern;
 import io.systole.ipc.IpcException;
+import io.systole.cib.values.Values;
 import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Pacemaker's attribute manager, for a tool on the remote node {@code node}. */
 record AttributeTranslator(String node) implements Translator {
   private static final String ROLE = "attributes";
+  private static final String HOST = "attr_host";
+  private static final String NAME = "attr_name";
 
   @Override
   public void requested(TunnelSession session, TunnelMessage request, Element body)
@@ -26,6 +32,10 @@ record AttributeTranslator(String node) implements Translator {
         }
         session.acknowledge(request);
       }
+      case "clear-failure" -> {
+        clearFailures(session, body);
+        session.acknowledge(request);
+      }
       // The DC keeps the CIB equal to the attributes at all times.
       case "refresh" -> session.acknowledge(request);
       default -> throw Translator.unsupported(task);
@@ -33,14 +43,14 @@ record AttributeTranslator(String node) implements Translator {
   }
 
   private Element query(TunnelSession session, Element body) throws IpcException {
+    String name = body.attribute(NAME, "");
     List<Element> found =
-        known(session, body)
-            .filter(
-                known -> !body.has("attr_host") || known.attribute("node", "").equals(host(body)))
+        known(session, namedHost(body), one -> UtilizationAttributes.nameInSet(one).equals(name))
+            .stream()
             .map(known ->
                 Element.of(
                     "node",
-                    "attr_host",
+                    HOST,
                     known.attribute("node", ""),
                     "attr_value",
                     known.attribute("value", "")))
@@ -48,27 +58,54 @@ record AttributeTranslator(String node) implements Translator {
     return Element.builder("attrd-reply")
         .attribute("t", "attrd")
         .attribute("subt", "query")
-        .attribute("attr_name", body.attribute("attr_name").filter(_ -> !found.isEmpty()))
+        .attribute(NAME, body.attribute(NAME).filter(_ -> !found.isEmpty()))
         .children(found)
         .build();
   }
 
   private void update(TunnelSession session, Element body) throws IpcException {
-    String name =
-        body.attribute("attr_name")
-            .orElseThrow(() -> Translator.unsupported("update by a pattern"));
-    Optional<String> value =
-        body.attribute("task", "").equals("update-delay")
-            ? known(session, body)
-                .filter(known -> known.attribute("node", "").equals(host(body)))
-                .findFirst()
-                .flatMap(known -> known.attribute("value"))
-            : body.attribute("attr_value");
-    Element.Builder update =
-        Element.builder("update")
-            .attribute("node", host(body))
-            .attribute("name", name)
-            .attribute("value", value);
+    String named = namedHost(body).orElse(node);
+    String host = named.equals(node) ? node : TunnelNodes.read(session).spelling(named);
+    boolean keepsValue = body.attribute("task", "").equals("update-delay");
+    if (body.has(NAME) && !keepsValue) {
+      send(session, body, Element.of("update", "node", host, "name", storedName(body)));
+      if (body.has("attr_value")) {
+        return;
+      }
+    }
+    for (Element known : known(session, Optional.of(host), names(body))) {
+      Element update = Element.of("update", "node", host, "name", known.attribute("name", ""));
+      send(session, keepsValue ? body.with("attr_value", known.attribute("value", "")) : body, update);
+    }
+  }
+
+  private static String storedName(Element body) {
+    String name = body.attribute(NAME, "");
+    return body.attribute("attr_set_type", "").equals("utilization")
+        ? UtilizationAttributes.attribute(name)
+        : name;
+  }
+
+  /** A query shows a utilization under its name, so that name also changes or deletes it. */
+  private static Predicate<String> names(Element body) throws IpcException {
+    if (body.has(NAME)) {
+      return name ->
+          name.equals(storedName(body))
+              || UtilizationAttributes.nameInSet(name).equals(storedName(body));
+    }
+    String text = body.attribute("attr_regex").orElseThrow(() -> Translator.unsupported("update"));
+    PosixPattern pattern =
+        PosixPattern.compile(text)
+            .orElseThrow(() ->
+                Translator.refused(
+                    "the pattern '" + text + "' can't be read",
+                    "give an extended regular expression"));
+    return name -> pattern.find(UtilizationAttributes.nameInSet(name)).isPresent();
+  }
+
+  private static void send(TunnelSession session, Element body, Element target)
+      throws IpcException {
+    Element.Builder update = target.toBuilder().attribute("value", body.attribute("attr_value"));
     if (Values.isTrue(body.attribute("attr_is_private", ""))) {
       update.attribute("private", "true");
     }
@@ -77,12 +114,39 @@ record AttributeTranslator(String node) implements Translator {
     Element _ = session.ask(ROLE, update.build());
   }
 
-  private static Stream<Element> known(TunnelSession session, Element body) throws IpcException {
-    return session.ask(ROLE, Element.of("attributes")).children().stream()
-        .filter(known -> known.attribute("name").equals(body.attribute("attr_name")));
+  /** What the request does not name stands for all: nodes, resources or operations. */
+  private void clearFailures(TunnelSession session, Element body) throws IpcException {
+    long interval = Values.millis(body.attribute("attr_clear_interval", "")).orElse(0);
+    Optional<String> operation =
+        body.attribute("attr_clear_operation")
+            .map(name -> FailCountKey.of("", name, interval).operation());
+    Predicate<FailCountKey> meant =
+        key ->
+            body.attribute("attr_resource").map(key.resource()::equals).orElse(true)
+                && operation.map(key.operation()::equals).orElse(true);
+    Predicate<String> names =
+        name ->
+            FailCountKey.ofCount(name).or(() -> FailCountKey.ofTime(name)).filter(meant).isPresent();
+    for (Element known : known(session, namedHost(body), names)) {
+      Element _ =
+          session.ask(
+              ROLE,
+              Element.of(
+                  "update", "node", known.attribute("node", ""), "name", known.attribute("name", "")));
+    }
   }
 
-  private String host(Element body) {
-    return body.attribute("attr_host").filter(host -> !host.equals("localhost")).orElse(node);
+  /** The attributes that have a value, on one node or on all. */
+  private static List<Element> known(
+      TunnelSession session, Optional<String> host, Predicate<String> names) throws IpcException {
+    return session.ask(ROLE, Element.of("attributes")).children().stream()
+        .filter(known -> names.test(known.attribute("name", "")))
+        .filter(known ->
+            host.map(one -> Ascii.equalsIgnoreCase(one, known.attribute("node", ""))).orElse(true))
+        .toList();
+  }
+
+  private Optional<String> namedHost(Element body) {
+    return body.attribute(HOST).map(host -> host.equals("localhost") ? node : host);
   }
 }

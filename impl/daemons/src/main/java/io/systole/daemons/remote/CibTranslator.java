@@ -7,11 +7,11 @@ import java.util.Optional;
 
 /** Pacemaker's CIB manager, for a tool on a remote node. */
 final class CibTranslator implements Translator {
-  private final OlderSchema schema;
+  private final OlderVersions versions;
   private final PacemakerSubscription subscription = new PacemakerSubscription();
 
-  CibTranslator(OlderSchema schema) {
-    this.schema = schema;
+  CibTranslator(OlderVersions versions) {
+    this.versions = versions;
   }
 
   @Override
@@ -36,7 +36,7 @@ final class CibTranslator implements Translator {
     if (command.operation().equals("register")) {
       ending.accept(PacemakerStatus.OK, Optional.empty());
     } else {
-      new PacemakerGateway(session, asked -> session.pass("cib", asked), schema, subscription)
+      new PacemakerGateway(session, asked -> session.pass("cib", asked), versions, subscription)
           .carryOut(command, ending);
     }
   }
@@ -45,7 +45,7 @@ final class CibTranslator implements Translator {
   public Optional<Element> event(Element body) {
     return body.child("diff")
         .filter(_ -> subscription.isOn())
-        .map(schema::shownChange)
+        .map(versions::shownChange)
         .map(PacemakerSubscription::news);
   }
 }

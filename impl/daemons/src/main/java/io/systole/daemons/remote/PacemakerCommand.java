@@ -32,6 +32,9 @@ record PacemakerCommand(
   /** The section is an XPath. */
   private static final int XPATH = 0x2;
 
+  /** Delete all matches of the XPath, and not only the first. */
+  private static final int MULTIPLE = 0x4;
+
   /** The element to modify may be created if it is missing. */
   private static final int CAN_CREATE = 0x8;
 
@@ -40,6 +43,9 @@ record PacemakerCommand(
 
   /** Answer with where the elements are. */
   private static final int ADDRESSES = 0x40;
+
+  /** Answer as for the change, and change nothing. */
+  private static final int DRY_RUN = 0x200;
 
   static Optional<PacemakerCommand> parse(Element said) {
     Integer options = Ints.tryParse(said.attribute("cib_callopt", "0"));
@@ -65,6 +71,19 @@ record PacemakerCommand(
 
   boolean isXpath() {
     return (options & XPATH) != 0;
+  }
+
+  /** The section as the CIB manager names it. It is empty for the whole CIB. */
+  String namedSection() {
+    return section.equals("cib") || section.equals("all") ? "" : section;
+  }
+
+  boolean allMatches() {
+    return (options & MULTIPLE) != 0;
+  }
+
+  boolean isDryRun() {
+    return (options & DRY_RUN) != 0;
   }
 
   boolean canCreate() {

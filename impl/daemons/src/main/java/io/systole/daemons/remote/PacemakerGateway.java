@@ -1,6 +1,8 @@
 package io.systole.daemons.remote;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibException;
+import io.systole.cib.PatchCodec;
 import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;
@@ -9,6 +11,8 @@ import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -16,13 +20,15 @@ import java.util.function.Consumer;
 /** Runs a peer's commands as requests to the CIB manager, and reports each result. */
 final class PacemakerGateway {
 
-  private static final String CREATE = "create";
   private static final String SECTION = "section";
   private static final String XPATH = "xpath";
 
+  /** How often a patchset without versions is fitted to a CIB that keeps changing. */
+  private static final int MOST_FITTINGS = 10;
+
   private final Peer peer;
   private final Consumer<IpcRequest> manager;
-  private final OlderSchema schema;
+  private final OlderVersions versions;
   private final PacemakerSubscription subscription;
 
   /**
@@ -31,11 +37,11 @@ final class PacemakerGateway {
   PacemakerGateway(
       Peer peer,
       Consumer<IpcRequest> manager,
-      OlderSchema schema,
+      OlderVersions versions,
       PacemakerSubscription subscription) {
     this.peer = peer;
     this.manager = manager;
-    this.schema = schema;
+    this.versions = versions;
     this.subscription = subscription;
   }
 
@@ -46,16 +52,21 @@ final class PacemakerGateway {
   void carryOut(PacemakerCommand command, Ending ending) {
     switch (command.operation()) {
       case "cib_query" -> query(command, ending);
-      case "cib_create" -> edit(command, withData(command, CREATE), ending);
-      case "cib_replace" -> edit(command, withData(command, "replace"), ending);
-      case "cib_modify" -> modify(command, ending);
-      case "cib_delete" -> delete(command, ending);
-      case "cib_apply_diff", "cib_patch" ->
-          edit(command, command.data().map(diff -> Element.of("patch").plus(diff)), ending);
-      case "cib_erase" -> edit(command, Optional.of(Element.of("erase")), ending);
+      case "cib_create",
+          "cib_replace",
+          "cib_modify",
+          "cib_delete",
+          "cib_apply_diff",
+          "cib_patch",
+          "cib_erase",
+          "cib_bump",
+          "cib_commit_transact" ->
+          PacemakerEdits.of(command)
+              .ifPresentOrElse(
+                  edits -> write(command, edits, MOST_FITTINGS, ending),
+                  () -> ending.accept(PacemakerStatus.INVALID, Optional.empty()));
       case "cib_upgrade" -> upgrade(command, ending);
       case PacemakerSubscription.OPERATION -> subscribe(command, ending);
-      case "cib_bump" -> edit(command, Optional.of(Element.of("bump")), ending);
       // A sync has nothing to do, because the replicas are always kept equal.
       case "cib_sync", "cib_sync_one", "noop" ->
           ending.accept(PacemakerStatus.OK, Optional.empty());
@@ -117,7 +128,7 @@ final class PacemakerGateway {
         ending,
         found -> {
           if (!command.isXpath()) {
-            ending.accept(PacemakerStatus.OK, Optional.of(schema.shown(found)));
+            ending.accept(PacemakerStatus.OK, Optional.of(versions.shown(found)));
           } else if (found.children().isEmpty()) {
             ending.accept(PacemakerStatus.NOT_THERE, Optional.empty());
           } else {
@@ -130,7 +141,7 @@ final class PacemakerGateway {
     Element query =
         command.isXpath()
             ? Element.of("query", XPATH, command.section())
-            : Element.of("query", SECTION, section(command));
+            : Element.of("query", SECTION, command.namedSection());
     query =
         query.withChildren(
             command.data().filter(data -> data.is(CibQuestions.QUESTION)).stream().toList());
@@ -140,7 +151,7 @@ final class PacemakerGateway {
   /**
    * A single match is returned as it is. Several matches, and all paths, are wrapped in an element.
    */
-  private static Element matches(ImmutableList<Element> matches, PacemakerCommand command) {
+  private Element matches(ImmutableList<Element> matches, PacemakerCommand command) {
     if (command.addresses()) {
       return Element.of("xpath-query")
           .withChildren(
@@ -151,78 +162,62 @@ final class PacemakerGateway {
     ImmutableList<Element> found =
         matches.stream()
             .flatMap(match -> match.children().stream())
+            .map(versions::shown)
             .collect(ImmutableList.toImmutableList());
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** The element to modify must exist, unless it may be created. Its children need not exist. */
-  private void modify(PacemakerCommand command, Ending ending) {
-    Optional<Element> edit = withData(command, "modify").map(modify -> modify.with(CREATE, "true"));
-    if (command.canCreate() || command.data().isEmpty()) {
-      edit(command, edit, ending);
+  /** A whole CIB and a patchset have versions, which are fitted to those of the cluster. */
+  private void write(
+      PacemakerCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
+    List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();
+    if (data.stream().noneMatch(one -> one.is("cib") || one.is(PatchCodec.DIFF))) {
+      change(command, Element.of("change").withChildren(edits), ending);
       return;
     }
-    Element data = command.data().get();
+    boolean refits =
+        fittings > 1
+            && data.stream().anyMatch(one -> one.is(PatchCodec.DIFF) && one.child("version").isEmpty());
+    Ending repeating =
+        (status, answer) -> {
+          if (refits && status == PacemakerStatus.OLD_DATA) {
+            write(command, edits, fittings - 1, ending);
+          } else {
+            ending.accept(status, answer);
+          }
+        };
     ask(
         command,
-        Element.of("query", SECTION, section(command)),
+        Element.of("query", SECTION, "", "children", "false"),
         ending,
-        there -> {
-          boolean known =
-              there
-                  .descendants()
-                  .anyMatch(one -> one.is(data.name()) && one.id().equals(data.id()));
-          if (known) {
-            edit(command, edit, ending);
-          } else {
-            ending.accept(PacemakerStatus.NOT_THERE, Optional.empty());
+        own -> {
+          try {
+            change(command, fitted(edits, own), repeating);
+          } catch (CibException e) {
+            ending.accept(PacemakerStatus.BAD_PATCH, Optional.empty());
           }
         });
   }
 
-  /**
-   * By an XPath that leads to what is to go, or by an element that looks like it; a section holds
-   * several such elements.
-   */
-  private void delete(PacemakerCommand command, Ending ending) {
-    if (command.isXpath()) {
-      edit(command, Optional.of(Element.of("delete", XPATH, command.section())), ending);
-      return;
-    }
-    Optional<Element> data = command.data();
-    if (data.isEmpty() || !data.get().is(section(command))) {
-      edit(command, withData(command, "delete"), ending);
-      return;
-    }
+  private static Element fitted(ImmutableList<Element> edits, Element own) throws CibException {
     Element.Builder change = Element.builder("change");
-    for (Element pattern : data.get().children()) {
-      change.child(Element.of("delete", SECTION, section(command)).plus(pattern));
+    for (Element edit : edits) {
+      List<Element> data = new ArrayList<>();
+      for (Element one : edit.children()) {
+        Element taken = OlderVersions.taken(one, own);
+        data.add(taken.is(PatchCodec.DIFF) ? PatchCodec.fittedTo(taken, own) : taken);
+      }
+      change.child(edit.withChildren(data));
     }
-    change(command, change.build(), ending);
-  }
-
-  private Optional<Element> withData(PacemakerCommand command, String edit) {
-    return command
-        .data()
-        .map(data -> Element.of(edit, SECTION, section(command)).plus(schema.taken(data)));
-  }
-
-  private static String section(PacemakerCommand command) {
-    return command.section().equals("cib") || command.section().equals("all")
-        ? ""
-        : command.section();
-  }
-
-  private void edit(PacemakerCommand command, Optional<Element> edit, Ending ending) {
-    if (edit.isEmpty()) {
-      ending.accept(PacemakerStatus.INVALID, Optional.empty());
-    } else {
-      change(command, Element.of("change").plus(edit.get()), ending);
-    }
+    return change.build();
   }
 
   private void change(PacemakerCommand command, Element change, Ending ending) {
-    ask(command, change, ending, _ -> ending.accept(PacemakerStatus.OK, Optional.empty()));
+    ask(
+        command,
+        command.isDryRun() ? change.with("dry-run", "true") : change,
+        ending,
+        _ -> ending.accept(PacemakerStatus.OK, Optional.empty()));
   }
 
   private void ask(PacemakerCommand command, Element body, Ending ending, Consumer<Element> done) {

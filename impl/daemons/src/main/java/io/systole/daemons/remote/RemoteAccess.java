@@ -39,7 +39,7 @@ public final class RemoteAccess implements AutoCloseable {
   private final RoleContext context;
   private final Manager manager;
   private final MessageCheck words;
-  private final OlderSchema schema = new OlderSchema();
+  private final OlderVersions versions = new OlderVersions();
   private final Optional<RemoteLogin> login;
   private final Port clear = new Port(ClusterOption.REMOTE_CLEAR_PORT);
   private final Port tls = new Port(ClusterOption.REMOTE_TLS_PORT);
@@ -154,7 +154,7 @@ public final class RemoteAccess implements AutoCloseable {
               RemoteListener.start(
                   server,
                   new RemoteSession.Shared(
-                      login.get(), this::judged, manager::closed, schema, context.log())));
+                      login.get(), this::judged, manager::closed, versions, context.log())));
       context.log().info(port.attribute + ": listens at " + server.getLocalSocketAddress());
     } catch (IOException e) {
       if (!e.toString().equals(port.failure)) {

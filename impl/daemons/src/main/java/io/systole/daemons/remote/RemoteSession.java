@@ -44,7 +44,7 @@ final class RemoteSession implements Peer {
   private final RemoteLogin login;
   private final Consumer<IpcRequest> manager;
   private final Consumer<Peer> closed;
-  private final OlderSchema schema;
+  private final OlderVersions versions;
   private final Logger log;
   private final String client = UUID.randomUUID().toString();
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
@@ -83,7 +83,7 @@ final class RemoteSession implements Peer {
       RemoteLogin login,
       Consumer<IpcRequest> manager,
       Consumer<Peer> closed,
-      OlderSchema schema,
+      OlderVersions versions,
       Logger log) {}
 
   RemoteSession(Socket socket, LoginRules.Place place, long number, Shared shared) {
@@ -93,7 +93,7 @@ final class RemoteSession implements Peer {
     this.login = shared.login();
     this.manager = shared.manager();
     this.closed = shared.closed();
-    this.schema = shared.schema();
+    this.versions = shared.versions();
     this.log = shared.log();
   }
 
@@ -136,7 +136,7 @@ final class RemoteSession implements Peer {
   }
 
   private void serve(InputStream in) throws IOException, InterruptedException {
-    PacemakerGateway gateway = new PacemakerGateway(this, manager, schema, subscription);
+    PacemakerGateway gateway = new PacemakerGateway(this, manager, versions, subscription);
     for (Optional<Element> said = PacemakerFrames.read(in, IpcLimits.MESSAGE);
         said.isPresent();
         said = PacemakerFrames.read(in, IpcLimits.MESSAGE)) {
@@ -226,7 +226,7 @@ final class RemoteSession implements Peer {
     Optional<Element> diff = change.children().stream().findFirst();
     if (subscription.isOn() && diff.isPresent()) {
       boolean waits =
-          news.getAndSet(diff.map(schema::shownChange).map(PacemakerSubscription::news))
+          news.getAndSet(diff.map(versions::shownChange).map(PacemakerSubscription::news))
               .isPresent();
       if (!waits) {
         outgoing.add(new Outgoing.News());

@@ -21,6 +21,10 @@ interface Translator {
     return Optional.empty();
   }
 
+  static IpcException refused(String reason, String remedy) {
+    return new IpcException(IpcException.Kind.REFUSED, new IpcError("bad-request", reason, remedy));
+  }
+
   static IpcException unsupported(String request) {
     return new IpcException(
         IpcException.Kind.REFUSED,

@@ -5,7 +5,6 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.remote.TunnelMessage;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ public final class Tunnel {
   private final String node;
   private final Consumer<TunnelMessage> out;
   private final Map<String, TunnelSession> sessions = new HashMap<>();
-  private final OlderSchema schema = new OlderSchema();
+  private final OlderVersions versions = new OlderVersions();
   private boolean closed;
 
   public Tunnel(RoleContext context, String node, Consumer<TunnelMessage> out) {
@@ -65,7 +64,7 @@ public final class Tunnel {
 
   private Optional<Translator> translator(String server) {
     return switch (server) {
-      case "cib_ro", "cib_rw", "cib_shm" -> Optional.of(new CibTranslator(schema));
+      case "cib_ro", "cib_rw", "cib_shm" -> Optional.of(new CibTranslator(versions));
       case "attrd" -> Optional.of(new AttributeTranslator(node));
       case "crmd" -> Optional.of(new ControllerTranslator(node));
       case "stonith-ng" -> Optional.of(new FencerTranslator());
@@ -80,11 +79,10 @@ public final class Tunnel {
   /** Nothing moves away from a node in maintenance, so its executor need not wait. */
   private void shutDown(TunnelSession session, TunnelMessage request, Element body)
       throws IpcException {
-    long now = System.currentTimeMillis() / 1000;
+    ClusterState cluster = TunnelNodes.read(session).cluster();
+    long now = cluster.now();
     boolean managed =
-        ClusterState.readPresent(session.ask("cib", Element.of("query")), now, Origin.LIVE)
-            .nodes()
-            .stream()
+        cluster.nodes().stream()
             .anyMatch(known -> known.name().equals(node) && !known.maintenance());
     if (managed) {
       Element _ =

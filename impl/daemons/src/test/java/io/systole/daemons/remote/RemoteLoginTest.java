@@ -50,7 +50,7 @@ final class RemoteLoginTest {
     listener =
         RemoteListener.start(
             new ServerSocket(0, 100, InetAddress.getLoopbackAddress()),
-            new RemoteSession.Shared(login, _ -> {}, _ -> {}, new OlderSchema(), log));
+            new RemoteSession.Shared(login, _ -> {}, _ -> {}, new OlderVersions(), log));
   }
 
   @AfterEach

@@ -69,7 +69,7 @@ final class RemoteTlsTest {
                     Logger.getAnonymousLogger()),
                 RemoteTlsTest::answer,
                 _ -> {},
-                new OlderSchema(),
+                new OlderVersions(),
                 Logger.getAnonymousLogger()));
   }
 

@@ -6,11 +6,11 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Cleanup;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.HistoryChanges;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.pacemaker.PacemakerOptions;
@@ -44,7 +44,7 @@ final class ParameterDigests {
       }
     });
     List<Element> history =
-        Cleanup.histories(request.cluster(), node).stream()
+        HistoryChanges.histories(request.cluster(), node).stream()
             .filter(
                 known -> known.id().equals(resource.id()) || known.id().equals(resource.configId()))
             .flatMap(known -> known.children().stream())

@@ -4,11 +4,11 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Cleanup;
 import io.systole.kernel.AgentName;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ResourceListing;
 import io.systole.scheduler.display.ResultWords;
+import io.systole.scheduler.state.HistoryChanges;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -105,7 +105,7 @@ record ResourceQueries(ResourceRequest request) {
       if (node == null || !only.orElse(node).equals(node)) {
         continue;
       }
-      for (Element history : Cleanup.histories(state)) {
+      for (Element history : HistoryChanges.histories(state)) {
         Resource resource = meant.get(history.id());
         if (resource != null) {
           entries(history, all).forEach(entry -> list.child(operation(resource, node, entry)));

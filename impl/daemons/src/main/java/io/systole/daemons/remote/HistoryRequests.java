@@ -1,0 +1,72 @@
+package io.systole.daemons.remote;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.cib.FailCountKey;
+import io.systole.ipc.IpcException;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryChanges;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The requests of Pacemaker's {@code crm_resource} that change the history of operations. */
+record HistoryRequests(TunnelSession session, TunnelNodes nodes) {
+
+  /** Erases the history of some resources, on one node or on all that are online. */
+  void erase(Optional<String> name, Predicate<String> resources) throws IpcException {
+    ClusterState cluster = nodes.cluster();
+    ImmutableSet<String> staying =
+        cluster.resources().stream()
+            .filter(HistoryChanges::mustStay)
+            .map(HistoryChanges::id)
+            .collect(ImmutableSet.toImmutableSet());
+    List<Node> meant = meant(name);
+    ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
+    for (Node node : meant) {
+      HistoryChanges.histories(cluster, node).stream()
+          .map(Element::id)
+          .filter(resources.and(id -> !staying.contains(id)))
+          .forEach(id -> removals.put(id, HistoryChanges.removal(node, id)));
+    }
+    for (List<Element> edits : HistoryChanges.changes(removals, meant.size())) {
+      Element _ = session.ask("cib", Element.of("change").withChildren(edits));
+    }
+  }
+
+  void fail(String name, String resource) throws IpcException {
+    Node node = nodes.known(name);
+    Element failure =
+        HistoryChanges.reportedFailure(nodes.cluster(), node, resource)
+            .orElseThrow(() ->
+                Translator.refused(
+                    resource + " has never run on " + name, "see crm_resource --locate"));
+    FailCountKey key = HistoryChanges.reportedFailures(resource);
+    set(node, key.timeAttribute(), Long.toString(nodes.cluster().now()));
+    set(node, key.countAttribute(), "value++");
+    Element _ = session.ask("cib", Element.of("change").plus(failure));
+  }
+
+  private List<Node> meant(Optional<String> name) throws IpcException {
+    if (name.isEmpty()) {
+      return nodes.cluster().nodes().stream()
+          .filter(node -> node.online() && !node.unclean())
+          .toList();
+    }
+    Node node = nodes.known(name.get());
+    if (HistoryChanges.mustStay(node)) {
+      throw Translator.refused(
+          node.name() + " is lost and may still run resources", "fence it first");
+    }
+    return List.of(node);
+  }
+
+  private void set(Node node, String name, String value) throws IpcException {
+    Element _ =
+        session.ask(
+            "attributes", Element.of("update", "node", node.name(), "name", name, "value", value));
+  }
+}

@@ -1,0 +1,88 @@
+package io.systole.daemons.remote;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The edits of our CIB manager that stand for a command of Pacemaker's tools. */
+final class PacemakerEdits {
+
+  private static final String SECTION = "section";
+  private static final String XPATH = "xpath";
+
+  private PacemakerEdits() {}
+
+  /** Returns empty if the command is no write, or lacks its data. */
+  static Optional<ImmutableList<Element>> of(PacemakerCommand command) {
+    Optional<Element> data = command.data();
+    return switch (command.operation()) {
+      case "cib_create" -> data.map(one -> ImmutableList.of(edit("create", command, one)));
+      case "cib_replace" -> data.map(one -> ImmutableList.of(edit("replace", command, one)));
+      case "cib_modify" -> data.map(one -> modify(command, one));
+      case "cib_delete" ->
+          command.isXpath()
+              ? Optional.of(ImmutableList.of(deleteAt(command)))
+              : data.map(one -> delete(command, one));
+      case "cib_apply_diff", "cib_patch" ->
+          data.map(diff -> ImmutableList.of(Element.of("patch").plus(diff)));
+      case "cib_erase" -> Optional.of(ImmutableList.of(Element.of("erase")));
+      case "cib_bump" -> Optional.of(ImmutableList.of(Element.of("bump")));
+      case "cib_commit_transact" -> data.flatMap(PacemakerEdits::transaction);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<ImmutableList<Element>> transaction(Element commands) {
+    ImmutableList.Builder<Element> all = ImmutableList.builder();
+    for (Element command : commands.children()) {
+      Optional<ImmutableList<Element>> edits =
+          PacemakerCommand.parse(command).flatMap(PacemakerEdits::of);
+      if (edits.isEmpty()) {
+        return Optional.empty();
+      }
+      all.addAll(edits.get());
+    }
+    return Optional.of(all.build());
+  }
+
+  /** The element to modify must exist, unless it may be created. Its children need not exist. */
+  private static ImmutableList<Element> modify(PacemakerCommand command, Element data) {
+    Element modify = edit("modify", command, data);
+    if (command.isXpath()) {
+      return ImmutableList.of(modify);
+    }
+    Element merge = modify.with("create", "true");
+    if (command.canCreate()) {
+      return ImmutableList.of(merge);
+    }
+    Element modified = modify.children().getFirst();
+    Element bare = Element.builder(modified.name()).attribute("id", modified.attribute("id")).build();
+    return ImmutableList.of(modify.withChildren(ImmutableList.of(bare)), merge);
+  }
+
+  private static Element deleteAt(PacemakerCommand command) {
+    Element delete = Element.of("delete", XPATH, command.section());
+    return command.allMatches() ? delete.with("all", "true") : delete;
+  }
+
+  /** The data look like the element to delete, or are a section with several such elements. */
+  private static ImmutableList<Element> delete(PacemakerCommand command, Element data) {
+    return (data.is(command.namedSection()) ? data.children() : ImmutableList.of(data))
+        .stream()
+            .map(pattern -> edit("delete", command, pattern))
+            .collect(ImmutableList.toImmutableList());
+  }
+
+  /** A tool may send a whole CIB and name the section of it that counts. */
+  private static Element edit(String name, PacemakerCommand command, Element data) {
+    if (command.isXpath()) {
+      return Element.of(name, XPATH, command.section()).plus(data);
+    }
+    String section = command.namedSection();
+    Element meant =
+        data.is("cib")
+            ? data.descendants().filter(part -> part.is(section)).findFirst().orElse(data)
+            : data;
+    return Element.of(name, SECTION, section).plus(meant);
+  }
+}

@@ -1,0 +1,36 @@
+package io.systole.daemons.remote;
+
+import com.google.common.base.Ascii;
+import io.systole.ipc.IpcException;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The cluster as the user of a tool on a remote node may see it. */
+record TunnelNodes(ClusterState cluster) {
+
+  static TunnelNodes read(TunnelSession session) throws IpcException {
+    long now = System.currentTimeMillis() / 1000;
+    return new TunnelNodes(
+        ClusterState.readPresent(session.ask("cib", Element.of("query")), now, Origin.LIVE));
+  }
+
+  /** Names of nodes are compared without their case. */
+  Optional<Node> find(String name) {
+    return cluster.nodes().stream()
+        .filter(node -> Ascii.equalsIgnoreCase(node.name(), name))
+        .findFirst();
+  }
+
+  /** The name as the cluster spells it. An unknown name is returned as it is. */
+  String spelling(String name) {
+    return find(name).map(Node::name).orElse(name);
+  }
+
+  Node known(String name) throws IpcException {
+    return find(name)
+        .orElseThrow(() -> Translator.refused("there is no node '" + name + "'", "see crm_mon"));
+  }
+}
