@@ -78,10 +78,11 @@ def gaps_in_variables(scripts: dict[Path, str], image: Path) -> Iterator[Gap]:
             yield name, path.name
 
 
-def patterns() -> list[str]:
-    """The indented lines of the file. Each paragraph begins with its reason."""
-    lines = REASONS.read_text(encoding="utf-8").splitlines()
-    return [word.strip() for line in lines if line.startswith(" ") for word in line.split(",")]
+def patterns(version: str) -> list[str]:
+    """The indented lines of the file. One that begins like "3.0: " holds for that version only."""
+    lines = [line.strip().rpartition(": ")
+             for line in REASONS.read_text(encoding="utf-8").splitlines() if line.startswith(" ")]
+    return [word for only, _, words in lines if only in ("", version) for word in words.split(", ")]
 
 
 def main() -> int:
@@ -89,6 +90,7 @@ def main() -> int:
     parser.add_argument("--image", type=Path, required=True)
     parser.add_argument("--callers", type=Path, required=True, help="the unpacked packages")
     parser.add_argument("--pacemaker", type=Path, default=Path("/usr/sbin"), help="its commands")
+    parser.add_argument("--version", required=True, help="of that Pacemaker, such as 3.0")
     given = parser.parse_args()
     programs = [path for path in sorted((given.image / "bin").iterdir())
                 if not path.name.startswith(NOT_PACEMAKERS)]
@@ -99,7 +101,7 @@ def main() -> int:
     for gap, user in [*gaps_in_calls(scripts, ours), *gaps_in_help(given.pacemaker, ours),
                       *gaps_in_variables(scripts, given.image)]:
         users.setdefault(gap, set()).add(user)
-    listed = patterns()
+    listed = patterns(given.version)
     open_gaps = [gap for gap in sorted(users) if not any(fnmatchcase(gap, p) for p in listed)]
     outdated = [p for p in listed if not any(fnmatchcase(gap, p) for gap in users)]
     for gap in open_gaps:

@@ -5,6 +5,7 @@ from pathlib import Path
 
 from twin.cases import read_case, write_case
 from twin.comparison import Difference, compare
+from twin.configurations import part
 from twin.drawing import KINDS, STEPS, draw
 from twin.observation import observe
 from twin.promises import broken_promises, while_right
@@ -46,14 +47,15 @@ class DrawingTest(unittest.TestCase):
 class ComparisonTest(unittest.TestCase):
     def differences(self, *plays: list[Call]) -> list[str]:
         ours, *theirs = (observe(one_step(), [Outcome(calls=calls), Outcome()]) for calls in plays)
-        return [each.name for each in compare(one_step(), ours, theirs).unlisted]
+        return [each.name for each in compare(one_step(), ours, theirs, "3.0").unlisted]
 
     def test_a_missing_probe_differs(self) -> None:
         self.assertEqual(["calls of solo on a"],
                          self.differences([START_A], [call("a", "solo", "probe"), START_A]))
 
     def test_only_unlisted_variables_differ(self) -> None:
-        theirs = call("a", "solo", "start", PCMK_service="x", PCMK_logfile="y")
+        theirs = call("a", "solo", "start", PCMK_service="x",
+                      PCMK_logfile="/var/log/pacemaker/pacemaker.log")
         self.assertEqual(["environment of solo start on a: PCMK_service"],
                          self.differences([START_A], [theirs]))
 
@@ -63,12 +65,13 @@ class ComparisonTest(unittest.TestCase):
 
     def unlisted(self, *steps: tuple[str, dict[str, str], dict[str, str]]) -> list[int]:
         """The steps that differ. Each is a kind, with Systole's and Pacemaker's values."""
-        scenario = Scenario(0, "ab", "ab", False,
-                            [Step([Act(Verb.RUN, "a")], kind=step[0]) for step in steps])
+        scenario = Scenario(0, "ab", "ab", False, [
+            part("constraints", "<rsc_colocation rsc='vm' with-rsc='solo'/>"),
+            *(Step([Act(Verb.RUN, "a")], kind=step[0]) for step in steps)])
         rest = {"rest": "yes"}
         ours = [rest, *(rest | step[1] for step in steps)]
         theirs = [rest, *(rest | step[2] for step in steps)]
-        return sorted({each.step for each in compare(scenario, ours, [theirs]).unlisted})
+        return sorted({each.step for each in compare(scenario, ours, [theirs], "2.1").unlisted})
 
     def test_a_listed_condition_may_stay_but_not_return(self) -> None:
         monitor = {"monitor solo 2000 ms on a": "runs"}
@@ -81,7 +84,7 @@ class ComparisonTest(unittest.TestCase):
         self.assertEqual([2], self.unlisted(("clean-up (unmanaged)", probe, {}),
                                             ("look", probe, {})))
 
-    def test_a_listed_cause_covers_its_step(self) -> None:
+    def test_a_listed_cause_covers_its_consequences(self) -> None:
         ours = {"state of solo on b": "started", "state of vm on a": "started"}
         theirs = {"state of solo on a": "started"}
         self.assertEqual([], self.unlisted(("move", ours, theirs)))

@@ -29,7 +29,7 @@ def differences(*plays: str) -> list[str]:
 
     ours, theirs = (observe(scenario(), [Outcome(calls=[*map(call, play.split())], cib=CIB)])
                     for play in plays)
-    return [each.name for each in compare(scenario(), ours, [theirs]).unlisted]
+    return [each.name for each in compare(scenario(), ours, [theirs], "3.0").unlisted]
 
 
 class HoldsTest(unittest.TestCase):
@@ -66,16 +66,15 @@ class HoldsTest(unittest.TestCase):
 class AlignmentTest(unittest.TestCase):
     def test_the_comparison_goes_on_after_an_alignment(self) -> None:
         same = {"rest": "yes"}
-        apart = same | {"attribute fail-count-solo of a": "1"}
-        self.assertEqual(Comparison([], [1], [1]), compare(
-            scenario("delete", "look", "look"), [same] * 4, [[same, apart, apart, apart]]))
-        steps = scenario("delete", ALIGN, "look")
-        self.assertEqual(Comparison([], [1, 3], [1]),
-                         compare(steps, [same] * 4, [[same, apart, same, same]]))
-        self.assertEqual(Comparison([], [3], [1]),
-                         compare(steps, [same] * 4, [[same, {}, same, same]]))
-        self.assertEqual(Comparison([], [1], [1, 2]),
-                         compare(steps, [same] * 4, [[same, apart, apart, apart]]))
+        apart = same | {"attribute fail-count-solo#start_0 of a": "1"}
+        aligning = ("delete", ALIGN, "look")
+        for kinds, play, compared, partings in (
+                (("delete", "look", "look"), [same, apart, apart, apart], [1], [1]),
+                (aligning, [same, apart, same, same], [1, 3], [1]),
+                (aligning, [same, {}, same, same], [3], [1]),
+                (aligning, [same, apart, apart, apart], [1], [1, 2])):
+            self.assertEqual(([], compared, partings),
+                             compare(scenario(*kinds), [same] * 4, [play], "3.0")[:3])
 
     def test_when_an_alignment_is_due(self) -> None:
         self.assertEqual(3, next_alignment(draw(1), Comparison([], [], [3])))

@@ -13,12 +13,14 @@ from harness.debian import Machines
 from harness.machines import table
 from harness.plugin import use
 from harness.releases import released
-from harness.software import debian_archive, make_packages
+from harness.software import DEBIAN, debian_archive, make_packages
 from harness.web_cluster import WebCluster
 from machines import takeover, update
 
 NEEDED = ("pacemaker, pacemaker-cli-utils, fping, resource-agents, fence-agents, ipmitool,"
           " nginx-light, rpm")
+# In Debian 13 each fence agent is a package, and all of them need the libraries of several clouds.
+SPLIT_AGENTS = (NEEDED.replace("fence-agents", "fence-agents-ipmilan"), "fence-agents")
 ROUNDS = {"no": [False], "yes": [True], "both": [False, True]}
 
 pytestmark = pytest.mark.steps
@@ -38,7 +40,8 @@ def cluster(request: pytest.FixtureRequest, disk: Path, options: Namespace) -> W
     machines = use(request, Machines(table(), disk))
     new = make_packages(disk)[0].rename(disk / "new.deb")
     old = released() if "update" in options.trials else []
-    machines.install(debian_archive(NEEDED, disk), [new, *old])
+    needed, without = (NEEDED, "") if DEBIAN == "12" else SPLIT_AGENTS
+    machines.install(debian_archive(needed, disk, without), [new, *old])
     return WebCluster(machines)
 
 

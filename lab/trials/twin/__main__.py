@@ -7,6 +7,7 @@ import argparse
 import shutil
 import signal
 import sys
+from collections import Counter
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -42,6 +43,7 @@ def main() -> int:
         return 77
     with memory_disk() as disk, ThreadPoolExecutor(options.jobs) as pool:
         labs = Labs(install_pacemaker(disk), options.package, options.plays)
+        say(f"Pacemaker is {labs.release}")
         if options.record:
             return int(not all([*pool.map(lambda each: record(labs, each), scenarios)]))
         if not options.resume:
@@ -98,7 +100,7 @@ def record(labs: Labs, scenario: Scenario) -> bool:
 def try_seed(labs: Labs, scenario: Scenario, tries: int) -> Verdict:
     seed = str(scenario.seed)
     verdict = labs.judge_to_the_end(scenario, seed)
-    found, compared, _ = verdict.comparison
+    found, compared = verdict.comparison.unlisted, verdict.comparison.compared
     if not report(f"seed {seed}, {len(compared)} of {STEPS} steps compared", found):
         shortest, difference = reduce(
             verdict.scenario, min(found, key=lambda each: each.step),
@@ -113,6 +115,9 @@ def report_share(verdicts: Sequence[Verdict]) -> bool:
     percent = 100 * len(compared) // (STEPS * len(verdicts))
     say(f"{len(compared)} of {STEPS * len(verdicts)} steps were compared: {percent} %, of at least"
         f" {LEAST_PERCENT} %. In {sum(bool(step.held) for step in compared)} an agent was held")
+    needed = Counter(name for each in verdicts for name in each.comparison.reasons)
+    say("entries of differences.txt, each with the number of scenarios that needed it: "
+        + ", ".join(f"{name} {count}" for name, count in needed.most_common()))
     return percent >= LEAST_PERCENT
 
 

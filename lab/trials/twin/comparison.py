@@ -1,15 +1,13 @@
 """Finds the differences between Systole's play and Pacemaker's plays of one scenario."""
 import re
 from collections.abc import Sequence
-from functools import cache
-from pathlib import Path
 from typing import NamedTuple
 
+from twin.accepted import entries
+from twin.consequences import is_operation_of, tied_to
 from twin.observation import Observation
 from twin.scenario import ALIGN, Scenario
 
-LIST = Path(__file__).with_name("differences.txt")
-WHOLE_STEP = "whole step: "
 ABSENT = "(none)"
 # After a difference in one of these the clusters are in different states, and go different ways.
 LASTING = ("state of", "fenced", "rest", "attribute fail-count")
@@ -28,9 +26,6 @@ class Difference(NamedTuple):
     def __str__(self) -> str:
         return f"{self.kind}: {self.name}: Systole <{self.ours}>, Pacemaker <{self.theirs}>"
 
-    def is_listed(self) -> bool:
-        return any(pattern.search(str(self)) for pattern in listed())
-
     def goes_on(self, earlier: "Difference") -> bool:
         return (self.name.startswith(CONDITIONS)
                 and self == earlier._replace(step=self.step, kind=self.kind))
@@ -40,20 +35,14 @@ class Comparison(NamedTuple):
     unlisted: list[Difference]
     compared: list[int]  # the numbers of these steps, without the load and alignments
     partings: list[int]  # the steps after which no play was in Systole's state
-
-
-@cache
-def listed(whole_step: bool = False) -> list[re.Pattern[str]]:
-    return [re.compile(line.removeprefix(WHOLE_STEP))
-            for line in LIST.read_text(encoding="utf-8").splitlines()
-            if line[:1] not in ("", " ", "#") and line.startswith(WHOLE_STEP) == whole_step]
+    reasons: frozenset[str] = frozenset()  # the names of the entries that were needed
 
 
 def compare(scenario: Scenario, ours: Sequence[Observation],
-            plays: Sequence[Sequence[Observation]]) -> Comparison:
+            plays: Sequence[Sequence[Observation]], version: str) -> Comparison:
     """A step is right if it is as in any play that was in the same state before it."""
     found: dict[tuple[str, ...], Difference] = {}
-    compared, partings = [], []
+    compared, partings, reasons = [], [], set()
     accepted: list[list[Difference]] = [[] for _ in plays]
     alike = list(range(len(plays)))
     for number, (step, own) in enumerate(zip(scenario.steps(), ours)):
@@ -63,9 +52,13 @@ def compare(scenario: Scenario, ours: Sequence[Observation],
             continue
         seen = {at: differences(number, step.kind, own, plays[at][number])
                 for at in alike if number < len(plays[at]) and plays[at][number]}
-        refused = {at: unlisted(seen[at], accepted[at]) for at in seen}
-        for new in min(refused.values(), key=len) if seen else []:
-            found.setdefault((new.name.rpartition(": ")[2], new.ours, new.theirs), new)
+        judged = {at: unlisted(seen[at], accepted[at], scenario, version) for at in seen}
+        refused = {at: judged[at][0] for at in seen}
+        if seen:
+            wrong, needed = min(judged.values(), key=lambda each: (len(each[0]), len(each[1])))
+            reasons |= needed
+            for new in wrong:
+                found.setdefault((new.name.rpartition(": ")[2], new.ours, new.theirs), new)
         for at in seen:
             accepted[at] = [*{*seen[at]} - {*refused[at]}]
         alike = [at for at in seen if not any(each.name.startswith(LASTING) for each in seen[at])]
@@ -73,14 +66,28 @@ def compare(scenario: Scenario, ours: Sequence[Observation],
             compared.append(number)
         if not alike:
             partings.append(number)
-    return Comparison(list(found.values()), compared, partings)
+    return Comparison(list(found.values()), compared, partings, frozenset(reasons))
 
 
-def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference]) -> list[Difference]:
-    """`accepted` are those of the step before. A condition that stays needs no second entry."""
-    rest = [each for each in seen if not each.is_listed() and not any(map(each.goes_on, accepted))]
+def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference], scenario: Scenario,
+             version: str) -> tuple[list[Difference], set[str]]:
+    """The differences without a reason, and the entries that give the reasons of the others.
+
+    `accepted` are those of the step before. A condition that stays needs no second entry.
+    """
+    rest, needed = [each for each in seen if not any(map(each.goes_on, accepted))], set()
+    for entry in entries(version):
+        left = [each for each in rest
+                if not any(pattern.fullmatch(str(each)) for pattern in entry.patterns)]
+        needed |= {entry.name} if left != rest else set()
+        rest = left
     together = " | ".join(map(str, rest))
-    return [] if any(pattern.search(together) for pattern in listed(whole_step=True)) else rest
+    for entry in entries(version):
+        for cause in filter(None, (pattern.search(together) for pattern in entry.causes)):
+            tied = tied_to(cause["resource"], scenario)
+            rest = [each for each in rest if not is_operation_of(each.name, tied)]
+            needed.add(entry.name)
+    return rest, needed
 
 
 def differences(number: int, kind: str, ours: Observation, theirs: Observation) -> list[Difference]:

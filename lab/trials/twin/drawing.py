@@ -13,8 +13,9 @@ HELD = 4
 HELD_ATTEMPTS = 40  # then the hold is put off, for example until a maintenance has ended
 KINDS = resource_steps.KINDS | node_steps.KINDS | fault_steps.KINDS
 # These facts follow the name of a step, so that a difference can be accepted only where they hold.
-CIRCUMSTANCES = {"bare-corosync", "failed-db", "failed-migration", "fatal-failure",
-                 "maintenance", "reloaded-db", "reprobed", "unmanaged"}
+CIRCUMSTANCES = {"bare-corosync", "changed-vm", "failed-db", "failed-migration", "fatal-failure",
+                 "maintenance", "reprobed", "unmanaged"}
+RELOADED = "reloaded-"  # and the name of a resource
 
 
 def draw(seed: int, holds: int = HELD) -> Scenario:
@@ -37,7 +38,8 @@ def draw(seed: int, holds: int = HELD) -> Scenario:
 
 def named(step: Step, before: Scenario) -> Step:
     """Adds the circumstances to the step's kind."""
-    notes = sorted(before.facts() & CIRCUMSTANCES)
+    notes = sorted(fact for fact in before.facts()
+                   if fact in CIRCUMSTANCES or fact.startswith(RELOADED))
     if step.held():
         notes.append(f"during {step.held().replace('.', ' ')}")
     return replace(step, kind=" ".join([step.kind.split()[0], *(f"({note})" for note in notes)]))

@@ -36,7 +36,8 @@ def cause(dice: Dice, name: str, action: str) -> Step:
         return dice.step(dice.command(f"crm_resource --ban -r {top}{role}"), gives=f"banned:{top}",
                          needs=f"{needs} whole !banned:{top} {dice.no('standby')}")
     port = dice.random.randint(100, 9999)
-    return dice.step(dice.command(f"crm_resource -r {name} -p port -v {port}"), needs=needs)
+    return dice.step(dice.command(f"crm_resource -r {name} -p port -v {port}"), needs=needs,
+                     gives=f"changed-{name}")
 
 
 def held(dice: Dice) -> Step | None:

@@ -38,6 +38,11 @@ class Labs:
         self.pacemaker, self.package, self.most_plays = pacemaker, package, most_plays
         self.installed: Path | None = None
         self.lock = threading.Lock()
+        self.release = self.installed_versions("pacemaker").split()[1]
+        self.version = ".".join(self.release.split(".")[:2])
+
+    def installed_versions(self, *packages: str) -> str:
+        return call("dpkg-query", f"--admindir={self.pacemaker}/var/lib/dpkg", "--show", *packages)
 
     def systole(self) -> Path:
         with self.lock:
@@ -62,7 +67,7 @@ class Labs:
             ours = playing.result()
         while True:
             found = compare(scenario, observe(scenario, ours),
-                            [while_right(scenario, each) for each in plays])
+                            [while_right(scenario, each) for each in plays], self.version)
             if not found.unlisted or len(plays) >= self.most_plays:
                 wrong = [*broken_promises(scenario, ours), *found.unlisted]
                 return Verdict(scenario, found._replace(unlisted=wrong), ours)
@@ -85,8 +90,7 @@ class Labs:
         return load(file)
 
     def cache_folder(self, scenario: Scenario) -> Path:
-        versions = call("dpkg-query", f"--admindir={self.pacemaker}/var/lib/dpkg", "--show",
-                        "pacemaker", "corosync", "pcs", "crmsh")
+        versions = self.installed_versions("pacemaker", "corosync", "pcs", "crmsh")
         inputs = [RECORDING, versions, scenario.nodes, scenario.hosts, scenario.quorum_device,
                   [step.acts for step in scenario.steps()],
                   [file.read_text(encoding="utf-8") for file in sorted(AGENTS.iterdir())]]

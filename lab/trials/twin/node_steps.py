@@ -106,7 +106,7 @@ def restore(dice: Dice) -> Step:
         ("crm configure save saved.crm", "crm -F configure load replace saved.crm")))
     return dice.step(Act(Verb.RUN, node, save),
                      dice.command(f"crm_resource -r {name} -p port -v 1"), REST,
-                     Act(Verb.RUN, node, load))
+                     Act(Verb.RUN, node, load), gives=f"changed-{name}")
 
 
 def restore_stopped(dice: Dice) -> Step:

@@ -43,7 +43,7 @@ def change(dice: Dice) -> Step:
     return dice.step(dice.command(
         f"pcs resource update {name} {key}={value}", f"crm resource param {name} set {key} {value}",
         f"crm_resource -r {name} -p {key} -v {value}", f"crm_resource -r {name} -d {key}"),
-        gives=f"reloaded-{name}" if key == "level" else "")
+        gives=f"reloaded-{name}" if key == "level" else f"changed-{name}")
 
 
 def retime(dice: Dice) -> Step:
@@ -166,7 +166,7 @@ def manage(dice: Dice) -> Step:
 def secret(dice: Dice) -> Step:
     name = dice.pick("ocf")
     return dice.step(dice.command(f"cibsecret set {name} token sesame"), needs="whole",
-                     gives=f"secret:{name}")
+                     gives=f"secret:{name} changed-{name}")
 
 
 def reveal(dice: Dice) -> Step:
