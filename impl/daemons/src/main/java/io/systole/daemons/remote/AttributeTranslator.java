@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.resources.PosixPattern;
-import io.systole.ipc.IpcException;
 import io.systole.cib.values.Values;
+import io.systole.ipc.IpcException;
 import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.util.List;
@@ -75,7 +75,10 @@ record AttributeTranslator(String node) implements Translator {
     }
     for (Element known : known(session, Optional.of(host), names(body))) {
       Element update = Element.of("update", "node", host, "name", known.attribute("name", ""));
-      send(session, keepsValue ? body.with("attr_value", known.attribute("value", "")) : body, update);
+      send(
+          session,
+          keepsValue ? body.with("attr_value", known.attribute("value", "")) : body,
+          update);
     }
   }
 
@@ -126,13 +129,20 @@ record AttributeTranslator(String node) implements Translator {
                 && operation.map(key.operation()::equals).orElse(true);
     Predicate<String> names =
         name ->
-            FailCountKey.ofCount(name).or(() -> FailCountKey.ofTime(name)).filter(meant).isPresent();
+            FailCountKey.ofCount(name)
+                .or(() -> FailCountKey.ofTime(name))
+                .filter(meant)
+                .isPresent();
     for (Element known : known(session, namedHost(body), names)) {
       Element _ =
           session.ask(
               ROLE,
               Element.of(
-                  "update", "node", known.attribute("node", ""), "name", known.attribute("name", "")));
+                  "update",
+                  "node",
+                  known.attribute("node", ""),
+                  "name",
+                  known.attribute("name", "")));
     }
   }
 

@@ -53,7 +53,8 @@ record ControllerTranslator(String node) implements Translator {
 
   /** An answer proves that the node can be reached. A request without a node is for the DC. */
   private static Element ping(TunnelSession session, Element body) throws IpcException {
-    Element controller = session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));
+    Element controller =
+        session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));
     String dc = controller.attribute("dc", "");
     String named = body.attribute("crm_host_to", dc);
     String asked =

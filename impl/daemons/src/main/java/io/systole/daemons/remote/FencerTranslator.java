@@ -45,7 +45,9 @@ final class FencerTranslator implements Translator {
     } catch (IpcException e) {
       boolean unsupported = e.error().code().equals("unknown-request");
       result =
-          failed(e.error().reason(), unsupported ? OperationRecord.NOT_SUPPORTED : OperationRecord.ERROR);
+          failed(
+              e.error().reason(),
+              unsupported ? OperationRecord.NOT_SUPPORTED : OperationRecord.ERROR);
     }
     session.answer(
         request,
@@ -76,7 +78,8 @@ final class FencerTranslator implements Translator {
     Optional<String> target = target(session, body);
     if (hasOption(body, CLEAN_UP)) {
       Element _ =
-          session.ask(ROLE, Element.builder("clear-fence-history").attribute("target", target).build());
+          session.ask(
+              ROLE, Element.builder("clear-fence-history").attribute("target", target).build());
       return done(Element.of("st_history"));
     }
     return done(
@@ -92,11 +95,13 @@ final class FencerTranslator implements Translator {
     return done(
         Element.of("st_query")
             .withChildren(
-                session.ask(ROLE, question("fence-devices", session, body).build())
+                session
+                    .ask(ROLE, question("fence-devices", session, body).build())
                     .children("fence-device")
                     .stream()
                     .map(one ->
-                        Element.of("st_device_id", "id", one.id(), "agent", one.attribute("agent", "")))
+                        Element.of(
+                            "st_device_id", "id", one.id(), "agent", one.attribute("agent", "")))
                     .toList()));
   }
 

@@ -104,7 +104,9 @@ final class OlderVersions {
         parent.children().stream().map(one -> one.is(name) ? changed.apply(one) : one).toList());
   }
 
-  /** The value for an attribute of {@code <cib>}: the written one, unless it is an older version. */
+  /**
+   * The value for an attribute of {@code <cib>}: the written one, unless it is an older version.
+   */
   private static String greater(String name, String written, Element own) {
     String present = own.attribute(name, "");
     boolean older =

@@ -56,7 +56,8 @@ final class PacemakerEdits {
       return ImmutableList.of(merge);
     }
     Element modified = modify.children().getFirst();
-    Element bare = Element.builder(modified.name()).attribute("id", modified.attribute("id")).build();
+    Element bare =
+        Element.builder(modified.name()).attribute("id", modified.attribute("id")).build();
     return ImmutableList.of(modify.withChildren(ImmutableList.of(bare)), merge);
   }
 

@@ -177,7 +177,8 @@ final class PacemakerGateway {
     }
     boolean refits =
         fittings > 1
-            && data.stream().anyMatch(one -> one.is(PatchCodec.DIFF) && one.child("version").isEmpty());
+            && data.stream()
+                .anyMatch(one -> one.is(PatchCodec.DIFF) && one.child("version").isEmpty());
     Ending repeating =
         (status, answer) -> {
           if (refits && status == PacemakerStatus.OLD_DATA) {

@@ -116,7 +116,8 @@ final class RemoteAclTest {
     cib = follow(cib, "secret");
     assertTrue(cib.root().toString().contains("value=\"z\""), cib.root()::toString);
     assertEquals(
-        node.ask("<query user='ann'/>"), cib.root().with("validate-with", "pacemaker-4.0").with("crm_feature_set", "3.20.5"));
+        node.ask("<query user='ann'/>"),
+        cib.root().with("validate-with", "pacemaker-4.0").with("crm_feature_set", "3.20.5"));
     say(notices("cib_diff_notify", 0));
     answer("cib_query", "nodes", 0, Optional.empty(), 0);
     node.ask("<change><modify><nvpair id='loc' value='w'/></modify></change>");
