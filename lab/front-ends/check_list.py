@@ -3,6 +3,7 @@
 
 A line is `COMMAND ## EXPECTATIONS`; README.md describes them.
 """
+import platform
 import re
 import shlex
 import subprocess
@@ -64,9 +65,16 @@ def prepare() -> None:
             sys.exit(f"before the first command: {problem}")
 
 
+def for_release(text: str, release: str) -> list[str]:
+    """The commands of a list. One that begins like `[13] ` is only for that Debian."""
+    lines = (line.removeprefix(f"[{release}] ") for line in text.splitlines())
+    return [line for line in lines if line.strip() and not re.match(r"#|\[\d+\] ", line)]
+
+
 def main() -> int:
     commands, transcript = map(Path, sys.argv[1:])
-    lines = [line for line in commands.read_text().splitlines() if line.strip() and line[0] != "#"]
+    release = platform.freedesktop_os_release().get("VERSION_ID", "")
+    lines = for_release(commands.read_text(), release)
     prepare()
     passed = failed = 0
     with transcript.open("w") as file:

@@ -166,7 +166,20 @@ class Catalogue:
                 on_image("crashes", "lab/trials/crashes", 1500, LAB),
                 *(on_image(f"recipe-{name}", f"lab/trials/own-kernels --slow {name}", 1800, DEBIAN)
                   for name in ("nfs", "gfs2")),
-                on_image("long-life", "lab/trials/long-life", 4200, LAB)]
+                on_image("long-life", "lab/trials/long-life", 4200, LAB),
+                *self.on_debian_13()]
+
+    def on_debian_13(self) -> list[Stage]:
+        """The comparisons and trials that need Pacemaker, with its version 3.0."""
+        nodes, machine = "SYSTOLE_DEBIAN=13", "lab/nodes/on-debian 13"
+        return [
+            on_image("twin-13", f"{nodes} ci/twin --seed 6601 6603 --tries 0", 420, DEBIAN),
+            on_image("takeover-13", f"{nodes} lab/trials/upgrades --kills yes takeover", 300,
+                     DEBIAN),
+            on_image("remote-13", f"{machine} lab/trials/remote-nodes", 300),
+            on_image("callers-13", f"{machine} tests/pacemaker/compare callers", 40),
+            on_image("front-ends-13", f"{machine} lab/front-ends/run --out target/front-ends-13",
+                     750)]
 
     def trials(self) -> list[Stage]:
         lasting = trials_in("lab/trials/lasting/test_lasting.py")

@@ -46,7 +46,7 @@ def hand_over(cluster: WebCluster, direction: str, kills: bool) -> None:
         cluster.run(command)
     if (after := cluster.each(TRACES)) != before:
         raise Failure(f"a resource was restarted:\n{before}\n{after}")
-    cluster.expect("crm_mon --version", "Pacemaker 2" if direction == "back" else "(systole ")
+    cluster.expect("crm_mon --version", "Written by" if direction == "back" else "(systole ")
     cluster.expect("crm_attribute -G -n maintenance-mode", "value=false")
     expect_state(cluster)
 

@@ -1,4 +1,5 @@
 """Pacemaker's own commands on a remote node. Each write is checked on a cluster node."""
+import os
 import time
 from xml.etree import ElementTree
 
@@ -6,6 +7,7 @@ from harness.waiting import Failure, expect
 from remote.site import Site
 
 NODE = "node4"
+FOLDER = os.path.dirname(os.environ.get("SYSTOLE_REMOTED") or "/usr/sbin/")
 JOB = f"job-{NODE}"
 SPARE = "<primitive id='spare' class='ocf' provider='pacemaker' type='Dummy'/>"
 # A command, and a text of its output.
@@ -34,7 +36,7 @@ READS = (
     ("stonith_admin -F nowhere || echo refused", "refused"),
 )
 RACK = "//node[@uname='node1']//nvpair[@name='rack']"
-EDIT = "cibadmin -Q >/tmp/old.xml; cp /tmp/old.xml /tmp/new.xml; CIB_file=/tmp/new.xml crm_attribute"
+EDIT = "cibadmin -Q | tee /tmp/old.xml >/tmp/new.xml; CIB_file=/tmp/new.xml crm_attribute"
 # A command, and a path that the CIB then has, or after "!" lacks.
 WRITES = (
     (f'cibadmin -C -o resources -X "{SPARE}"', "//lrm_rsc_op[@operation_key='spare_start_0']"),
@@ -42,14 +44,14 @@ WRITES = (
     ("crm_resource -r spare -d fake", "!//nvpair[@name='fake']"),
     ("crm_resource -r spare --ban -N node2", "//rsc_location[@rsc='spare']"),
     ("crm_resource -r spare --clear", "!//rsc_location[@rsc='spare']"),
-    ("crm_resource --wait; crm_resource -r spare --restart", "//primitive[@id='spare']"),
+    ("crm_resource -r spare --restart", "//primitive[@id='spare']"),
     ("crm_resource -r spare --fail -N $(crm_resource -r spare -WQ)",
      "//nvpair[@name='fail-count-spare#asyncmon_0']"),
-    ("crm_resource --wait; crm_resource -r spare --cleanup",
+    ("crm_resource -r spare --cleanup",
      "!//nvpair[@name='fail-count-spare#asyncmon_0']"),
     ("crm_resource -r spare --meta -p target-role -v Stopped",
      "!//*[@operation_key='spare_start_0']"),
-    ("crm_resource --wait; crm_resource -r spare --refresh", "!//*[@operation_key='spare_stop_0']"),
+    ("crm_resource -r spare --refresh", "!//*[@operation_key='spare_stop_0']"),
     ("crm_resource -r spare -t primitive --delete", "!//primitive[@id='spare']"),
     (f"crm_resource --refresh -N {NODE}",
      f"//*[@on_node='{NODE}'][@operation_key='{JOB}_monitor_0'][@rc-code='0']"),
@@ -71,7 +73,7 @@ WRITES = (
 
 
 def run_there(site: Site, command: str) -> str:
-    return site.script(NODE, f"PATH=/usr/sbin:/usr/bin; {command}")
+    return site.script(NODE, f"PATH={FOLDER}:/usr/sbin:/usr/bin; {command}")
 
 
 def versions(site: Site) -> list[str | None]:
@@ -79,16 +81,32 @@ def versions(site: Site) -> list[str | None]:
     return [root.get("crm_feature_set"), root.get("validate-with")]
 
 
+def release(site: Site) -> str:
+    return run_there(site, "crm_mon --version").splitlines()[0]
+
+
+def read(site: Site, command: str, text: str) -> None:
+    if text not in (output := run_there(site, command)):
+        raise Failure(f"it does not print '{text}' but: {output}")
+
+
+def write(site: Site, command: str, path: str) -> None:
+    run_there(site, command)
+    site.until(f"{'! ' * path.startswith('!')}cibadmin -Q --xpath \"{path.lstrip('!')}\"")
+    site.settle()
+
+
 def check(site: Site) -> None:
-    site.note(run_there(site, "crm_mon --version").splitlines()[0])
-    for command, text in READS:
-        if text not in (output := run_there(site, command)):
-            raise Failure(f"{NODE}: `{command}` does not print '{text}' but: {output}")
-    own = versions(site)
-    for command, path in WRITES:
-        site.settle()
-        run_there(site, command)
-        site.until(f"{'! ' * path.startswith('!')}cibadmin -Q --xpath \"{path.lstrip('!')}\"")
+    site.note(release(site))
+    own, wrong = versions(site), []
+    for attempt, rows in ((read, READS), (write, WRITES)):
+        for row in rows:
+            try:
+                attempt(site, *row)
+            except Failure as failure:
+                wrong.append(f"`{row[0]}`: {failure}")
+    if wrong:
+        raise Failure("\n".join(wrong))
     expect(versions(site), own, "the feature set and the schema")
     site.heal()
     fence(site)

@@ -5,6 +5,7 @@ import time
 from harness.namespaces import lab
 from harness.waiting import expect
 from remote import guest
+from remote.commands import release
 from remote.site import Site
 
 
@@ -81,7 +82,8 @@ def stops_in_order(site: Site, node: str) -> None:
         site.must("node1", "crm_resource", "-r", node, "-m", "-p", "target-role", "-v", role)
 
     since = time.time()
-    if node != "node6":  # pacemaker-remoted 2.1.5 ends without waiting for the cluster
+    # pacemaker-remoted 2.1.5 ends without waiting for the cluster.
+    if node != "node6" and release(site) == "Pacemaker 2.1.5":
         connection("Stopped")
         site.settle()
     expect(lab("stop", node).returncode, 0, "status of the stop")
