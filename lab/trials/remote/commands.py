@@ -66,14 +66,15 @@ WRITES = (
     (f"{EDIT} -N node1 -n rack -v 3; crm_diff -u -o /tmp/old.xml -n /tmp/new.xml | cibadmin -P -p",
      f"{RACK}[@value='3']"),
     (f"cibadmin -M --xpath \"{RACK}\" -X '<nvpair value=\"4\"/>'", f"{RACK}[@value='4']"),
-    ("export CIB_shadow_dir=/tmp; crm_shadow -b -c try; CIB_shadow=try crm_attribute -N node1"
+    ("crm_shadow -b -c try; CIB_shadow=try crm_attribute -N node1"
      " -n rack -v 5; crm_shadow -C try --force", f"{RACK}[@value='5']"),
     ("cibadmin --delete-all --force --xpath \"//nvpair[@name='rack']\"", "!//nvpair[@name='rack']"),
 )
 
 
 def run_there(site: Site, command: str) -> str:
-    return site.script(NODE, f"PATH={FOLDER}:/usr/sbin:/usr/bin; {command}")
+    return site.script(NODE, f"export PATH={FOLDER}:/usr/sbin:/usr/bin CIB_shadow_dir=/tmp;"
+                             f" {command}")
 
 
 def versions(site: Site) -> list[str | None]:
