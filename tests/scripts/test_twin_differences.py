@@ -16,8 +16,8 @@ Values = tuple[str, str, str]  # a name, Systole's value and Pacemaker's
 
 
 def refused(kind: str, *seen: Values, version: str = "3.0") -> list[str]:
-    found, _ = unlisted([Difference(1, kind, *each) for each in sorted(seen)], [], SCENARIO, version)
-    return [each.name for each in found]
+    differences = [Difference(1, kind, *each) for each in sorted(seen)]
+    return [each.name for each in unlisted(differences, [], SCENARIO, version)[0]]
 
 
 class FormatTest(unittest.TestCase):

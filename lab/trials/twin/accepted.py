@@ -46,5 +46,5 @@ def parse_entry(first: str, *lines: str) -> Entry:
     causes = [re.compile(line.removeprefix(CAUSE)) for line in margin if line.startswith(CAUSE)]
     if any("resource" not in cause.groupindex for cause in causes):
         raise ValueError(f"a cause of {head[1]} has no group (?P<resource>...)")
-    return Entry(head[1], head[2].split(", "),
-                 [re.compile(line) for line in margin if not line.startswith(CAUSE)], causes, reason)
+    patterns = [re.compile(line) for line in margin if not line.startswith(CAUSE)]
+    return Entry(head[1], head[2].split(", "), patterns, causes, reason)
