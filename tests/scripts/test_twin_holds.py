@@ -68,10 +68,11 @@ class AlignmentTest(unittest.TestCase):
         same = {"rest": "yes"}
         apart = same | {"attribute fail-count-solo#start_0 of a": "1"}
         aligning = ("delete", ALIGN, "look")
+        unseen: dict[str, str] = {}
         for kinds, play, compared, partings in (
                 (("delete", "look", "look"), [same, apart, apart, apart], [1], [1]),
                 (aligning, [same, apart, same, same], [1, 3], [1]),
-                (aligning, [same, {}, same, same], [3], [1]),
+                (aligning, [same, unseen, same, same], [3], [1]),
                 (aligning, [same, apart, apart, apart], [1], [1, 2])):
             self.assertEqual(([], compared, partings),
                              compare(scenario(*kinds), [same] * 4, [play], "3.0")[:3])
