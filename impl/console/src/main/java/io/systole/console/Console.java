@@ -1,5 +1,6 @@
 package io.systole.console;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
@@ -68,7 +69,13 @@ public final class Console implements AutoCloseable {
   }
 
   public static Console start(Settings settings) throws AdminException {
-    return settings.file().isPresent() ? ofFile(settings, settings.file().get()) : ofNode(settings);
+    return start(settings, Ticker.systemTicker());
+  }
+
+  static Console start(Settings settings, Ticker ticker) throws AdminException {
+    return settings.file().isPresent()
+        ? ofFile(settings, settings.file().get(), ticker)
+        : ofNode(settings, ticker);
   }
 
   public String url() {
@@ -117,7 +124,7 @@ public final class Console implements AutoCloseable {
     closed.countDown();
   }
 
-  private static Console ofFile(Settings settings, Path file) throws AdminException {
+  private static Console ofFile(Settings settings, Path file, Ticker ticker) throws AdminException {
     Cluster saved = Cluster.ofFile(file, settings.configuration());
     Port port = Port.open(settings);
     Logins logins =
@@ -126,10 +133,10 @@ public final class Console implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             System::nanoTime);
-    return new Console(port.listener(), site(port, saved, logins), Optional.empty());
+    return new Console(port.listener(), site(port, saved, logins, ticker), Optional.empty());
   }
 
-  private static Console ofNode(Settings settings) throws AdminException {
+  private static Console ofNode(Settings settings, Ticker ticker) throws AdminException {
     NodeConfiguration node;
     try (Session own =
         new Session(settings.configuration(), new Caller("console", _ -> "", false, _ -> {}))) {
@@ -147,20 +154,21 @@ public final class Console implements AutoCloseable {
     try {
       IpcServer control = ControlSocket.open(node, logins, tokens, port.address()::link);
       return new Console(
-          port.listener(), site(port, Cluster.of(node), logins), Optional.of(control));
+          port.listener(), site(port, Cluster.of(node), logins, ticker), Optional.of(control));
     } catch (AdminException e) {
       port.listener().close();
       throw e;
     }
   }
 
-  private static Site site(Port port, Cluster cluster, Logins logins) {
+  private static Site site(Port port, Cluster cluster, Logins logins, Ticker ticker) {
     return new Site(
         port.address(),
         cluster,
         logins,
         new Semaphore(Limits.MAX_REHEARSALS),
-        new CollectedEdits(logins));
+        new CollectedEdits(logins),
+        ticker);
   }
 
   private static Response failure(Incoming incoming, AdminException failure) {

@@ -11,6 +11,7 @@ import com.google.common.collect.ListMultimap;
 import io.systole.testing.WebClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -66,6 +67,21 @@ class ButtonsTest {
               () -> address + new Form(alice, answer.body()).text());
         }
       }
+    }
+  }
+
+  @Test
+  void aPageWithoutTimeOffersAnActionUntilItsNextUpdate(@TempDir Path folder) throws Exception {
+    try (ConsoleNode site = new ConsoleNode(folder)) {
+      site.node.ask(
+          "<change><replace section='acls'><acls><acl_role id='slow'><acl_permission id='r' kind='read' xpath='/cib'/>"
+              + "<acl_permission id='p' kind='write' xpath='/cib/configuration/nodes'/></acl_role>"
+              + "<acl_target id='alice'><role id='slow'/></acl_target></acls></replace></change>");
+      WebClient alice = site.alice();
+      site.tick = Duration.ofSeconds(2);
+      assertTrue(links(alice).get("Stop").stream().anyMatch(address -> !address.isEmpty()));
+      site.tick = Duration.ZERO;
+      assertEquals(Set.of(""), Set.copyOf(links(alice).get("Stop")));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.systole.console;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import io.systole.console.access.ControlClient;
@@ -13,7 +14,9 @@ import io.systole.xml.Xml;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A {@link AclNode} and its console. */
 final class ConsoleNode implements AutoCloseable {
@@ -23,10 +26,21 @@ final class ConsoleNode implements AutoCloseable {
   final Path accounts;
   final WebClient stranger;
 
+  /** The time that passes whenever a page looks at the clock. With none, load changes no page. */
+  volatile Duration tick = Duration.ZERO;
+
   ConsoleNode(Path folder) throws Exception {
     accounts = folder.resolve("accounts");
     node = AclNode.start(folder);
-    console = Console.start(settings(node.file(), Optional.empty(), "127.0.0.1:0"));
+    AtomicLong nanos = new AtomicLong();
+    Ticker ticker =
+        new Ticker() {
+          @Override
+          public long read() {
+            return nanos.addAndGet(tick.toNanos());
+          }
+        };
+    console = Console.start(settings(node.file(), Optional.empty(), "127.0.0.1:0"), ticker);
     stranger = WebClient.of(console.url());
   }
 

@@ -38,10 +38,11 @@ final class Offers {
   private final Visit visit;
   private final Optional<Rights> rights;
   private final Supplier<String> configuration;
-  private final Stopwatch spent = Stopwatch.createStarted();
+  private final Stopwatch spent;
 
   Offers(Visit visit) {
     this.visit = visit;
+    spent = Stopwatch.createStarted(visit.request().site().ticker());
     rights = rights(visit);
     configuration = Suppliers.memoize(visit.now()::configurationDigest);
   }
