@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.Conversation;
@@ -89,6 +90,11 @@ public record LinuxPlatform(RoleContext context) implements Platform {
       @Override
       public void close() {
         thread.shutdown();
+      }
+
+      @Override
+      public boolean awaitEnd(Duration limit) {
+        return Uninterruptibles.awaitTerminationUninterruptibly(thread, limit);
       }
     };
   }

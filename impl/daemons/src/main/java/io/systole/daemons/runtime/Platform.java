@@ -72,5 +72,14 @@ public interface Platform {
     /** Takes no more tasks. Those that wait still run. */
     @Override
     void close();
+
+    /**
+     * Waits until a closed worker has run its tasks. One without a thread does not wait.
+     *
+     * @return false if the limit has passed
+     */
+    default boolean awaitEnd(Duration limit) {
+      return true;
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,7 +19,7 @@ import java.util.logging.Logger;
 /**
  * Stores snapshots. One worker packs them, and another one writes them. So a disk that hangs holds
  * back a bounded number of bytes, and no CIB. A snapshot that finds no room is dropped. No method
- * blocks or fails, and each is safe for any thread.
+ * fails, only {@link #close} waits, and each is safe for any thread.
  */
 final class SnapshotWriter implements AutoCloseable {
 
@@ -31,6 +32,10 @@ final class SnapshotWriter implements AutoCloseable {
   /** The least that a task for the disk counts, which bounds their number. */
   static final int TASK_BYTES = 16 << 10;
 
+  /** How long a daemon that ends waits for the last snapshots. */
+  static final Duration LAST_WRITES = Duration.ofSeconds(2);
+
+  private final Platform platform;
   private final Logger log;
   private final SnapshotFiles files;
   private final Platform.Worker packer;
@@ -50,7 +55,7 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   SnapshotWriter(RoleContext context) {
-    Platform platform = context.platform();
+    this.platform = context.platform();
     this.log = context.log();
     this.files = new SnapshotFiles(platform.disk(), context.configuration().state());
     this.packer = platform.worker("snapshot-pack");
@@ -80,13 +85,23 @@ final class SnapshotWriter implements AutoCloseable {
     });
   }
 
-  /** The snapshots that wait are still written, if the process lasts long enough. */
+  /** Writes the snapshots that wait, for at most {@link #LAST_WRITES}. */
   @Override
-  public synchronized void close() {
-    if (!closed) {
+  public void close() {
+    synchronized (this) {
+      if (closed) {
+        return;
+      }
       closed = true;
       packer.execute(disk::close);
       packer.close();
+    }
+    Duration end = platform.elapsed().plus(LAST_WRITES);
+    if (!packer.awaitEnd(LAST_WRITES) || !disk.awaitEnd(end.minus(platform.elapsed()))) {
+      log.warning(
+          "the last plans and states were not written within "
+              + LAST_WRITES.toSeconds()
+              + " s, so 'why --at' may lack them");
     }
   }
 

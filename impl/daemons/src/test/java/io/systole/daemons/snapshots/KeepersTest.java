@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +54,18 @@ final class KeepersTest {
   private ManualNode node;
   private Optional<NodeName> dc = Optional.of(new NodeName("n2"));
 
+  /** The times that the workers need for their last tasks. */
+  private Duration packing = Duration.ZERO;
+
+  private Duration writing = Duration.ZERO;
+
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     node = new ManualNode(folder, ManualNode.engine(2));
-    node.useWorkers(name -> new Queued(name.equals("snapshot-disk") ? disk : packer));
+    node.useWorkers(name ->
+        name.equals("snapshot-disk")
+            ? new Queued(disk, () -> writing)
+            : new Queued(packer, () -> packing));
   }
 
   @ParameterizedTest
@@ -186,7 +195,21 @@ final class KeepersTest {
       keeper.cibChanged(cib(""));
       dc = Optional.empty();
     }
+    assertEquals(1, new SnapshotFiles(new LocalDisk(), node.configuration().state()).list().size());
     assertEquals(List.of(0L), times());
+    assertEquals(List.of(), node.logged("were not written"));
+  }
+
+  @Test
+  void aStopWaitsForASlowPackerAndAHungDiskOnlyUpToItsLimit() throws Exception {
+    packing = Duration.ofMillis(1500);
+    writing = Duration.ofHours(1);
+    Duration before = node.elapsed();
+    try (StateKeeper keeper = new StateKeeper(node, () -> dc)) {
+      keeper.cibChanged(cib(""));
+    }
+    assertEquals(SnapshotWriter.LAST_WRITES, node.elapsed().minus(before));
+    assertEquals(1, node.logged("WARNING the last plans and states were not written").size());
   }
 
   private static void plan(PlanKeeper keeper, Cib cib) {
@@ -221,11 +244,13 @@ final class KeepersTest {
     }
   }
 
-  private static final class Queued implements Platform.Worker {
+  private final class Queued implements Platform.Worker {
     private final Queue<Runnable> tasks;
+    private final Supplier<Duration> lastTasks;
     private boolean closed;
 
-    Queued(Queue<Runnable> tasks) {
+    Queued(Queue<Runnable> tasks, Supplier<Duration> lastTasks) {
+      this.lastTasks = lastTasks;
       this.tasks = tasks;
     }
 
@@ -238,6 +263,18 @@ final class KeepersTest {
     @Override
     public void close() {
       closed = true;
+    }
+
+    @Override
+    public boolean awaitEnd(Duration limit) {
+      assertTrue(closed, "a worker ends only after its close");
+      Duration needed = lastTasks.get();
+      boolean inTime = needed.compareTo(limit) <= 0;
+      node.driver().pass(inTime ? needed : limit);
+      if (inTime) {
+        run(tasks);
+      }
+      return inTime;
     }
   }
 }
