@@ -6,7 +6,8 @@ input        in Base64. It is never logged, and the file is in memory and only f
 unless       a command whose status 0 means that nothing has to change
 dry_run      whether check mode can ask the command with --dry-run
 directory, environment   of the command
-warnings     are shown to the user
+warns        whether its standard error has warnings for the user
+warnings     are shown to the user in any case
 
 The command's output is the difference that --diff shows.
 """
@@ -26,6 +27,7 @@ ARGUMENTS = {
     "dry_run": {"type": "bool", "default": False},
     "directory": {"type": "path", "default": "/"},
     "environment": {"type": "dict", "default": {}},
+    "warns": {"type": "bool", "default": False},
     "warnings": {"type": "list", "elements": "str", "default": []},
 }
 
@@ -55,8 +57,8 @@ def main() -> None:
     if status != 0:
         module.fail_json(msg=f"'{shlex.join(command)}' ended with status {status}: {err.strip()}",
                          rc=status, stdout=out, stderr=err)
-    for line in err.splitlines():
-        if command[0] == "systole" and line.strip() and not line.startswith("Created symlink"):
+    if module.params["warns"]:
+        for line in filter(str.strip, err.splitlines()):
             module.warn(line.removeprefix("warning: "))
     module.exit_json(changed=True, stdout=out, diff={"prepared": out})
 

@@ -15,6 +15,7 @@
   systole_command:
     command: [systole, node, add, "{{ item.place }}", --timeout, "{{ systole_timeout }}"]
     dry_run: "{{ item.can_be_asked and not systole_new_names.changed | default(false) }}"
+    warns: true
   loop: "{{ systole_plan.add }}"
   loop_control:
     label: "{{ item.place }}"
@@ -25,6 +26,7 @@
     unless: "{{ apply + ['--check'] if askable else omit }}"
     input: "{{ systole_configuration | b64encode }}"
     dry_run: "{{ askable }}"
+    warns: true
   vars:
     apply: "{{ ['systole', 'apply', 'INPUT'] + (['--add'] if systole_configuration_adds | bool else []) }}"
     guard: "{{ [] if systole_allow_interruption | bool else ['--no-restart'] }}"
