@@ -18,7 +18,7 @@ ansible-playbook play.yml"""
 
 def printed(node: Node, command: str) -> str:
     """The output of a command whose status is an answer."""
-    return " ".join(node.run(f"{command} || true").split())
+    return " ".join(node.run(f"{{ {command}; }} || true").split())
 
 
 def expect_unit(node: Node, name: str, state: str) -> None:
