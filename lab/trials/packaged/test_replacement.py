@@ -95,7 +95,8 @@ def test_earlier_release(cluster: WebCluster, options: Namespace) -> None:
     cluster.create(primitive("later", "ocf:pacemaker:Dummy"))
     await_resource(cluster, "later")
     node.run("systemctl disable --now pacemaker corosync")
-    expect(printed(node, "pgrep -fa 'Systole[d]'; ls /run/Dummy-*"), "", "what the stop has left")
+    expect(printed(node, "pgrep -fa 'Systole[d]'; find /run -name 'Dummy-*'"), "",
+           "what the stop has left")
 
 
 def test_their_update(cluster: WebCluster) -> None:
