@@ -91,8 +91,9 @@ class Cluster(Generic[AnyBackend]):
 
     def await_members(self) -> None:
         """Unlike `wait_until_online`, it does not count remote nodes."""
+        # Pacemaker 3 has the time of the join in place of `online`.
         self.until("cibadmin -Q | grep '<node_state .* join=.member' | grep -v remote_node="
-                   f" | grep -c crmd=.online | grep -x {len(self.names)}")
+                   f" | grep -cE 'crmd=.(online|[1-9])' | grep -x {len(self.names)}")
 
     def settle(self) -> None:
         self.must(self.first, "crm_resource", "--wait")
