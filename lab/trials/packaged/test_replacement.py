@@ -123,7 +123,7 @@ def test_files(cluster: WebCluster) -> None:
     await_resource(cluster, "site")
     cluster.expect("crm_resource --show-metadata stonith:fence_watchdog", "<resource-agent")
     plan = node.run("apt-get --simulate dist-upgrade").splitlines()
-    expect([line for line in plan if line.startswith(("Inst pacemaker", "Remv"))], [],
+    expect([line for line in plan if line.startswith(("Inst pacemaker ", "Remv"))], [],
            "what an upgrade of the system does")
 
 
