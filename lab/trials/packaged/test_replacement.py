@@ -116,7 +116,8 @@ def test_files(cluster: WebCluster) -> None:
     """All of Pacemaker's packages are purged. The node still starts at boot, and has its agents."""
     node = cluster.machines[0]
     theirs = node.run("for file in theirs/*.deb; do dpkg-deb --fsys-tarfile $file | tar -t; done")
-    node.run(f"{INSTALL} ./systole-pacemaker.deb; dpkg --purge {THEIRS}; {INSTALL} ./pacemaker.deb")
+    node.run(f"{INSTALL} ./systole-pacemaker.deb; dpkg --purge {THEIRS};"
+             "dpkg --install systole-pacemaker.deb pacemaker.deb")
     expect_files(node, (path[1:] for path in theirs.split() if not path.endswith("/")))
     expect_enabled(node, "pacemaker")
     node.run("systemctl start systole")

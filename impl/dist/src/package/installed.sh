@@ -9,7 +9,7 @@ install -d -m 700 /var/lib/systole
 install -d -m 750 /var/log/systole
 # Where Pacemaker is installed, its commands stay until `systole takeover --go`.
 if [ ! -e /usr/sbin/pacemakerd ] || [ -L /usr/sbin/pacemakerd ]; then
-  [ -d /var/lib/pacemaker/cib ] || install -d -m 750 /var/lib/pacemaker/cib
+  /usr/lib/systole/libexec/cib-folder
   /usr/lib/systole/libexec/shared-paths claim
 else
   /usr/lib/systole/libexec/shared-paths repair

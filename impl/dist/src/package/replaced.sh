@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs after the package that replaces Pacemaker was installed or upgraded.
 set -e
-[ -d /var/lib/pacemaker/cib ] || install -d -m 750 /var/lib/pacemaker/cib
+/usr/lib/systole/libexec/cib-folder
 # pcs and crmsh write the key of remote nodes there.
 [ -d /etc/pacemaker ] || install -d -m 750 -g haclient /etc/pacemaker
 # `crm cluster init` makes keys as this user, whose home belongs to root.
