@@ -180,7 +180,7 @@ def test_arm64(machines: Machines, node: Node) -> None:
     change = ("<configuration><crm_config><cluster_property_set id='o'><nvpair id='f'"
               " name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
               f"<resources>{primitive('site', 'ocf:pacemaker:Dummy')}</resources></configuration>")
-    cluster.until("grep -q 'coordinator' /var/log/systole/core.log")
+    cluster.until("grep -q 'opens epoch' /var/log/systole/core.log")
     cluster.until(f'{home}/cibadmin --modify -o configuration -X "{change}"')
     cluster.until("ls /run/Dummy-site.state")
     cluster.expect(f"{home}/crm_resource --wait; {home}/crm_resource --locate -r site;"
