@@ -163,7 +163,7 @@ class Catalogue:
                 on_image("replacement-13", "env SYSTOLE_DEBIAN=13 lab/trials/replacement", 600,
                          DEBIAN),
                 on_image("platforms", "lab/trials/platforms", 1200, DEBIAN),
-                on_image("ansible", "lab/trials/ansible", 600, DEBIAN),
+                on_image("ansible", "lab/trials/ansible", 900, DEBIAN),
                 on_image("crashes", "lab/trials/crashes", 1500, LAB),
                 *(on_image(f"recipe-{name}", f"lab/trials/own-kernels --slow {name}", 1800, DEBIAN)
                   for name in ("nfs", "gfs2")),

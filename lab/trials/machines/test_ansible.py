@@ -185,7 +185,8 @@ def test_other_cluster(site: Site) -> None:
 def test_stopped_and_unreachable_nodes(site: Site) -> None:
     site.script("node3", "systole cluster stop")
     site.script("node2", "systemctl stop ssh.service ssh.socket")
-    run = site.play("", 4)
+    # A shared connection of the last play would outlast the server.
+    run = site.play("", 4, ansible_ssh_args="-o ControlPath=none")
     run.shows("The role removes no node; 'systole node remove node2' does")
     expect(run.changed, {"node1": 0, "node2": 0, "node3": 1, "node4": 0}, "changes")
     site.expect("systole status", "4 of 4 nodes online")
