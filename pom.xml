@@ -399,6 +399,11 @@
             <groups>${test.tags}</groups>
             <excludedGroups>${test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <!-- Under libfaketime only the date changes. Otherwise the JVM's timed waits are wrong. -->
+              <FAKETIME_DONT_FAKE_MONOTONIC>1</FAKETIME_DONT_FAKE_MONOTONIC>
+              <FAKETIME_FORCE_MONOTONIC_FIX>0</FAKETIME_FORCE_MONOTONIC_FIX>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -537,6 +542,29 @@ java.lang.Thread#sleep(java.time.Duration)
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
                 <generatedSourcesDirectory>${project.build.directory}/unchecked</generatedSourcesDirectory>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Runs tests on the classes of an earlier build, and changes none. So several Mavens can run at once. -->
+      <id>compiled</id>
+      <properties>
+        <unchecked>true</unchecked>
+        <maven.resources.skip>true</maven.resources.skip>
+        <protobuf.skip>true</protobuf.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skipMain>true</skipMain>
+                <skip>true</skip>
               </configuration>
             </plugin>
           </plugins>

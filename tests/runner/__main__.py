@@ -18,20 +18,20 @@ Plan = tuple[list[Stage], dict[str, str]]  # the stages, and the reasons for lea
 
 
 def fast(catalogue: Catalogue) -> Plan:
-    stages = [*catalogue.sources(), catalogue.image(needs="java"), *catalogue.comparisons()]
-    return stages, {"the lab": "run ci/test lab"}
+    return [*catalogue.sources(), *catalogue.comparisons()], {"the lab": "run ci/test lab"}
 
 
 def whole(catalogue: Catalogue, names: Sequence[str]) -> Plan:
     """With names, only those stages, each in its whole length."""
-    if names:
-        (image, *later), left_out = named(catalogue, names)
-        first = [image]
-    else:
-        first, left_out = [*catalogue.sources(), catalogue.image(needs="java")], {}
-        later = [*catalogue.comparisons(), *catalogue.in_every_lab_run(), *catalogue.trials(),
-                 *catalogue.on_request()]
-    later = sorted(map(catalogue.unlocked, later), key=lambda stage: -stage.seconds)
+    stages, left_out = named(catalogue, names) if names else (
+        [stage for stage in catalogue.everything() if stage.name != "java-lab"], {})
+    sources = {stage.name for stage in catalogue.sources()}
+    first = [stage for stage in stages if stage.name in sources]
+    if not names:  # the time limits of the trials do not hold beside the models
+        first.sort(key=lambda stage: stage.name == "image")
+        first[-1] = catalogue.image(needs="refinement")
+    later = sorted((catalogue.unlocked(stage) for stage in stages if stage.name not in sources),
+                   key=lambda stage: -stage.seconds)
     if any(stage.needs == "packages" for stage in later):
         first.append(catalogue.packages())
     return [*first, *later], left_out
@@ -46,13 +46,15 @@ def lab(catalogue: Catalogue) -> Plan:
 
 
 def named(catalogue: Catalogue, names: Sequence[str]) -> Plan:
-    known = {stage.name: stage for stage in [
-        *catalogue.comparisons(), catalogue.java_in_lab(), *catalogue.in_every_lab_run(),
-        *catalogue.trials(), *catalogue.on_request()]}
+    known = {stage.name: stage for stage in catalogue.everything()}
     if unknown := set(names) - set(known):
         sys.exit(f"there is no stage {min(unknown)}; there are {', '.join(known)}")
-    stages = [catalogue.image(), *(known[name] for name in dict.fromkeys(names))]
-    return stages, {"the other stages": "they were not named"}
+    if not any("build" in (name, known[name].needs) for name in names if name != "image"):
+        known["image"] = catalogue.image()
+    needed = {known[name].needs for name in names}
+    first = [name for name in ("build", "image") if name in needed or name in names]
+    return ([known[name] for name in dict.fromkeys([*first, *names])],
+            {"the other stages": "they were not named"})
 
 
 def number(variable: str, default: int, least: int) -> int:
@@ -97,6 +99,7 @@ def main() -> int:
     report = Report(results, junit.read_reports(out), left_out, time.monotonic() - begun, seed)
     text = "\n".join(report.lines())
     (out / "report.txt").write_text(f"{text}\n")
+    (out / "classes.txt").write_text("".join(f"{line}\n" for line in report.slowest_classes()))
     (out / "figures").write_text(f"{report.tests.figures()}\n")
     (out / "failures").write_text("".join(f"{line}\n" for line in report.failures()))
     print(text)

@@ -9,6 +9,8 @@ from runner.stages import Stage
 IMAGE = "target/test/image"
 LAB = "/tmp/lab"  # a machine has one
 DEBIAN = "Debian machines"  # two such trials would leave a short run no processor
+UNIT_TESTS = "unit tests"  # a module has one folder for its classes, and one for its reports
+LAB_TEST_TURNS = 3  # so many runs of the lab share the Java tests with the tag lab
 
 DAEMONS = "impl/daemons/src/main/java/io/systole/daemons/"
 TOOLS = "impl/tools/src/main/java/io/systole/tools/"
@@ -54,6 +56,13 @@ def trials_in(file: str) -> list[str]:
     return [name.replace("_", "-") for name in functions]
 
 
+def lab_tests() -> list[str]:
+    """The classes that have tests with the tag lab."""
+    files = [*Path().glob("impl/*/src/test/**/*Test.java"),
+             *Path().glob("refinement-tests/src/test/**/*Test.java")]
+    return sorted(file.stem for file in files if b'@Tag("lab")' in file.read_bytes())
+
+
 def on_image(name: str, command: str, seconds: float, lock: str = "") -> Stage:
     return Stage(name, ["env", f"SYSTOLE_IMAGE={Path(IMAGE).absolute()}", *command.split()],
                  seconds, needs="image", lock=lock)
@@ -69,9 +78,9 @@ class Catalogue:
     maven: Sequence[str] = ()
     turn: int = 0  # chooses the trial, the lasting fault and the front end
 
-    def java(self, tests: str) -> list[str]:
-        return ["tests/runner/java", tests, str(self.out), f"-Dsystole.seed={self.seed}",
-                *self.maven]
+    def java(self, stage: str, *options: str) -> list[str]:
+        return ["tests/runner/java", stage, str(self.out), f"-Dsystole.seed={self.seed}",
+                *options, *self.maven]
 
     def sample(self, count: int) -> str:
         return "" if self.whole else f"--sample {count} --seed {self.seed}"
@@ -84,10 +93,23 @@ class Catalogue:
         return replace(stage, command=[*stage.command, choice],
                        sample=f"only {choice}, 1 of {len(choices)}")
 
+    def everything(self) -> list[Stage]:
+        return [*self.sources(), *self.comparisons(), *self.surroundings(), self.java_in_lab(),
+                *self.in_every_lab_run(), *self.trials(), *self.on_request()]
+
     def sources(self) -> list[Stage]:
-        java = Stage("java", self.java("all" if self.whole else "fast"),
-                     3600 if self.whole else 660)
-        return [java, Stage("lint", ["ci/lint"], 50)]
+        size = ["-Dsystole.all=true"] if self.whole else []
+        seconds = 3600 if self.whole else 360
+        return [Stage("build", self.java("build"), 240), Stage("lint", ["ci/lint"], 90),
+                Stage("format", self.java("format"), 60), self.image(needs="build"),
+                Stage("java", self.java("java", *size), seconds, needs="build", lock=UNIT_TESTS),
+                Stage("refinement", self.java("refinement", *size), seconds, needs="build")]
+
+    def surroundings(self) -> list[Stage]:
+        """The fast tests at another date, and for another user."""
+        return [Stage("future", self.java("future"), 360, needs="build", lock=UNIT_TESTS),
+                Stage("unprivileged", ["tests/runner/unprivileged", str(self.out), *self.maven],
+                      1800, lock=UNIT_TESTS)]
 
     def image(self, needs: str = "") -> Stage:
         return Stage("image", ["tests/runner/image", IMAGE, *(["--built"] if needs else [])],
@@ -117,7 +139,14 @@ class Catalogue:
 
     def java_in_lab(self) -> Stage:
         archives = f"SYSTOLE_ARCHIVE={Path(IMAGE).absolute()}/archive"
-        return Stage("java-lab", ["env", archives, *self.java("lab")], 180, needs="image", lock=LAB)
+        stage = Stage("java-lab", ["env", archives, *self.java("java-lab")], 180 * LAB_TEST_TURNS,
+                      needs="image", lock=LAB)
+        if self.whole:
+            return replace(stage, command=[*stage.command, "-Dsystole.all=true"])
+        classes = lab_tests()
+        drawn = classes[self.seed % LAB_TEST_TURNS::LAB_TEST_TURNS]
+        return replace(stage, command=[*stage.command, f"-Dtest={','.join(drawn)}"], seconds=180,
+                       sample=f"only {', '.join(drawn)}, {len(drawn)} of {len(classes)} classes")
 
     def in_every_lab_run(self) -> list[Stage]:
         lists = sorted(file.stem for file in Path("lab/front-ends/commands").glob("*.txt"))
@@ -132,7 +161,7 @@ class Catalogue:
 
     def on_request(self) -> list[Stage]:
         """Only `all` and a call by name run these."""
-        return [on_image("image-graphs", "tests/runner/image-graphs", 900),
+        return [on_image("image-graphs", "tests/runner/image-graphs", 900, UNIT_TESTS),
                 on_image("store-clients", "lab/trials/coordination 3 clients", 200, LAB),
                 on_image("store-cases", f"tests/acceptance/store_cases.py --image {IMAGE}", 150,
                          LAB),

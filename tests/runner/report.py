@@ -5,8 +5,6 @@ from dataclasses import dataclass
 from runner.junit import JavaTests
 from runner.stages import Result, Status
 
-SLOWEST_CLASSES = 20
-
 
 def clock(seconds: float) -> str:
     return "{}:{:02}".format(*divmod(round(seconds), 60))
@@ -33,8 +31,8 @@ class Report:
         return lines + [f"{name}: {reason}" for name, reason in self.left_out.items()]
 
     def failures(self) -> list[str]:
-        return self.tests.failures + [f"{result.name}: {line}"
-                                      for result in self.results for line in result.evidence]
+        return [*(f"{result.name}: {line}" for result in self.results for line in result.evidence),
+                *self.tests.details, *self.tests.failures]
 
     def verdict(self) -> str:
         if not self.passed():
@@ -43,14 +41,19 @@ class Report:
             return "the checks that ran have passed; those of the list above did not run"
         return "all checks passed"
 
+    def slowest_classes(self) -> Iterator[str]:
+        times = sorted(self.tests.seconds.items(), key=lambda each: -each[1])
+        return (f"{clock(seconds):>6}  {name}" for name, seconds in times)
+
     def lines(self) -> Iterator[str]:
-        yield "\nstages, in minutes and seconds:"
+        if self.tests.modules:
+            yield "\nmodules, with the time of their tests:"
+        for name, tests in self.tests.modules.items():
+            yield f"  {clock(sum(tests.seconds.values())):>6}  {name:20} {tests.figures()}"
+        yield "\nstages, with their time and their processor time:"
         for result in self.results:
-            yield f"  {clock(result.seconds):>6}  {result.name:14} {result.status.value}"
-        if self.tests.seconds:
-            yield "\nslowest test classes:"
-        for name, seconds in self.tests.seconds.most_common(SLOWEST_CLASSES):
-            yield f"  {clock(seconds):>6}  {name}"
+            yield (f"  {clock(result.seconds):>6} {clock(result.processor_seconds):>6}"
+                   f"  {result.name:14} {result.status.value}")
         for title, items in (("skipped or sampled", self.omissions()),
                              ("failures", self.failures())):
             if items:

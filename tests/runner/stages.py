@@ -1,6 +1,7 @@
 """Runs stages, several at once, each with a log of its own."""
 import os
 import re
+import resource
 import signal
 import subprocess
 import time
@@ -15,6 +16,7 @@ POLL_SECONDS = 0.1
 CLEAN_UP_SECONDS = 120
 EVIDENCE_LINES = 6
 DETAIL_LINES = 30
+LAST_LINES = 50
 EVIDENCE_COLUMNS = 400
 FAILURE = re.compile(r"\b(?:FAILS?|FAILED|FAULT|ERROR)\b")
 OMISSION = re.compile(r"^(?:SKIPPED|SAMPLED): (.*)", re.M)
@@ -48,15 +50,22 @@ class Result:
     seconds: float = 0
     omissions: Sequence[str] = ()
     evidence: Sequence[str] = ()  # of a failure, from the log
+    processor_seconds: float = 0  # without those of processes that nobody has waited for
 
 
 def evidence(log: str) -> list[str]:
-    """The first lines that report a failure, or else the last lines. A colon announces more."""
+    """The first lines that report a failure, and the last lines. A colon announces more."""
     lines = [line[:EVIDENCE_COLUMNS] for line in log.splitlines() if line.strip()]
     places = [place for place, line in enumerate(lines) if FAILURE.search(line)][:EVIDENCE_LINES]
     if places and lines[places[0]].endswith(":"):
         places += range(len(lines))[places[0] + 1:][:DETAIL_LINES]
-    return [lines[place] for place in sorted(set(places))] or lines[-EVIDENCE_LINES:]
+    return [lines[place] for place in sorted({*places, *range(len(lines))[-LAST_LINES:]})]
+
+
+def children_seconds() -> float:
+    """The processor time of all child processes that were waited for."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
 class Running:
@@ -64,20 +73,9 @@ class Running:
 
     def __init__(self, stage: Stage, log: Path) -> None:
         self.stage, self.log, self.begun = stage, log, time.monotonic()
-        self.shown = 0
         with log.open("wb") as file:
             self.process = subprocess.Popen(stage.command, stdin=subprocess.DEVNULL, stdout=file,
                                             stderr=subprocess.STDOUT, start_new_session=True)
-
-    def show_output(self) -> None:
-        with self.log.open("rb") as file:
-            file.seek(self.shown)
-            new = file.read()
-        if self.process.returncode is None:
-            new = new[:new.rfind(b"\n") + 1]
-        self.shown += len(new)
-        for line in filter(str.strip, new.decode(errors="replace").splitlines()):
-            print(f"[{self.stage.name}] {line}", flush=True)
 
     def end(self) -> None:
         """Gives the stage time to switch off its nodes."""
@@ -91,16 +89,16 @@ class Running:
 
     def result(self) -> Result | None:
         """None while the stage runs."""
-        seconds = time.monotonic() - self.begun
+        seconds, before = time.monotonic() - self.begun, children_seconds()
         hangs = self.process.poll() is None and seconds > self.stage.limit()
         if hangs:
-            print(f"[{self.stage.name}] no end after {seconds:.0f} s", flush=True)
             self.end()
-        self.show_output()
         code = self.process.returncode
         if code is None:
             return None
         log = self.log.read_text(errors="replace")
+        if hangs:
+            log += f"\nFAILED: no end after {seconds:.0f} s"
         omissions = list(dict.fromkeys(OMISSION.findall(log)))
         if code == SKIP_STATUS and not hangs:
             return Result(self.stage.name, Status.SKIPPED, seconds,
@@ -108,7 +106,7 @@ class Running:
         status = Status.PASSED if code == 0 and not hangs else Status.FAILED
         return Result(self.stage.name, status, seconds,
                       omissions + ([self.stage.sample] if self.stage.sample else []),
-                      evidence(log) if status == Status.FAILED else ())
+                      evidence(log) if status == Status.FAILED else (), children_seconds() - before)
 
 
 class Runner:

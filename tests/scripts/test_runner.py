@@ -11,7 +11,7 @@ from unittest import mock
 
 from runner import history, junit, selection
 from runner.__main__ import whole
-from runner.catalogue import CONCERNS, IMAGE, Catalogue
+from runner.catalogue import CONCERNS, IMAGE, LAB_TEST_TURNS, UNIT_TESTS, Catalogue, lab_tests
 from runner.report import Report
 from runner.stages import Result, Runner, Stage, Status
 
@@ -52,7 +52,18 @@ class StagesTest(InFolder):
             replace(shell("b", "true"), needs="a"), shell("lint", "true")))
         self.assertFalse(Path("a").exists())
         self.assertEqual(["the stage build has not passed"], self.results[1].omissions)
-        self.assertIn("[build] broken\n", self.output.getvalue())
+        self.assertEqual(["broken"], self.results[0].evidence)
+
+    def test_the_output_of_a_stage_goes_only_to_its_log(self) -> None:
+        self.statuses(shell("a", "echo details"))
+        self.assertNotIn("details", self.output.getvalue())
+        self.assertEqual("details\n", Path("a.log").read_text())
+
+    def test_a_stage_has_its_own_processor_time(self) -> None:
+        work = "python3 -c 'import time\nwhile time.process_time() < 0.3: pass'"
+        self.statuses(shell("busy", work), replace(shell("late", "true"), needs="busy"))
+        self.assertGreaterEqual(self.results[0].processor_seconds, 0.3)
+        self.assertLess(self.results[1].processor_seconds, 0.3)
 
     def test_a_stage_reports_what_it_left_out(self) -> None:
         self.assertEqual(["skipped", "passed"], self.statuses(
@@ -62,14 +73,16 @@ class StagesTest(InFolder):
                          [result.omissions for result in self.results])
 
     def test_a_failed_stage_keeps_the_lines_that_report_the_failure(self) -> None:
-        self.statuses(shell("cases", "echo FAILS one; seq 20; false"),
-                      shell("mute", "seq 20; false"), shell("good", "echo 0 FAILED"))
-        self.assertEqual([["FAILS one"], ["15", "16", "17", "18", "19", "20"], ()],
+        self.statuses(shell("cases", "echo FAILS one; seq 90; false"),
+                      shell("mute", "seq 90; false"), shell("good", "echo 0 FAILED"))
+        last = list(map(str, range(41, 91)))
+        self.assertEqual([["FAILS one", *last], last, ()],
                          [result.evidence for result in self.results])
 
     def test_a_failure_keeps_the_output_that_it_announces(self) -> None:
-        self.statuses(shell("trial", "echo before; echo FAILED with:; seq 40; false"))
-        self.assertEqual(["FAILED with:", *map(str, range(1, 31))], self.results[0].evidence)
+        self.statuses(shell("trial", "echo before; echo FAILED with:; seq 90; false"))
+        self.assertEqual(["FAILED with:", *map(str, [*range(1, 31), *range(41, 91)])],
+                         self.results[0].evidence)
 
     def test_two_stages_run_at_once(self) -> None:
         self.assertEqual(["passed", "passed"], self.statuses(
@@ -107,15 +120,17 @@ class ReportTest(InFolder):
             self.assertNotIn("all", report.verdict())
 
     def test_java_tests_are_counted_timed_and_listed(self) -> None:
-        Path("TEST-a.xml").write_text(REPORT.format(failures=0, failure=""))
-        report = self.report(Result("java", Status.PASSED, 61))
+        Path("cib").mkdir()
+        Path("cib/TEST-a.xml").write_text(REPORT.format(failures=0, failure=""))
+        report = self.report(Result("java", Status.PASSED, 61, processor_seconds=95))
         self.assertEqual(["SlowTest (1 test): no property", "SlowTest (2 tests): no suite"],
                          report.omissions())
         self.assertNotIn("all", report.verdict())
         *lines, last = report.lines()
         self.assertEqual("2 passed, 0 failed, 3 skipped", last)
-        self.assertIn("   17:55  SlowTest", lines)
-        self.assertIn("    1:01  java           passed", lines)
+        self.assertEqual([" 17:55  SlowTest"], list(report.slowest_classes()))
+        self.assertIn(f"   17:55  cib                  {last}", lines)
+        self.assertIn("    1:01   1:35  java           passed", lines)
 
     def test_a_failed_test_or_a_broken_report_fails_the_run(self) -> None:
         for text in (REPORT.format(failures=1, failure="<failure/>"), "<testsuite"):
@@ -128,6 +143,14 @@ class ReportTest(InFolder):
         failure = '<error message="nobody listens&#10;at all"/>'
         Path("TEST-a.xml").write_text(REPORT.format(failures=1, failure=failure))
         self.assertIn("  SlowTest.works: nobody listens", list(self.report().lines()))
+
+    def test_a_failed_test_shows_its_message_and_its_place(self) -> None:
+        failure = ("<failure>Mismatch: one\ntwo\n\tat org.junit.Assert.fail(Assert.java:1)\n"
+                   "\tat io.systole.SlowTest.works(SlowTest.java:7)</failure>")
+        Path("TEST-a.xml").write_text(REPORT.format(failures=1, failure=failure))
+        self.assertEqual(["SlowTest.works:", "  Mismatch: one", "  two",
+                          "  at io.systole.SlowTest.works(SlowTest.java:7)"],
+                         self.report().failures()[:-1])
 
     def test_a_failed_stage_fails_the_run(self) -> None:
         report = self.report(Result("lint", Status.FAILED, evidence=["line 3"]), lab="not chosen")
@@ -199,26 +222,37 @@ class SelectionTest(unittest.TestCase):
     def test_the_folders_and_commands_exist(self) -> None:
         for folder in {folder for folders in CONCERNS.values() for folder in folders}:
             self.assertTrue(any(TOP.glob(f"{folder}*")), folder)
-        for stage in [*self.catalogue.sources(), self.catalogue.image(), *self.fixed,
+        for stage in [*self.catalogue.sources(), *self.catalogue.surroundings(), *self.fixed,
                       *self.catalogue.comparisons(), *self.trials]:
             program = next(word for word in stage.command if word != "env" and IMAGE not in word)
             self.assertTrue(os.access(program, os.X_OK), program)
 
+    def test_each_java_test_of_the_lab_has_one_turn(self) -> None:
+        stages = [replace(self.catalogue, seed=seed).java_in_lab()
+                  for seed in range(LAB_TEST_TURNS)]
+        drawn = [name for stage in stages for name in stage.command[-1].split("=")[1].split(",")]
+        self.assertCountEqual(lab_tests(), drawn)
+        self.assertLessEqual({"CorosyncEngineTest", "ConsoleBrowserTest"}, set(drawn))
+        self.assertIn(drawn[0], stages[0].sample)
+
     def test_a_whole_run_takes_no_sample(self) -> None:
         full = replace(self.catalogue, whole=True)
-        for stage in [*full.comparisons(), *full.in_every_lab_run(), *full.trials()]:
+        for stage in [*full.comparisons(), full.java_in_lab(), *full.in_every_lab_run(),
+                      *full.trials()]:
             self.assertEqual("", stage.sample)
             self.assertNotIn("--sample", stage.command)
 
     def test_a_whole_run_gives_each_trial_its_own_lab_or_the_shared_packages(self) -> None:
         stages = {stage.name: stage for stage in whole(self.catalogue, [])[0]}
-        self.assertEqual({""}, {stage.lock for stage in stages.values()})
+        self.assertEqual({"", UNIT_TESTS}, {stage.lock for stage in stages.values()})
         self.assertEqual("lab/nodes/own-lab", stages["faults"].command[0])
         self.assertEqual("packages", stages["week"].needs)
-        self.assertLessEqual({"java", "lint", "packages", "image-graphs", *CONCERNS}, set(stages))
+        self.assertLessEqual({"java", "refinement", "lint", "format", "future", "unprivileged",
+                              "packages", "image-graphs", *CONCERNS}, set(stages))
 
     def test_named_stages_of_a_whole_run_bring_only_what_they_need(self) -> None:
-        for names in (["image", "faults"], ["image", "packages", "week"]):
+        for names in (["image", "faults"], ["image", "packages", "week"], ["build", "future"],
+                      ["lint"]):
             self.assertEqual(names, [stage.name for stage in whole(self.catalogue, names[-1:])[0]])
 
 

@@ -17,12 +17,14 @@ import java.nio.file.WatchService;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each node of a running cluster calls its alert agents for what it sees. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("lab")
 final class ClusterAlertsTest {
 
   /** Writes a line for each call into a file of its node. */

@@ -6,11 +6,13 @@ import io.systole.admin.Image;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A cluster comes to rest after a resource or a node was deleted. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("lab")
 final class DeletionTest {
   private static final String SCRIPT =
       """

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A start that hangs on a node with a full disk does not outlive its executor. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("lab")
 final class FullDiskTwiceTest {
   /** On one node its start waits for the file {@code go}. Dummy does the rest. */
   private static final String SLOW_START =

@@ -21,11 +21,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Disks that are full and files that are damaged, on a real node of a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lab")
 final class StorageFaultsTest {
 
   private RealCluster cluster;

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node of a running cluster feeds its watchdog only as long as the others may count on it. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("lab")
 final class WatchdogTest {
 
   private static final String SETTINGS = "watchdog-timeout=\"20s\"";

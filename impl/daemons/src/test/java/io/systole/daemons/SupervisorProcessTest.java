@@ -11,6 +11,7 @@ import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The supervisor with real processes that are killed, stopped, stuck and replaced. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("lab")
 class SupervisorProcessTest {
 
   private static final String PATIENT = "ping-timeout=\"20s\"";
