@@ -372,6 +372,7 @@
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-requires-automatic</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
+              <arg>-XDprocloader=SharedPlugins</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
             </compilerArgs>
