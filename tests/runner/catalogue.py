@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from runner import turns
 from runner.stages import Stage
 
 IMAGE = "target/test/image"
 LAB = "/tmp/lab"  # a machine has one
 DEBIAN = "Debian machines"  # two such trials would leave a short run no processor
 UNIT_TESTS = "unit tests"  # a module has one folder for its classes, and one for its reports
-LAB_TEST_TURNS = 3  # so many runs of the lab share the Java tests with the tag lab
 
 DAEMONS = "impl/daemons/src/main/java/io/systole/daemons/"
 TOOLS = "impl/tools/src/main/java/io/systole/tools/"
@@ -56,13 +56,6 @@ def trials_in(file: str) -> list[str]:
     return [name.replace("_", "-") for name in functions]
 
 
-def lab_tests() -> list[str]:
-    """The classes that have tests with the tag lab."""
-    files = [*Path().glob("impl/*/src/test/**/*Test.java"),
-             *Path().glob("refinement-tests/src/test/**/*Test.java")]
-    return sorted(file.stem for file in files if b'@Tag("lab")' in file.read_bytes())
-
-
 def on_image(name: str, command: str, seconds: float, lock: str = "") -> Stage:
     return Stage(name, ["env", f"SYSTOLE_IMAGE={Path(IMAGE).absolute()}", *command.split()],
                  seconds, needs="image", lock=lock)
@@ -97,17 +90,23 @@ class Catalogue:
         return [*self.sources(), *self.comparisons(), *self.surroundings(), self.java_in_lab(),
                 *self.in_every_lab_run(), *self.trials(), *self.on_request()]
 
+    def java_tests(self, name: str, modules: str, seconds: float, whole: bool) -> Stage:
+        if whole:
+            return Stage(name, self.java(name, "-Dsystole.all=true"), 10 * seconds, needs="build")
+        lab = name == "java-lab"
+        left_out = [*turns.resting(self.seed), *([] if lab else ["lab"])]
+        return Stage(name, self.java(name, f"-Dtest.excludedTags={','.join(left_out)}"), seconds,
+                     needs="build", sample=turns.sample(self.seed, modules, lab))
+
     def sources(self) -> list[Stage]:
-        size = ["-Dsystole.all=true"] if self.whole else []
-        seconds = 3600 if self.whole else 360
         return [Stage("build", self.java("build"), 240), Stage("lint", ["ci/lint"], 90),
                 Stage("format", self.java("format"), 60), self.image(needs="build"),
-                Stage("java", self.java("java", *size), seconds, needs="build", lock=UNIT_TESTS),
-                Stage("refinement", self.java("refinement", *size), seconds, needs="build")]
+                replace(self.java_tests("java", "impl/*", 360, self.whole), lock=UNIT_TESTS),
+                self.java_tests("refinement", "refinement-tests", 360, self.whole)]
 
     def surroundings(self) -> list[Stage]:
         """The fast tests at another date, and for another user."""
-        return [Stage("future", self.java("future"), 360, needs="build", lock=UNIT_TESTS),
+        return [Stage("future", self.java("future"), 480, needs="build", lock=UNIT_TESTS),
                 Stage("unprivileged", ["tests/runner/unprivileged", str(self.out), *self.maven],
                       1800, lock=UNIT_TESTS)]
 
@@ -139,14 +138,10 @@ class Catalogue:
 
     def java_in_lab(self) -> Stage:
         archives = f"SYSTOLE_ARCHIVE={Path(IMAGE).absolute()}/archive"
-        stage = Stage("java-lab", ["env", archives, *self.java("java-lab")], 180 * LAB_TEST_TURNS,
-                      needs="image", lock=LAB)
-        if self.whole:
-            return replace(stage, command=[*stage.command, "-Dsystole.all=true"])
-        classes = lab_tests()
-        drawn = classes[self.seed % LAB_TEST_TURNS::LAB_TEST_TURNS]
-        return replace(stage, command=[*stage.command, f"-Dtest={','.join(drawn)}"], seconds=180,
-                       sample=f"only {', '.join(drawn)}, {len(drawn)} of {len(classes)} classes")
+        stage = self.java_tests("java-lab", turns.ALL_MODULES, 180, self.whole)
+        names = ",".join(name for name, _ in turns.classes(turns.ALL_MODULES, lab=True))
+        return replace(stage, command=["env", archives, *stage.command, f"-Dtest={names}"],
+                       needs="image", lock=LAB)
 
     def in_every_lab_run(self) -> list[Stage]:
         lists = sorted(file.stem for file in Path("lab/front-ends/commands").glob("*.txt"))

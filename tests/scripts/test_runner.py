@@ -2,6 +2,7 @@
 import contextlib
 import io
 import os
+import re
 import subprocess
 import tempfile
 import unittest
@@ -9,9 +10,9 @@ from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
-from runner import history, junit, selection
+from runner import history, junit, selection, turns
 from runner.__main__ import whole
-from runner.catalogue import CONCERNS, IMAGE, LAB_TEST_TURNS, UNIT_TESTS, Catalogue, lab_tests
+from runner.catalogue import CONCERNS, IMAGE, UNIT_TESTS, Catalogue
 from runner.report import Report
 from runner.stages import Result, Runner, Stage, Status
 
@@ -227,18 +228,22 @@ class SelectionTest(unittest.TestCase):
             program = next(word for word in stage.command if word != "env" and IMAGE not in word)
             self.assertTrue(os.access(program, os.X_OK), program)
 
-    def test_each_java_test_of_the_lab_has_one_turn(self) -> None:
-        stages = [replace(self.catalogue, seed=seed).java_in_lab()
-                  for seed in range(LAB_TEST_TURNS)]
-        drawn = [name for stage in stages for name in stage.command[-1].split("=")[1].split(",")]
-        self.assertCountEqual(lab_tests(), drawn)
-        self.assertLessEqual({"CorosyncEngineTest", "ConsoleBrowserTest"}, set(drawn))
-        self.assertIn(drawn[0], stages[0].sample)
+    def test_each_slow_java_test_has_its_turn_and_is_listed_otherwise(self) -> None:
+        stages = [replace(self.catalogue, seed=seed).java_in_lab() for seed in range(3)]
+        for tag in turns.TAGS:
+            self.assertEqual(1, sum(tag not in " ".join(stage.command) for stage in stages))
+        self.assertEqual(2, sum("ConsoleBrowserTest" in stage.sample for stage in stages))
+        self.assertIn("CorosyncEngineTest", stages[0].command[-1])
+
+    def test_no_java_test_has_an_unknown_tag(self) -> None:
+        tags = {tag for lab in (True, False)
+                for _, source in turns.classes(turns.ALL_MODULES, lab)
+                for tag in re.findall(r'@Tag\("(.*)"\)', source)}
+        self.assertEqual({"lab", *turns.TAGS}, tags)
 
     def test_a_whole_run_takes_no_sample(self) -> None:
         full = replace(self.catalogue, whole=True)
-        for stage in [*full.comparisons(), full.java_in_lab(), *full.in_every_lab_run(),
-                      *full.trials()]:
+        for stage in full.everything():
             self.assertEqual("", stage.sample)
             self.assertNotIn("--sample", stage.command)
 

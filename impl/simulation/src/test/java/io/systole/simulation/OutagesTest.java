@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A sample of {@code ci/simulate survivors}, with each kind of quorum. */
+@Tag("turn-1")
 class OutagesTest {
 
   /** In this schedule nodes boot and join before their fencing acts. */

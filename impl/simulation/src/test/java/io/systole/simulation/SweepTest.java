@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sweep and slow storms. Without {@code -Dsystole.all=true} a sample of the sweep runs. */
+@Tag("turn-3")
 class SweepTest {
 
   private static final boolean ALL = Boolean.getBoolean("systole.all");

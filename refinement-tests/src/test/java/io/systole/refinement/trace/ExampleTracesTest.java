@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +107,7 @@ class ExampleTracesTest {
 
   /** A program without a guard takes the steps of the specification without that guard. */
   @Test
+  @Tag("turn-1")
   void theSuiteNoticesEachDroppedGuard() throws Exception {
     try (DroppedGuards guards = DroppedGuards.open()) {
       List<String> unnoticed = new ArrayList<>();
@@ -122,6 +124,7 @@ class ExampleTracesTest {
   /** Whole runs go through their text, as the traces of real daemons do. */
   @ParameterizedTest
   @ValueSource(longs = {1, 7})
+  @Tag("turn-1")
   void theTraceOfASimulatedClusterIsAsSpecified(long seed) throws Exception {
     List<String> lines =
         text(

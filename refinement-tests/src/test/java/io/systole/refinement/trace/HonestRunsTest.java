@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The check of a whole run accepts what simulated clusters do, and any part of it. {@code
  * -Dsystole.trace.seeds=N} checks that many runs.
  */
+@Tag("turn-3")
 class HonestRunsTest {
   private static final int PARTS = Integer.getInteger("systole.trace.parts", 3);
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * installed. Seed and number are {@code -Dsystole.mutations.seed} and {@code
  * -Dsystole.mutations.count}.
  */
+@Tag("turn-1")
 final class MutationTest {
 
   private static final long SEED = Long.getLong("systole.mutations.seed", 20_251_126L);
