@@ -369,7 +369,7 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-requires-automatic</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-requires-automatic,-path</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDprocloader=SharedPlugins</arg>
