@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The outages of {@code systole incidents} are those that the simulated agents had. The property
  * {@code systole.all=true} draws more layouts.
  */
+@Tag("turn-3")
 class IncidentLawTest {
 
   /**

@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** {@code spec/alloy/ordering.als} holds, and the scheduler's rule is the same thing. */
+@Tag("turn-1")
 class OrderingFlagsTest {
 
   private static final String MODEL = Path.of("../spec/alloy/ordering.als").toString();

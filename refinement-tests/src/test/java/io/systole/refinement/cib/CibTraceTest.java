@@ -13,9 +13,11 @@ import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run of three replicas conforms to their specification, step by step. */
+@Tag("turn-3")
 class CibTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 1, 8, 51, 58, 59);

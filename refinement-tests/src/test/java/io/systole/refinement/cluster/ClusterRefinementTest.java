@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulated daemons take no step that the one page in {@code spec/cluster} does not have. */
+@Tag("turn-2")
 class ClusterRefinementTest {
 
   private static final int SEEDS = Integer.getInteger("systole.cluster.seeds", 40);

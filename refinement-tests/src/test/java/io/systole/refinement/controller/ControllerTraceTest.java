@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulated controllers treat orders, results and failures as {@code spec/controller} specifies.
  */
+@Tag("turn-2")
 class ControllerTraceTest {
 
   private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);

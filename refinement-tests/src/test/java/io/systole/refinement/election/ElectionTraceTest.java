@@ -30,9 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elections on a weak bus conform to their specification, far beyond a model's bounds. */
+@Tag("turn-1")
 public class ElectionTraceTest {
 
   private static final Names NAMES = Names.count(3);

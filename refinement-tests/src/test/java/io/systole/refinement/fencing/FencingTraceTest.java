@@ -10,9 +10,11 @@ import io.systole.protocol.fencing.FencingState;
 import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run of three fencers conforms to their specification, step by step. */
+@Tag("turn-2")
 class FencingTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 13, 22, 23);

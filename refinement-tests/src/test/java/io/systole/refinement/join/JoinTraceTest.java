@@ -14,9 +14,11 @@ import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run of three nodes, one with another protocol version, conforms to the specification. */
+@Tag("turn-1")
 class JoinTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 2, 3, 4, 7, 9, 12, 25, 53, 56, 78, 79);

@@ -25,6 +25,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.engine.JupiterTestEngine;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class PlantedMistakesTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
+  @Tag("turn-2")
   void isFound(Mistake mistake, @TempDir Path planted) throws Exception {
     compile(mistake, planted);
     Thread thread = Thread.currentThread();

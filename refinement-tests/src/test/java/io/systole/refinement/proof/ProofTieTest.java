@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Every edge of TLC's graphs is allowed by the transition relation that Z3 has proved safe. A
  * change of either text breaks that.
  */
+@Tag("turn-1")
 class ProofTieTest {
 
   /**

@@ -32,11 +32,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of the store under faults. {@code -Dsystole.store.seeds=N} runs more seeds. */
+@Tag("turn-2")
 class StoreSimulationTest {
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
   private static final NodeName FIRST = new NodeName("n1");

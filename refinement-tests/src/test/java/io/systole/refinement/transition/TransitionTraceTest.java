@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A DC that runs many transitions in sequence conforms to the specification. */
+@Tag("turn-3")
 class TransitionTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 2);
