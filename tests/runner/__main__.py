@@ -7,7 +7,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from runner import history, junit, selection
+from runner import history, junit, selection, turns
 from runner.catalogue import CONCERNS, Catalogue
 from runner.report import Report
 from runner.stages import Runner, Stage
@@ -18,7 +18,11 @@ Plan = tuple[list[Stage], dict[str, str]]  # the stages, and the reasons for lea
 
 
 def fast(catalogue: Catalogue) -> Plan:
-    return [*catalogue.sources(), *catalogue.comparisons()], {"the lab": "run ci/test lab"}
+    left_out = {"the lab": "run ci/test lab"}
+    if "turn-1" in turns.resting(catalogue.seed):
+        left_out["commands"] = "it belongs to turn-1; run ci/test stage commands"
+    stages = [*catalogue.sources(), *catalogue.comparisons()]
+    return [stage for stage in stages if stage.name not in left_out], left_out
 
 
 def whole(catalogue: Catalogue, names: Sequence[str]) -> Plan:
@@ -74,7 +78,8 @@ def main() -> int:
     # Most trials wait more than they compute.
     jobs = number("SYSTOLE_JOBS", 4 if words[:1] == ["all"] else 2, 1)
     out = Path("target/test", words[0] if words else "fast")
-    catalogue = Catalogue(seed, words[:1] == ["all"], out, maven, history.turn())
+    catalogue = Catalogue(seed, words[:1] == ["all"], out, maven, history.turn(),
+                          history.changed_files() or ())
     budget = float("inf")
     match words:
         case []:

@@ -3,6 +3,7 @@ import contextlib
 import io
 import os
 import re
+import string
 import subprocess
 import tempfile
 import unittest
@@ -11,7 +12,7 @@ from pathlib import Path
 from unittest import mock
 
 from runner import history, junit, selection, turns
-from runner.__main__ import whole
+from runner.__main__ import fast, whole
 from runner.catalogue import CONCERNS, IMAGE, UNIT_TESTS, Catalogue
 from runner.report import Report
 from runner.stages import Result, Runner, Stage, Status
@@ -234,6 +235,19 @@ class SelectionTest(unittest.TestCase):
             self.assertEqual(1, sum(tag not in " ".join(stage.command) for stage in stages))
         self.assertEqual(2, sum("ConsoleBrowserTest" in stage.sample for stage in stages))
         self.assertIn("CorosyncEngineTest", stages[0].command[-1])
+
+    def test_error_prone_checks_each_file_in_turn_and_a_changed_one_always(self) -> None:
+        def checks(name: str) -> int:
+            return sum(not re.fullmatch(turns.unchecked_files(seed, ["a/Cib.java"]),
+                                        f"/Home/a/{name}.java") for seed in range(3))
+        self.assertEqual({1}, {checks(f"{letter}Cib") for letter in string.ascii_uppercase})
+        self.assertEqual([3, 3, 1], [checks(name) for name in ("Cib", "package-info", "CibStore")])
+
+    def test_the_stage_commands_has_one_turn_and_is_listed_otherwise(self) -> None:
+        plans = [fast(replace(self.catalogue, seed=seed)) for seed in range(3)]
+        self.assertEqual([(True, False), (False, True), (False, True)],
+                         [(any(stage.name == "commands" for stage in stages), "commands" in left)
+                          for stages, left in plans])
 
     def test_no_java_test_has_an_unknown_tag(self) -> None:
         tags = {tag for lab in (True, False)
