@@ -181,7 +181,8 @@ def test_arm64(machines: Machines, node: Node) -> None:
               " name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
               f"<resources>{primitive('site', 'ocf:pacemaker:Dummy')}</resources></configuration>")
     cluster.until("grep -q 'opens epoch' /var/log/systole/core.log")
-    cluster.until(f'{home}/cibadmin --modify -o configuration -X "{change}"')
-    cluster.until("ls /run/Dummy-site.state")
-    cluster.expect(f"{home}/crm_resource --wait; {home}/crm_resource --locate -r site;"
-                   "pgrep -fa 'Systole[d] executor'", "is running on", "qemu-aarch64")
+    # qemu-user lacks the signal with which Java closes a socket, so a command may fail at its end.
+    cluster.until("grep -q site_start_0 /var/log/systole/executor.log ||"
+                  f' {home}/cibadmin --modify -o configuration -X "{change}"')
+    cluster.until("grep -q 'site_monitor_10000: rc 0' /var/log/systole/executor.log")
+    cluster.expect("ls /run/Dummy-site.state; pgrep -fa 'Systole[d] executor'", "qemu-aarch64")
