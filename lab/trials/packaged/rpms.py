@@ -89,5 +89,3 @@ def removal(node: Node, manager: Manager) -> None:
     node.run(f"{manager.remove} systole; test ! -e /usr/lib/systole")
     expect(printed(node, THEIR_CHANGED_FILES), "", "Pacemaker's files after the removal")
     expect_enabled(node, "")
-    node.run(f"{manager.remove} distribution front-ends pacemaker pacemaker-cli pacemaker-schemas"
-             " java-25-openjdk-headless; rm -f /etc/sysconfig/pacemaker*")
