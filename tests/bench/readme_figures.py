@@ -9,51 +9,65 @@ TOP = Path(__file__).resolve().parents[2]
 TABLE = re.compile(r"^\| what \| Systole \|.*\n(\|.*\n)*", re.M)
 
 
+class Cell(NamedTuple):
+    row: tuple[str, ...]  # the first cells
+    column: str
+
+
 class Figure(NamedTuple):
     title: str
     page: str
-    row: str  # the first cell
-    unit: str
+    ours: Cell
+    theirs: Cell
+    unit: str = "s"
+
+
+def beside(*row: str, suffix: str = "") -> tuple[Cell, Cell]:
+    """The cells of a table that has a column for each manager."""
+    return Cell(row, f"systole{suffix}"), Cell(row, f"pacemaker{suffix}")
 
 
 FIGURES = [
-    Figure("from the crash of nginx until it answers, with a monitor every 30 s", "crashes.md",
-           "nginx as a unit", "s"),
-    Figure("from the loss of a node until its service runs elsewhere", "cluster.md",
-           "node killed until its resource runs elsewhere", "s"),
-    Figure("the same if the node was the coordinator", "cluster.md",
-           "the same, the DC killed", "s"),
+    Figure("a crashed nginx answers again; monitor every 30 s", "crashes.md",
+           *beside("nginx as a unit")),
+    Figure("a lost node's service runs again; token of 10 s, `recovery-on-evidence`",
+           "evidence.md", *beside("loss of power until the resource runs elsewhere")),
+    Figure("a failed service runs again while another one needs 60 s to start",
+           "slow-operations.md", *beside("a monitor fails", "a start")),
+    Figure("600 new resources run", "large-clusters.md",
+           Cell(("systole", "600"), "load, s"), Cell(("pacemaker", "600"), "load, s")),
+    Figure("CPU time of a whole `crm_simulate` for 400 resources", "commands.md",
+           *beside("16 nodes, 400 resources", suffix=", cpu")),
     Figure("memory of an idle node", "cluster.md",
-           "idle other node, proportional memory (MB)", "MB"),
-    Figure("CPU time of a plan for 1,000 running resources on 32 nodes", "scheduler.md",
-           "32 x 1000 running", "s"),
+           *beside("idle other node, proportional memory (MB)"), "MB"),
 ]
-# The names that the pages give to the two columns.
-COLUMNS = (("systole", "ours, s"), ("pacemaker", "the peer, s"))
 
 
-def find_row(page: str, first_cell: str) -> dict[str, str]:
-    """The cells of a row by the heads of their columns. Empty if no table has the row."""
+def find(page: str, cell: Cell) -> str | None:
+    """The text of a cell. The case of the column's head does not count."""
     for table in re.findall(r"(?:^\|.*\n)+", page, re.M):
-        head, *rows = ([cell.strip() for cell in line.strip("|").split("|")]
+        head, *rows = ([text.strip() for text in line.strip("|").split("|")]
                        for line in table.splitlines())
         for row in rows:
-            if row[0] == first_cell:
-                return dict(zip(head, row))
-    return {}
+            if tuple(row[:len(cell.row)]) == cell.row:
+                return dict(zip(map(str.lower, head), row)).get(cell.column)
+    return None
+
+
+def median(folder: Path, figure: Figure, cell: Cell) -> str:
+    text = find((folder / figure.page).read_text(encoding="utf-8"), cell)
+    if text is None:
+        raise SystemExit(f"{figure.page} has no column '{cell.column}' in a row"
+                         f" '{' | '.join(cell.row)}', which the README shows")
+    number = re.match(r"\**([\d.]+)", text)
+    return f"{number[1]} {figure.unit}" if number else "not measured"
 
 
 def table(folder: Path) -> str:
-    lines = ["| what | Systole | Pacemaker 2.1.5 |", "| --- | --- | --- |"]
-    for figure in FIGURES:
-        row = find_row((folder / figure.page).read_text(encoding="utf-8"), figure.row)
-        if not row:
-            raise SystemExit(f"{figure.page} has no row '{figure.row}', which the README shows")
-        cells = ("".join(row.get(name, "") for name in names) for names in COLUMNS)
-        medians = (re.match(r"\**([\d.]+)", cell) for cell in cells)
-        shown = (f"{median[1]} {figure.unit}" if median else "not measured" for median in medians)
-        lines.append(f"| [{figure.title}](docs/measurements/{figure.page}) | {' | '.join(shown)} |")
-    return "\n".join(lines) + "\n"
+    return "| what | Systole | Pacemaker 3.0 |\n| --- | --- | --- |\n" + "".join(
+        f"| [{figure.title}](docs/measurements/{figure.page}) |"
+        f" {median(folder, figure, figure.ours)} | {median(folder, figure, figure.theirs)} |\n"
+        for figure in FIGURES)
 
 
 def main(top: Path, write: bool) -> int:

@@ -12,9 +12,10 @@ from pathlib import Path
 from unittest import mock
 
 import cluster_page
+import large_cluster_page
 import profile_failover
 import readme_figures
-from harness import corosync_log
+from harness import corosync_log, figures
 
 STEPS = [
     ("controller", "00.100", "view 7: [node1, node3]"),
@@ -67,15 +68,36 @@ class BenchTest(unittest.TestCase):
         self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         shutil.copytree(readme_figures.TOP / "docs/measurements", top / "docs/measurements")
         (top / "README.md").write_text("before\n| what | Systole | other |\n| old |\nafter\n")
-        page = top / "docs/measurements/scheduler.md"
-        page.write_text("| workload | the peer, s | ours, s |\n| 32 x 1000 running | - | 0.5 |\n")
+        page = top / "docs/measurements/crashes.md"
+        page.write_text("| service | Pacemaker | Systole |\n| nginx as a unit | - | **0.5** |\n")
         self.assertEqual(1, readme_figures.main(top, write=False))
         readme_figures.main(top, write=True)
         self.assertEqual(0, readme_figures.main(top, write=False))
         self.assertRegex((top / "README.md").read_text(),
-                         r"(?s)^before\n.*scheduler.md\) \| 0.5 s \| not measured \|.*\nafter\n$")
+                         r"(?s)^before\n.*crashes.md\) \| 0.5 s \| not measured \|.*\nafter\n$")
         page.write_text(page.read_text().replace("0.5", "0.6"))
         self.assertEqual(1, readme_figures.main(top, write=False))
+        page.write_text("| service | systole |\n| nginx as a unit | 0.5 |\n")
+        with self.assertRaisesRegex(SystemExit, "no column 'pacemaker'"):
+            readme_figures.main(top, write=False)
+
+    def test_the_samples_of_a_large_cluster_become_medians(self) -> None:
+        samples = [f'{{"stack": "bare", "resources": 6000, "load": {load}, "lost": 1}}'
+                   for load in (9, 2, 3)]
+        self.assertEqual(
+            [["bare", "6,000", "**3.0** (2.0 to 9.0)", "**1.00** (1.00 to 1.00)", "", "", ""]],
+            large_cluster_page.rows(samples))
+
+    def test_only_the_first_table_of_a_page_is_replaced(self) -> None:
+        page = Path(self.enterContext(tempfile.TemporaryDirectory()), "page.md")
+        self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        page.write_text("text\n| old |\n| 1 |\n\n| second |\n")
+        figures.publish(figures.table(["a", "b"], [["\\1", ""]]), page)
+        self.assertEqual("text\n| a | b |\n| --- | --- |\n| \\1 | |\n\n| second |\n",
+                         page.read_text())
+        page.write_text("text\n")
+        with self.assertRaisesRegex(SystemExit, "no table"):
+            figures.publish("| a |\n", page)
 
 
 if __name__ == "__main__":
