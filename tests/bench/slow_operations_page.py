@@ -30,8 +30,8 @@ with nothing under way.
 
 ## Method
 
-- Three nodes of [the lab](../../lab/README.md) share [one machine](README.md).
-  Corosync's token time is 1 s.
+- Three nodes of [the lab](../../lab/README.md) share [one machine](README.md), with Debian 13 and
+  Pacemaker 3.0. Corosync's token time is 1 s.
 - The fault comes 1 s after the operation has begun, on a node that has no part in it.
 - The time runs from the end of the failed monitor, or from Corosync's ring without the lost node,
   to the end of the service's start. It includes the fencing.
