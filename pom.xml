@@ -107,8 +107,6 @@
     <test.excludedTags>lab</test.excludedTags>
     <!-- Whether the compiler runs without Error Prone and NullAway. -->
     <unchecked>false</unchecked>
-    <!-- A pattern for the paths that they leave out. -->
-    <unchecked.files>none</unchecked.files>
   </properties>
 
   <dependencyManagement>
@@ -376,7 +374,7 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDprocloader=SharedPlugins</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*|${unchecked.files} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

@@ -78,8 +78,7 @@ def main() -> int:
     # Most trials wait more than they compute.
     jobs = number("SYSTOLE_JOBS", 4 if words[:1] == ["all"] else 2, 1)
     out = Path("target/test", words[0] if words else "fast")
-    catalogue = Catalogue(seed, words[:1] == ["all"], out, maven, history.turn(),
-                          history.changed_files() or ())
+    catalogue = Catalogue(seed, words[:1] == ["all"], out, maven, history.turn())
     budget = float("inf")
     match words:
         case []:

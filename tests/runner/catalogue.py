@@ -1,6 +1,6 @@
 """All stages, with their commands and times, and the folders that each trial concerns."""
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -70,7 +70,6 @@ class Catalogue:
     out: Path
     maven: Sequence[str] = ()
     turn: int = 0  # chooses the trial, the lasting fault and the front end
-    changed: Collection[str] = ()  # Error Prone checks these files in each run
 
     def java(self, stage: str, *options: str) -> list[str]:
         return ["tests/runner/java", stage, str(self.out), f"-Dsystole.seed={self.seed}",
@@ -99,16 +98,8 @@ class Catalogue:
         return Stage(name, self.java(name, f"-Dtest.excludedTags={','.join(left_out)}"), seconds,
                      needs="build", sample=turns.sample(self.seed, modules, lab))
 
-    def build(self) -> Stage:
-        if self.whole:
-            return Stage("build", self.java("build"), 300)
-        unchecked = f"-Dunchecked.files={turns.unchecked_files(self.seed, self.changed)}"
-        return Stage("build", self.java("build", unchecked), 180,
-                     sample="Error Prone and NullAway check only the changed files, and those whose"
-                            f" names begin with {turns.initials(self.seed)}")
-
     def sources(self) -> list[Stage]:
-        return [self.build(), Stage("lint", ["ci/lint"], 90),
+        return [Stage("build", self.java("build"), 240), Stage("lint", ["ci/lint"], 90),
                 Stage("format", self.java("format"), 60), self.image(needs="build"),
                 replace(self.java_tests("java", "impl/*", 360, self.whole), lock=UNIT_TESTS),
                 self.java_tests("refinement", "refinement-tests", 360, self.whole)]

@@ -1,23 +1,9 @@
-"""Slow checks take turns. A run takes one of the tags turn-1 to turn-3, by its seed."""
-import re
-from collections.abc import Collection, Iterator
+"""Slow Java tests take turns. A run takes one of the tags turn-1 to turn-3, by its seed."""
+from collections.abc import Iterator
 from pathlib import Path
 
 TAGS = ("turn-1", "turn-2", "turn-3")
 ALL_MODULES = "impl/* refinement-tests"
-# Error Prone checks the files whose names begin with these letters. The parts are of similar size.
-INITIALS = ("A-E", "F-P", "Q-Z")
-
-
-def initials(seed: int) -> str:
-    return INITIALS[seed % len(INITIALS)]
-
-
-def unchecked_files(seed: int, changed: Collection[str]) -> str:
-    """A pattern for the Java files that have not changed, and whose turn it is not."""
-    names = sorted({re.escape(Path(path).stem) for path in changed if path.endswith(".java")})
-    checked = "|".join([f"[a-z{initials(seed)}][^/]*", *names])
-    return f".*/(?!({checked})[.]java)[^/]*"
 
 
 def resting(seed: int) -> list[str]:

@@ -3,7 +3,6 @@ import contextlib
 import io
 import os
 import re
-import string
 import subprocess
 import tempfile
 import unittest
@@ -235,13 +234,6 @@ class SelectionTest(unittest.TestCase):
             self.assertEqual(1, sum(tag not in " ".join(stage.command) for stage in stages))
         self.assertEqual(2, sum("ConsoleBrowserTest" in stage.sample for stage in stages))
         self.assertIn("CorosyncEngineTest", stages[0].command[-1])
-
-    def test_error_prone_checks_each_file_in_turn_and_a_changed_one_always(self) -> None:
-        def checks(name: str) -> int:
-            return sum(not re.fullmatch(turns.unchecked_files(seed, ["a/Cib.java"]),
-                                        f"/Home/a/{name}.java") for seed in range(3))
-        self.assertEqual({1}, {checks(f"{letter}Cib") for letter in string.ascii_uppercase})
-        self.assertEqual([3, 3, 1], [checks(name) for name in ("Cib", "package-info", "CibStore")])
 
     def test_the_stage_commands_has_one_turn_and_is_listed_otherwise(self) -> None:
         plans = [fast(replace(self.catalogue, seed=seed)) for seed in range(3)]
