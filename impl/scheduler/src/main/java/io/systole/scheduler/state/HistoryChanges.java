@@ -13,7 +13,6 @@ import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class HistoryChanges {
@@ -95,7 +94,7 @@ public final class HistoryChanges {
   }
 
   private static Element failure(ClusterState cluster, Node node, String id, int call) {
-    String key = "0:0:0:" + new UUID(0, 0);
+    String key = "0:0:0:00000000-0000-0000-0000-000000000000";
     return Element.builder("lrm_rsc_op")
         .attributes("id", id + "_last_failure_0", "operation_key", id + "_" + REPORTED + "_0")
         .attributes("operation", REPORTED, "interval", "0", "on_node", node.name())
