@@ -30,7 +30,9 @@ install_systole() {
   for command in /usr/lib/systole/bin/*; do
     [[ $command == */systole-* ]] || ln -sf "../lib/systole/bin/${command##*/}" /usr/sbin/
   done
-  tar -C "$image/rootfs" -c usr | tar -C / -x --keep-directory-symlink --no-overwrite-dir
+  tar -C "$image/rootfs" -c --exclude usr/lib/ocf usr | tar -C / -x --keep-directory-symlink --no-overwrite-dir
+  # As with the package, Pacemaker's agents stay.
+  tar -C "$image/rootfs" -c usr/lib/ocf | tar -C / -x --keep-directory-symlink --skip-old-files
   cp "$image"/units/* $units/
   ln -sf systole.service $units/pacemaker.service # as `systemctl enable` does
   # The nodes find the JDK where the launchers look for a package's runtime.
