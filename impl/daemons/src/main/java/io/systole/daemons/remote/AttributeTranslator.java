@@ -117,7 +117,7 @@ record AttributeTranslator(String node) implements Translator {
     Element _ = session.ask(ROLE, update.build());
   }
 
-  /** What the request does not name stands for all: nodes, resources or operations. */
+  /** A request without a node, a resource or an operation clears the failures of all of them. */
   private void clearFailures(TunnelSession session, Element body) throws IpcException {
     long interval = Values.millis(body.attribute("attr_clear_interval", "")).orElse(0);
     Optional<String> operation =
