@@ -7,11 +7,13 @@ from pathlib import Path
 TABLE = re.compile(r"(?:^\|.*\n)+", re.M)
 
 
+def ranged(median: float, least: float, most: float, digits: int) -> str:
+    return f"**{median:.{digits}f}** ({least:.{digits}f} to {most:.{digits}f})"
+
+
 def spread(values: Sequence[float], digits: int) -> str:
     """The median, with the least and the greatest value."""
-    median, least, most = (f"{value:.{digits}f}" for value
-                           in (statistics.median(values), min(values), max(values)))
-    return f"**{median}** ({least} to {most})"
+    return ranged(statistics.median(values), min(values), max(values), digits)
 
 
 def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:

@@ -2,10 +2,14 @@
 """Writes the page of `tests/bench/cluster`.
 
     cluster_page.py LAB_HOME REPEATS TOKEN STACK...    the others are compared with the first stack
+
+It needs lab in PYTHONPATH.
 """
 import os
 import sys
 from pathlib import Path
+
+from harness.figures import ranged, table
 
 FIGURES = [
     ("failover", "started_s", "node killed until its resource runs elsewhere"),
@@ -58,7 +62,7 @@ def summary(folder: Path) -> dict[tuple[str, str], Figure]:
 
 def profile(path: Path) -> dict[str, str]:
     """The phases of a failover, as profile_failover.py printed them."""
-    return {phase: f"**{median}** ({least} to {most})"
+    return {phase: ranged(float(median), float(least), float(most), 0)
             for phase, _, median, least, most in rows(path)}
 
 
@@ -66,16 +70,12 @@ def cell(figure: Figure | None, key: str) -> str:
     if figure is None:
         return "not measured"
     scale = 1024 if key.endswith("_kb") else 1
-    digits = 0 if scale > 1 else 2
-    median, least, most = (f"{value / scale:.{digits}f}" for value in figure[:3])
-    return f"**{median}** ({least} to {most})"
+    median, least, most = (value / scale for value in figure[:3])
+    return ranged(median, least, most, 0 if scale > 1 else 2)
 
 
-def table(header: list[str], lines: list[list[str]]) -> None:
-    print("\n| " + " | ".join(header) + " |")
-    print("| --- |" + " --- |" * (len(header) - 1))
-    for line in lines:
-        print("| " + " | ".join(line) + " |")
+def show(header: list[str], lines: list[list[str]]) -> None:
+    print(f"\n{table(header, lines)}", end="")
 
 
 def comparison(stacks: list[str], known: dict[str, dict[tuple[str, str], Figure]]) -> None:
@@ -87,7 +87,7 @@ def comparison(stacks: list[str], known: dict[str, dict[tuple[str, str], Figure]
         base, others = cells[0], [other for other in cells[1:] if other]
         ratios = [f"{other[0] / base[0]:.2f}" for other in others] if base and base[0] else []
         lines.append([what, *(cell(figure, key) for figure in cells), ", ".join(ratios)])
-    table(["figure", *stacks, "ratio"], lines)
+    show(["figure", *stacks, "ratio"], lines)
 
 
 def main() -> None:
@@ -120,9 +120,9 @@ the figures](README.md#what-limits-the-figures-of-a-cluster).""")
 From Corosync's ring without the lost node to its resource's start, as the daemons logged it.
 Medians in milliseconds (minimum to maximum). Before it Corosync waits for its token and consensus
 timeouts, which are the same for all stacks.""")
-        table(["until", *profiles],
-              [[phase, *(phases.get(phase, "not seen") for phases in profiles.values())]
-               for phase in next(iter(profiles.values()))])
+        show(["until", *profiles],
+             [[phase, *(phases.get(phase, "not seen") for phases in profiles.values())]
+              for phase in next(iter(profiles.values()))])
 
 
 if __name__ == "__main__":
