@@ -1,6 +1,7 @@
 package io.systole.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.agents.watch.MachineWatcher;
 import io.systole.agents.watch.StartTimes;
@@ -8,6 +9,10 @@ import io.systole.agents.watch.Watcher;
 import io.systole.kernel.AgentName;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,16 +71,42 @@ final class UnitWatchTest {
 
   @Test
   void aUnitThatEndedWhileTheBusWasAwayIsReported() throws Exception {
-    watcher.unwatch("db");
-    systemd.killBus();
-    assertEquals("watching ", news.next());
-    systemd.close();
-    Files.delete(folder.resolve("bus"));
+    loseTheBus();
 
     systemd = new FakeSystemd(folder.resolve("bus"), folder);
 
     assertEquals("unit web.service has ended", news.next());
     assertEquals("watching unit web.service", news.next());
+  }
+
+  @Test
+  void otherRequestsDoNotPutOffTheReturnToTheBus() throws Exception {
+    loseTheBus();
+    try (ScheduledExecutorService others = Executors.newSingleThreadScheduledExecutor()) {
+      Future<?> requests =
+          others.scheduleAtFixedRate(
+              () -> {
+                watcher.watch("db", new AgentName("systemd", "", "db"), new RecordedNews());
+                watcher.unwatch("db");
+              },
+              0,
+              100,
+              TimeUnit.MILLISECONDS);
+
+      systemd = new FakeSystemd(folder.resolve("bus"), folder, "web.service");
+
+      assertEquals("watching unit web.service", news.next());
+      assertTrue(requests.cancel(false), "the requests have gone on");
+    }
+  }
+
+  /** Only web stays watched. */
+  private void loseTheBus() throws Exception {
+    watcher.unwatch("db");
+    systemd.killBus();
+    assertEquals("watching ", news.next());
+    systemd.close();
+    Files.delete(folder.resolve("bus"));
   }
 
   private void watch(String name) throws InterruptedException {

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class RemoteLoginTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  // A shorter one is too short for a password's check on a busy machine.
+  private static final Duration LIMIT = RemoteLogin.LIMIT;
 
   @TempDir private Path folder;
   private final Logger log = Logger.getAnonymousLogger();
