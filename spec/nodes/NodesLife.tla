@@ -108,9 +108,14 @@ Completes ==
 Plans ==
   /\ phase = "complete" /\ ~N!IsHeld(dc)
   /\ LET due == Unclean \ DOMAIN N!Dc(dc).fencing
-     IN /\ due # {} \/ IsSome(dc.early.target)
-        /\ Take(Each(due, LAMBDA n : Planned(n, "reboot", In(view, epoch)))
-                  \o <<Plain("PlanStarted")>>, phase)
+     IN due # {} /\ Take(Each(due, LAMBDA n : Planned(n, "reboot", In(view, epoch))), phase)
+  /\ UNCHANGED <<view, epoch, answers, world>>
+
+(* The first orders of a plan leave only when the CIB has their entries. *)
+SendsOrders ==
+  /\ phase = "complete" /\ ~N!IsHeld(dc)
+  /\ Unclean \subseteq DOMAIN N!Dc(dc).fencing /\ IsSome(dc.early.target)
+  /\ Take(<<Plain("PlanStarted")>>, phase)
   /\ UNCHANGED <<view, epoch, answers, world>>
 
 Receives ==
@@ -178,7 +183,8 @@ DeviceFails ==
     /\ UNCHANGED <<dc, round, standing, expected, wronged, health, holds, suspect>>
 
 Next ==
-  \/ SeesView \/ CallsLast \/ Elects \/ Completes \/ Plans \/ Receives \/ EndsHold \/ EndsLimit
+  \/ SeesView \/ CallsLast \/ Elects \/ Completes \/ Plans \/ SendsOrders \/ Receives
+  \/ EndsHold \/ EndsLimit
   \/ FallsSick \/ Recovers \/ LosesRemote \/ Connects \/ NeedsRound \/ Resets \/ DeviceFails
 
 Spec == Init /\ [][Next]_vars
@@ -186,7 +192,8 @@ Spec == Init /\ [][Next]_vars
 LiveSpec ==
   /\ Init /\ [][Next]_vars
   /\ WF_vars(SeesView) /\ WF_vars(CallsLast) /\ WF_vars(Elects) /\ WF_vars(Completes)
-  /\ WF_vars(Plans) /\ WF_vars(Receives) /\ WF_vars(EndsHold) /\ WF_vars(EndsLimit) /\ WF_vars(Resets)
+  /\ WF_vars(Plans) /\ WF_vars(SendsOrders) /\ WF_vars(Receives)
+  /\ WF_vars(EndsHold) /\ WF_vars(EndsLimit) /\ WF_vars(Resets)
 
 -----------------------------------------------------------------------------
 (* Promise 8. A controller that joins again in its time is no reason to fence. *)

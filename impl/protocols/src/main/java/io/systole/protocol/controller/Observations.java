@@ -100,6 +100,11 @@ final class Observations {
                     && !facts.state().ledger().open()
                     && facts.state().proposals().isAcceptedIn(facts.state().status().cib())));
     dispatch(to);
+    to.then(facts -> {
+      if (facts.state().planner().isRunning() && !facts.state().ledger().writes().underWay()) {
+        PlanRoutes.firstOrdersSent(to);
+      }
+    });
     to.planner.sendIfAny(facts ->
         facts
             .state()

@@ -49,7 +49,6 @@ final class PlanRoutes {
         to.status.send(new StatusEvent.PlanStarted(graph, nowSeconds));
         // The ledger keeps the limits, since it also counts the operations of earlier plans.
         to.transition.send(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
-        to.nodes.send(new NodesEvent.PlanStarted());
       }
       case PlannerEffect.DropPlan _ -> {
         to.transition.send(new TransitionEvent.TransitionDropped());
@@ -107,9 +106,17 @@ final class PlanRoutes {
       case TransitionEffect.StartActionTimer _, TransitionEffect.CancelActionTimer _ -> {
         // Operations and fencings outlast their plan, so they have deadlines of their own.
       }
-      case TransitionEffect.EndTransition end ->
-          to.planner.send(new PlannerEvent.RunEnded(end.outcome() == TransitionOutcome.COMPLETE));
+      case TransitionEffect.EndTransition end -> {
+        to.planner.send(new PlannerEvent.RunEnded(end.outcome() == TransitionOutcome.COMPLETE));
+        firstOrdersSent(to);
+      }
     }
+  }
+
+  /** Until then a new plan would withdraw them, so it must still find a lost node unfenced. */
+  static void firstOrdersSent(Router to) {
+    to.nodes.sendIfAny(
+        facts -> facts.state().nodes().early().target().map(_ -> new NodesEvent.PlanStarted()));
   }
 
   private static void perform(Router to, Facts facts, GraphAction action) {

@@ -6,12 +6,13 @@ import java.util.Optional;
 
 /**
  * The fencing of a lost node, requested when the DC opens the epoch. The device then works while
- * the members join and the scheduler plans. Its result is kept until the plan is there, so the plan
- * is the one that would have requested the fencing, with the same order and notifications.
+ * the members join and the scheduler plans. Its result is kept until a plan has sent its first
+ * orders. So that plan is one that would have requested the fencing, with the same order and
+ * notifications.
  *
  * @param epoch the number of the last epoch for which an early fencing was considered
- * @param target until the plan is there
- * @param result if it has come before the plan
+ * @param target until those orders are sent
+ * @param result if it has come before them
  */
 public record EarlyFencing(
     long epoch, Optional<NodeName> target, Optional<NodesEvent.FenceEnded> result) {

@@ -16,7 +16,7 @@ final class FencingResults {
     this.self = self;
   }
 
-  /** Keeps the result of an early fencing until the plan is there, and handles any other. */
+  /** Keeps the result of an early fencing until a plan has started, and handles any other. */
   void ended(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
     EarlyFencing early = draft.state().early();
     if (early.isAgainst(ended.target()) && early.isOf(ended.epoch())) {

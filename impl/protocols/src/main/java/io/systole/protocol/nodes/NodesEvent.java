@@ -108,6 +108,7 @@ public sealed interface NodesEvent {
 
   // Fencings under way.
 
+  /** A plan has sent the orders that it could send at its start. */
   record PlanStarted() implements NodesEvent {}
 
   record FencerConnected(Situation situation) implements NodesEvent {}

@@ -1,5 +1,9 @@
 package io.systole.protocol.controller;
 
+import static io.systole.protocol.controller.TestGraphs.event;
+import static io.systole.protocol.controller.TestGraphs.graph;
+import static io.systole.protocol.controller.TestGraphs.operation;
+import static io.systole.protocol.controller.TestGraphs.unordered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,14 +16,17 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fencing that is requested before the plan. */
 class EarlyFencingTest {
   private static final String FENCE = "n1 has n2 fenced: off";
   private static final String PLAN = "n1 asks the scheduler";
+  private static final Element FENCING = event(2, "stonith", 2, "CRM_meta_stonith_action", "off");
 
   @Test
   void aLostNodeIsFencedOnceAndThePlanStillSeesItUnclean() {
@@ -71,6 +78,60 @@ class EarlyFencingTest {
     cluster.fencingSucceeds = true;
     cluster.fire(1, Timer.of(Timer.Kind.FENCING_RETRY));
     assertRecovered(cluster);
+  }
+
+  /** Once the fencing is recorded, no plan has the notifications about the node's instances. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void theResultWaitsForTheFirstOrdersOfAPlanThatIsNotDropped(int dropped) {
+    TestCluster cluster = with("batch-limit", "0");
+    AtomicInteger plans = new AtomicInteger();
+    cluster.scheduler =
+        cib -> {
+          if (isRecorded(cib)) {
+            return graph();
+          }
+          if (plans.getAndIncrement() < dropped) {
+            // It comes just after the plan, and before the CIB has the entries of its orders.
+            cluster.queue.add(() -> cluster.queue.add(() -> addResource(cluster, "r" + plans)));
+          }
+          return unordered(operation(1, "db", "notify", 3), FENCING);
+        };
+
+    cluster.crash(2);
+
+    assertEquals(1, Collections.frequency(cluster.story, "n3 executes db_notify_0"));
+    assertEquals(1, Collections.frequency(cluster.story, FENCE));
+    assertTrue(isRecorded(cluster.cib.root()));
+  }
+
+  @Test
+  void theResultDoesNotWaitForTheEndOfThoseOrders() {
+    TestCluster cluster = with("batch-limit", "0");
+    cluster.executorsAnswer = false;
+    cluster.scheduler = _ -> unordered(operation(1, "db", "notify", 3), FENCING);
+    cluster.crash(2);
+    assertEquals(1, cluster.at(3).heldBack.size());
+    assertTrue(isRecorded(cluster.cib.root()));
+  }
+
+  @Test
+  void aPlanWithoutActionsReleasesTheResultToo() {
+    TestCluster cluster = with("batch-limit", "0");
+    cluster.scheduler = _ -> graph();
+    cluster.crash(2);
+    assertTrue(isRecorded(cluster.cib.root()));
+  }
+
+  private static boolean isRecorded(Element cib) {
+    return WebService.state(cib, 2, "expected").equals("down");
+  }
+
+  private static void addResource(TestCluster cluster, String id) {
+    Element resource = Element.of("primitive", "id", id, "class", "lsb", "type", "x");
+    EditResult result =
+        CibEdits.apply(cluster.cib, ImmutableList.of(new CibEdit.Create("resources", resource)));
+    cluster.changeCib(((EditResult.Applied) result).cib());
   }
 
   private static void assertRecovered(TestCluster cluster) {
