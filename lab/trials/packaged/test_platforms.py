@@ -96,7 +96,8 @@ def start_alone(machines: Machines) -> WebCluster:
 
 def test_linters(node: Node) -> None:
     node.run("lintian --allow-root --fail-on error,warning systole*.deb pacemaker.deb")
-    node.run("rpmlint --strict --config rpmlint.toml *.rpm")
+    node.run("mkdir named; for file in *.rpm; do cp $file named/$(rpm -qp $file).rpm; done;"
+             "rpmlint --strict --config rpmlint.toml named/*.rpm")
     node.run("dpkg-deb -x systole.deb files; cp files/usr/lib/firewalld/services/* "
              "/usr/lib/firewalld/services/")
     expect(printed(node, "firewall-offline-cmd --service=systole --get-ports"),
