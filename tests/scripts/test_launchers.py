@@ -102,6 +102,17 @@ class LaunchersTest(unittest.TestCase):
                 env={"PATH": os.defpath, "SYSTOLE_JAVA": f"{self.jdk}/bin/java"})
             self.assertEqual(expected, int(said))
 
+    def test_the_variables_of_the_unit_are_named_for_agents(self) -> None:
+        (self.jdk / "bin/java").write_text('#!/bin/sh\necho $SYSTOLE_AGENT_VARIABLES\n')
+        given = ("SITE='a\nB=c' https_proxy=x NOTIFY_SOCKET=@n WATCHDOG_USEC=1 INVOCATION_ID=1"
+                 f" JAVA_TOOL_OPTIONS=-ea PATH={os.defpath} SYSTOLE_JAVA={self.jdk}/bin/java")
+        for more, expected in (("SYSTEMD_EXEC_PID=$$", "SITE https_proxy"), ("", ""),
+                               ("SYSTEMD_EXEC_PID=1", ""),
+                               ("SYSTEMD_EXEC_PID=1 SYSTOLE_AGENT_VARIABLES=SITE", "SITE")):
+            script = f"exec env -i {given} {more} sh {self.image}/bin/systoled executor"
+            said = subprocess.check_output(["sh", "-c", script], text=True)
+            self.assertEqual(expected, said.strip())
+
     def test_only_the_supervisor_and_the_engine_keep_a_high_priority(self) -> None:
         (self.jdk / "bin/java").write_text("#!/bin/sh\nnice\n")
 

@@ -94,6 +94,16 @@ remember_limits() {
   export SYSTOLE_AGENT_OPEN_FILES="${SYSTOLE_AGENT_OPEN_FILES:-$(ulimit -Sn)}"
 }
 
+# Names the variables that the unit and its drop-ins set, so that agents receive them. Those of systemd and of the JVM are left out.
+remember_unit_variables() {
+  [ "${SYSTEMD_EXEC_PID:-}" = $$ ] || return 0
+  own='PATH|LANG|LANGUAGE|LC_.*|USER|LOGNAME|SHELL|TERM|INVOCATION_ID|JOURNAL_STREAM|NOTIFY_SOCKET|WATCHDOG_(PID|USEC)|SYSTEMD_.*'
+  own="$own|MEMORY_PRESSURE_.*|LISTEN_(FDS|PID|FDNAMES)|(RUNTIME|STATE|CACHE|LOGS|CONFIGURATION|CREDENTIALS)_DIRECTORY"
+  own="$own|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|CLASSPATH|SYSTOLE_.*"
+  SYSTOLE_AGENT_VARIABLES=$(tr '\n\0' ' \n' </proc/$$/environ | cut -d= -f1 | grep -vxE "$own" | tr '\n' ' ')
+  export SYSTOLE_AGENT_VARIABLES
+}
+
 # An archive holds no machine code: its disk may move to another processor.
 archive_options="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
 

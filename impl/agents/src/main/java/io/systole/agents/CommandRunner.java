@@ -2,10 +2,7 @@ package io.systole.agents;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Maps;
 import io.systole.agents.CommandResult.Ending;
-import io.systole.posix.MemoryLock;
 import io.systole.posix.Spawn;
 import io.systole.posix.Threads;
 import java.io.File;
@@ -38,18 +35,6 @@ public final class CommandRunner {
 
   /** In the C locale tools print what agents look for. UTF-8 keeps all letters in names. */
   private static final String LOCALE = "C.UTF-8";
-
-  /** The variables that agents inherit from this process. The others may hold secrets. */
-  private static final ImmutableSet<String> INHERITED = ImmutableSet.of("HOME", "TZ");
-
-  /** Beginnings of names that are inherited too: what the commands read that agents call. */
-  private static final ImmutableList<String> INHERITED_FAMILIES =
-      ImmutableList.of("CIB_", "SYSTOLE_");
-
-  /** Names in those families that describe this process alone. */
-  private static final ImmutableSet<String> FOR_DAEMONS =
-      ImmutableSet.of(
-          OrdinaryStanding.OPEN_FILES, OrdinaryStanding.CORE_BYTES, MemoryLock.VARIABLE);
 
   /** The environment variables that every program receives. */
   private static final ImmutableMap<String, String> COMMON = common();
@@ -176,16 +161,11 @@ public final class CommandRunner {
   private static ImmutableMap<String, String> common() {
     return ImmutableMap.<String, String>builder()
         .put("HOME", System.getProperty("user.home"))
-        .putAll(Maps.filterKeys(System.getenv(), CommandRunner::isInherited))
+        .putAll(InheritedVariables.of(System.getenv()))
         .put("PATH", PATH)
         .put("LANG", LOCALE)
         .put("LC_ALL", LOCALE)
         .buildKeepingLast();
-  }
-
-  private static boolean isInherited(String name) {
-    return INHERITED.contains(name)
-        || (INHERITED_FAMILIES.stream().anyMatch(name::startsWith) && !FOR_DAEMONS.contains(name));
   }
 
   /** A program that ends without reading its input is judged by its exit code, not by that. */

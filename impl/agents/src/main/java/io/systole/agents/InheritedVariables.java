@@ -1,0 +1,39 @@
+package io.systole.agents;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
+import io.systole.posix.MemoryLock;
+import java.util.List;
+import java.util.Map;
+
+/** Chooses the variables that agents inherit from this process. The others may hold secrets. */
+final class InheritedVariables {
+  /** The launcher lists in it the names that the node's unit has set. */
+  private static final String OF_UNIT = "SYSTOLE_AGENT_VARIABLES";
+
+  private static final ImmutableSet<String> NAMES = ImmutableSet.of("HOME", "TZ");
+
+  /** Beginnings of names: what the commands read that agents call. */
+  private static final ImmutableList<String> FAMILIES = ImmutableList.of("CIB_", "SYSTOLE_");
+
+  /** Names in those families that describe this process alone. */
+  private static final ImmutableSet<String> FOR_DAEMONS =
+      ImmutableSet.of(
+          OrdinaryStanding.OPEN_FILES, OrdinaryStanding.CORE_BYTES, MemoryLock.VARIABLE, OF_UNIT);
+
+  private InheritedVariables() {}
+
+  static ImmutableMap<String, String> of(Map<String, String> environment) {
+    List<String> ofUnit = Splitter.on(' ').splitToList(environment.getOrDefault(OF_UNIT, ""));
+    return ImmutableMap.copyOf(
+        Maps.filterKeys(environment, name -> ofUnit.contains(name) || isAlwaysInherited(name)));
+  }
+
+  private static boolean isAlwaysInherited(String name) {
+    return NAMES.contains(name)
+        || (FAMILIES.stream().anyMatch(name::startsWith) && !FOR_DAEMONS.contains(name));
+  }
+}
