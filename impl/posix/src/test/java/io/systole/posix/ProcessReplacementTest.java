@@ -28,7 +28,7 @@ class ProcessReplacementTest {
 
   @Test
   void theNextProgramHasTheSameProcessAndNothingElseOfIt() throws Exception {
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
@@ -36,8 +36,9 @@ class ProcessReplacementTest {
                 System.getProperty("java.class.path"),
                 Predecessor.class.getName(),
                 "echo $$ $1; ls /proc/$$/fd; exit")
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().remove("LD_PRELOAD"); // libfaketime opens a file in each program
+    Process process = builder.start();
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
