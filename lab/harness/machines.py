@@ -122,7 +122,7 @@ class Rack(Backend, Generic[AnyMachine]):
         return super().__enter__()
 
     def connect_host(self) -> None:
-        call("ip", "-n", self.network, "address", "add", f"{HOST}/24", "dev", "br0")
+        call("ip", "-n", self.network, "address", "replace", f"{HOST}/24", "dev", "br0")
 
     def node(self, name: str) -> AnyMachine:
         return next(node for node in self.nodes if node.name == name)
