@@ -1,6 +1,7 @@
 """Replaces Debian's Pacemaker by our packages on clean nodes, and goes back.
 
-SYSTOLE_DEBIAN chooses the release. Each trial needs those before it, except `earlier-release`.
+SYSTOLE_DEBIAN chooses the release. Each trial needs those before it, except `earlier-release`
+and `crmsh`.
 The nodes have no route out, so crmsh reaches no cloud.
 """
 import shutil
@@ -13,7 +14,7 @@ from harness.debian import Machines, Node
 from harness.machines import table
 from harness.plugin import use
 from harness.releases import released
-from harness.software import archive_after, debian_archive, make_packages
+from harness.software import DEBIAN, archive_after, debian_archive, make_packages
 from harness.waiting import expect
 from harness.web_cluster import INSTALL, WebCluster, primitive
 from packaged.files import expect_files
@@ -22,7 +23,7 @@ from packaged.unit import (SUPERVISOR, expect_enabled, expect_unit, printed, try
 
 THEIRS = "pacemaker pacemaker-cli-utils pacemaker-common pacemaker-resource-agents"
 SOFTWARE = f"""
-apt-get install -y -qq --no-install-recommends {THEIRS} crmsh csync2 sudo ansible-core
+apt-get install -y -qq --no-install-recommends {THEIRS} crmsh csync2 cpio sudo ansible-core
 mkdir /root/theirs; cd /root/theirs; apt-get -qq -o APT::Sandbox::User=root download {THEIRS}
 """
 REPLACE = f"{INSTALL} ./systole.deb ./systole-pacemaker.deb ./pacemaker.deb"
@@ -144,10 +145,11 @@ def test_unit(cluster: WebCluster) -> None:
 
 def test_crmsh(cluster: WebCluster) -> None:
     first, second = cluster.nodes = cluster.machines
-    second.run(REPLACE)
+    cluster.each(REPLACE)
     cluster.each("systemctl disable --now pacemaker corosync; rm /etc/corosync/corosync.conf;"
                  "rm -f /etc/systole/systole.xml /etc/corosync/authkey")
-    first.run("crm cluster init -y -n lab -i eth0")
+    # Debian 13's crmsh writes the files of csync2 to one folder, and `join` reads another.
+    first.run(f"crm cluster init -y -n lab -i eth0 {'--skip-csync2-sync' * (DEBIAN == '13')}")
     second.run(f"crm cluster join -y -c {first.name} -i eth0")
     cluster.await_members()
     second.run("crm configure primitive extra ocf:pacemaker:Dummy op monitor interval=10s")
