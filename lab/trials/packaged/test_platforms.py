@@ -153,7 +153,9 @@ def test_distribution_java(machines: Machines, node: Node) -> None:
     cluster = start_alone(machines)
     cluster.expect(f"readlink /proc/$({SUPERVISOR})/exe", "/usr/lib/jvm/java-25-openjdk")
     node.run("touch before")
-    cluster.expect("dpkg --install openjdk-*.deb 2>&1", "the earlier Java")
+    # As apt does it: the first call puts off the trigger of a package that depends on this one.
+    cluster.expect("dpkg --install openjdk-*.deb; dpkg --configure --pending 2>&1",
+                   "the earlier Java")
     node.run(f"find /usr/lib/systole/archive -name '*.aot' -newer before | grep .; {NEEDS_ARCHIVE}")
     cluster.create(primitive("later", "ocf:pacemaker:Dummy"))
     cluster.until("crm_resource --locate -r later | grep 'is running on'")

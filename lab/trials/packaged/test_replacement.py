@@ -148,8 +148,11 @@ def test_crmsh(cluster: WebCluster) -> None:
     cluster.each(REPLACE)
     cluster.each("systemctl disable --now pacemaker corosync; rm /etc/corosync/corosync.conf;"
                  "rm -f /etc/systole/systole.xml /etc/corosync/authkey")
-    # Debian 13's crmsh writes the files of csync2 to one folder, and `join` reads another.
-    first.run(f"crm cluster init -y -n lab -i eth0 {'--skip-csync2-sync' * (DEBIAN == '13')}")
+    options = ""
+    if DEBIAN == "13":  # the manual's remedies for the faults of that crmsh
+        cluster.each("ln -sf bash /bin/sh")
+        options = "--skip-csync2-sync"
+    first.run(f"crm cluster init -y -n lab -i eth0 {options}")
     second.run(f"crm cluster join -y -c {first.name} -i eth0")
     cluster.await_members()
     second.run("crm configure primitive extra ocf:pacemaker:Dummy op monitor interval=10s")

@@ -19,6 +19,7 @@ from twin.cases import check_case, write_case
 from twin.comparison import Difference
 from twin.drawing import HELD, STEPS, draw
 from twin.labs import LOGS, Labs, Verdict
+from twin.player import INTERRUPTED
 from twin.reduction import reduce
 from twin.scenario import Scenario
 from twin.systems import install_pacemaker
@@ -37,7 +38,8 @@ def main() -> int:
                   f" {'with' if scenario.quorum_device else 'no'} quorum device")
             print(*(f"{at:3} {step}" for at, step in enumerate(scenario.steps())), sep="\n")
         return 0
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the nodes are turned off
+    for each in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(each, interrupt)
     if obstacle := enter_own_mounts():
         say(f"SKIPPED: {obstacle}")
         return 77
@@ -55,6 +57,12 @@ def main() -> int:
     enough = not verdicts or report_share(verdicts)
     say(f"{sum(passed)} of {len(passed)} scenarios have no unlisted difference")
     return 0 if all(passed) and enough else 1
+
+
+def interrupt(*_: object) -> None:
+    """Each play ends before its next act, and turns its nodes off."""
+    INTERRUPTED.set()
+    sys.exit(1)
 
 
 def parse() -> argparse.Namespace:

@@ -1,6 +1,7 @@
 """Plays a scenario on new machines. It does not know which manager they have."""
 import shutil
 import tempfile
+import threading
 import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -22,6 +23,7 @@ QUIET_SECONDS = 2 * MONITOR_SECONDS  # each monitor runs in that time
 LULL_SECONDS = 1.5  # before that it is not worth asking the cluster
 POLL_SECONDS = 0.5
 BUSY = "agents are called, or the CIB changes"
+INTERRUPTED = threading.Event()  # a signal reaches only the main thread
 
 
 def play(scenario: Scenario, system: Path, logs: Path) -> list[Outcome]:
@@ -72,6 +74,8 @@ class Player:
         return outcomes
 
     def perform(self, act: Act) -> None:
+        if INTERRUPTED.is_set():
+            raise SystemExit(1)
         match act.verb:
             case Verb.REST:
                 self.await_rest()
