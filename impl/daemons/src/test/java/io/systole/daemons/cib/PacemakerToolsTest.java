@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.node.access.RemoteAccounts;
+import io.systole.daemons.remote.QuickAccounts;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class PacemakerToolsTest {
   void start() throws Exception {
     assumeTrue(isThere("cibadmin"), "SKIPPED: pacemaker-cli-utils is not installed");
     Path accounts = folder.resolve("accounts");
-    PrivateFiles.write(accounts, RemoteAccounts.line("hacluster", "secret") + "\n");
+    PrivateFiles.write(accounts, QuickAccounts.line("hacluster", "secret") + "\n");
     node =
         CibNode.start(
             "n1",

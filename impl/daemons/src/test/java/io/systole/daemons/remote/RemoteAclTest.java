@@ -10,7 +10,6 @@ import io.systole.cib.PatchCodec;
 import io.systole.daemons.cib.AclLists;
 import io.systole.daemons.cib.CibNode;
 import io.systole.daemons.cib.LocalGroup;
-import io.systole.node.access.RemoteAccounts;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
@@ -51,7 +50,7 @@ final class RemoteAclTest {
     Path accounts = folder.resolve("accounts");
     PrivateFiles.write(
         accounts,
-        RemoteAccounts.line("ann", "pw") + "\n" + RemoteAccounts.line("hacluster", "pw") + "\n");
+        QuickAccounts.line("ann", "pw") + "\n" + QuickAccounts.line("hacluster", "pw") + "\n");
     node =
         CibNode.start(
             "n1",

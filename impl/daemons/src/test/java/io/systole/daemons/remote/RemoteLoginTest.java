@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class RemoteLoginTest {
 
-  // A shorter one is too short for a password's check on a busy machine.
-  private static final Duration LIMIT = RemoteLogin.LIMIT;
+  private static final Duration LIMIT = Duration.ofSeconds(3);
 
   @TempDir private Path folder;
   private final Logger log = Logger.getAnonymousLogger();
@@ -44,7 +43,7 @@ final class RemoteLoginTest {
   @BeforeEach
   void listen() throws Exception {
     Path accounts = folder.resolve("accounts");
-    PrivateFiles.write(accounts, RemoteAccounts.line("ann", "pw") + "\n");
+    PrivateFiles.write(accounts, QuickAccounts.line("ann", "pw") + "\n");
     log.setUseParentHandlers(false);
     login =
         new RemoteLogin(new RemoteAccounts(accounts), new LoginRules(System::nanoTime), LIMIT, log);
@@ -65,12 +64,15 @@ final class RemoteLoginTest {
 
   @Test
   void manyWrongPasswordsAtOnceLeaveTheProcessFree() throws Exception {
+    PrivateFiles.write(
+        folder.resolve("accounts"),
+        RemoteAccounts.line("bob", "pw") + "\n" + QuickAccounts.line("ann", "pw") + "\n");
     CountDownLatch answered = new CountDownLatch(60);
     for (int i = 0; i < 60; i++) {
       Thread.ofPlatform()
           .start(() -> {
             try {
-              assertEquals(Optional.empty(), logIn(connect(), "wrong"));
+              assertEquals(Optional.empty(), logIn(connect(), "bob", "wrong"));
             } catch (IOException e) {
               // Refused without a word, as it should be.
             } finally {
@@ -121,7 +123,7 @@ final class RemoteLoginTest {
   @Test
   void idleConnectionsMakeRoomAndSessionsStay() throws Exception {
     Socket session = connect();
-    assertEquals("cib_result", logIn(session, "pw").orElseThrow().name());
+    assertEquals("cib_result", logIn(session, "ann", "pw").orElseThrow().name());
     for (int i = 0; i < 2 * LoginRules.MAX_LOGINS; i++) {
       connect();
     }
@@ -144,7 +146,7 @@ final class RemoteLoginTest {
 
   private Optional<Element> tryLogIn(InetAddress address) {
     try {
-      return logIn(connect(address), "pw");
+      return logIn(connect(address), "ann", "pw");
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -162,11 +164,12 @@ final class RemoteLoginTest {
     return socket;
   }
 
-  private static Optional<Element> logIn(Socket socket, String password) throws IOException {
+  private static Optional<Element> logIn(Socket socket, String user, String password)
+      throws IOException {
     PacemakerFrames.write(
         socket.getOutputStream(),
         1,
-        Element.of("cib_command", "op", "authenticate", "user", "ann", "password", password));
+        Element.of("cib_command", "op", "authenticate", "user", user, "password", password));
     return PacemakerFrames.read(socket.getInputStream(), XmlLimits.MESSAGE);
   }
 }

@@ -52,7 +52,7 @@ final class RemoteTlsTest {
   void listen() throws Exception {
     certificates = TestCertificates.make(folder, "server", "client", "stranger");
     Path accounts = folder.resolve("accounts");
-    PrivateFiles.write(accounts, RemoteAccounts.line("ann", "pw") + "\n");
+    PrivateFiles.write(accounts, QuickAccounts.line("ann", "pw") + "\n");
     ServerSocket server =
         RemoteTls.listen(
             new NodeConfiguration.Remote(
