@@ -165,7 +165,8 @@ def test_way_back(cluster: WebCluster) -> None:
     """The commands of the manual, with the packages that the nodes have downloaded."""
     for node in cluster.nodes:
         node.run("rm /etc/apt/preferences.d/systole-pacemaker;"
-                 f"{INSTALL} ./theirs/*.deb systole-pacemaker-; systemctl start systole")
+                 f"{INSTALL} -o APT::Sandbox::User=root ./theirs/*.deb systole-pacemaker-;"
+                 "systemctl start systole")
         expect_unit(node, "systole", "running")
         expect(printed(node, "systemctl is-enabled systole"), "enabled", "the start at boot")
         cluster.await_members()
