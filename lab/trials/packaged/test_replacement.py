@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from harness.commands import say
 from harness.debian import Machines, Node
 from harness.machines import table
 from harness.plugin import use
@@ -148,14 +149,17 @@ def test_crmsh(cluster: WebCluster) -> None:
     cluster.each(REPLACE)
     cluster.each("systemctl disable --now pacemaker corosync; rm /etc/corosync/corosync.conf;"
                  "rm -f /etc/systole/systole.xml /etc/corosync/authkey")
-    options = ""
-    if DEBIAN == "13":  # the manual's remedies for the faults of that crmsh
+    if DEBIAN == "12":
+        say("\nSAMPLED: no `crm cluster join`; that of Debian 12 does not work with its own scp")
+        cluster.nodes = [first]
+        first.run("crm cluster init -y -n lab -i eth0")
+    else:  # with the manual's remedies for the faults of this crmsh
         cluster.each("ln -sf bash /bin/sh")
-        options = "--skip-csync2-sync"
-    first.run(f"crm cluster init -y -n lab -i eth0 {options}")
-    second.run(f"crm cluster join -y -c {first.name} -i eth0")
+        first.run("crm cluster init -y -n lab -i eth0 --skip-csync2-sync")
+        second.run(f"crm cluster join -y -c {first.name} -i eth0")
     cluster.await_members()
-    second.run("crm configure primitive extra ocf:pacemaker:Dummy op monitor interval=10s")
+    cluster.nodes[-1].run(
+        "crm configure primitive extra ocf:pacemaker:Dummy op monitor interval=10s")
     await_resource(cluster, "extra")
     for node in cluster.nodes:
         expect_enabled(node, "pacemaker")
