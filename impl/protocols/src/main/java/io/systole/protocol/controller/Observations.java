@@ -11,6 +11,7 @@ import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.status.ProposalsEvent;
 import io.systole.protocol.status.StatusEvent;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class Observations {
       flush(to);
       return;
     }
+    to.then(facts -> ofEarlyFencing(to, before, facts.state()));
     ofRound(to);
     to.status.send(new StatusEvent.DevicesDue());
     ofPlan(to);
@@ -41,6 +43,29 @@ final class Observations {
     return event instanceof ControllerEvent.Executed
         || event
             instanceof ControllerEvent.MessageDelivered(_, ControllerMessage.OperationOrdered _);
+  }
+
+  /**
+   * A new plan withdraws the orders that are not sent, so it must still find the lost node
+   * unfenced. This comes first, since the result of the fencing may open an epoch.
+   */
+  private static void ofEarlyFencing(Router to, ControllerState before, ControllerState now) {
+    if (now.nodes().early().target().isEmpty()) {
+      return;
+    }
+    // If this event has sent the first orders, those that have come meanwhile do not count.
+    if (before.ledger().writes().unsent().isEmpty()) {
+      dispatch(to);
+    }
+    to.nodes.sendIfAny(facts ->
+        Optional.of(new NodesEvent.PlanStarted()).filter(_ -> hasSentOrders(facts.state())));
+  }
+
+  private static boolean hasSentOrders(ControllerState state) {
+    PlannerState planner = state.planner();
+    return planner.isRunning()
+        ? !state.ledger().writes().underWay()
+        : planner.rests(state.readiness());
   }
 
   private static void ofRound(Router to) {
@@ -100,11 +125,6 @@ final class Observations {
                     && !facts.state().ledger().open()
                     && facts.state().proposals().isAcceptedIn(facts.state().status().cib())));
     dispatch(to);
-    to.then(facts -> {
-      if (facts.state().planner().isRunning() && !facts.state().ledger().writes().underWay()) {
-        PlanRoutes.firstOrdersSent(to);
-      }
-    });
     to.planner.sendIfAny(facts ->
         facts
             .state()

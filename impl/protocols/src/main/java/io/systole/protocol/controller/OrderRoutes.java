@@ -34,7 +34,6 @@ final class OrderRoutes {
         to.orders.send(facts.orders().recorded(intent));
         if (intent.call().hasEffect()) {
           to.planner.send(new PlannerEvent.OrderSent());
-          PlanRoutes.firstOrdersSent(to);
         }
       }
       case LedgerEffect.StartDeadline(Intent intent) ->

@@ -106,17 +106,9 @@ final class PlanRoutes {
       case TransitionEffect.StartActionTimer _, TransitionEffect.CancelActionTimer _ -> {
         // Operations and fencings outlast their plan, so they have deadlines of their own.
       }
-      case TransitionEffect.EndTransition end -> {
-        to.planner.send(new PlannerEvent.RunEnded(end.outcome() == TransitionOutcome.COMPLETE));
-        firstOrdersSent(to);
-      }
+      case TransitionEffect.EndTransition end ->
+          to.planner.send(new PlannerEvent.RunEnded(end.outcome() == TransitionOutcome.COMPLETE));
     }
-  }
-
-  /** Until then a new plan would withdraw them, so it must still find a lost node unfenced. */
-  static void firstOrdersSent(Router to) {
-    to.nodes.sendIfAny(
-        facts -> facts.state().nodes().early().target().map(_ -> new NodesEvent.PlanStarted()));
   }
 
   private static void perform(Router to, Facts facts, GraphAction action) {

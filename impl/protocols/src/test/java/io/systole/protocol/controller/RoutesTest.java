@@ -34,7 +34,6 @@ import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.leadership.LeadershipEffect;
 import io.systole.protocol.leadership.Mandate;
 import io.systole.protocol.leadership.Votes;
-import io.systole.protocol.nodes.EarlyFencing;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.ParticipationEffect;
@@ -59,7 +58,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -208,7 +206,6 @@ class RoutesTest {
             intent.details());
     Mandate none = Mandate.none(new Obstacle("", "", Obstacle.Awaits.FENCING));
     state = with(state, "ledger.entries", TreePMap.singleton(absent.key(), absent));
-    state = with(state, "nodes.early", new EarlyFencing(1, Optional.of(node(2)), Optional.empty()));
     state = with(state, "leadership.ordered.mandate", none);
     state = with(state, "participation.daemons.connected", ImmutableSortedSet.of());
     state =
@@ -227,7 +224,6 @@ class RoutesTest {
         "trouble",
         route(new NodesEffect.ReviewMandate(), NodeRoutes::ofPeers)
             + routes(PlannerEffect.AskScheduler.class, PlanRoutes::ofPlanner)
-            + routes(LedgerEffect.SendOrder.class, OrderRoutes::ofLedger)
             + routes(JoinEffect.Synchronise.class, RoundRoutes::ofJoin)
             + routes(StatusEffect.PassResult.class, StatusRoutes::ofStatus));
   }
