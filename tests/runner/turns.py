@@ -1,8 +1,8 @@
-"""Slow Java tests take turns. A run takes one of the tags turn-1 to turn-3, by its seed."""
+"""Slow Java tests take turns. A run takes one of the tags turn-1 to turn-6, by its seed."""
 from collections.abc import Iterator
 from pathlib import Path
 
-TAGS = ("turn-1", "turn-2", "turn-3")
+TAGS = tuple(f"turn-{number}" for number in range(1, 7))
 ALL_MODULES = "impl/* refinement-tests"
 
 

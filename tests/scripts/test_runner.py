@@ -229,15 +229,15 @@ class SelectionTest(unittest.TestCase):
             self.assertTrue(os.access(program, os.X_OK), program)
 
     def test_each_slow_java_test_has_its_turn_and_is_listed_otherwise(self) -> None:
-        stages = [replace(self.catalogue, seed=seed).java_in_lab() for seed in range(3)]
+        stages = [replace(self.catalogue, seed=seed).java_in_lab() for seed in range(6)]
         for tag in turns.TAGS:
             self.assertEqual(1, sum(tag not in " ".join(stage.command) for stage in stages))
-        self.assertEqual(2, sum("ConsoleBrowserTest" in stage.sample for stage in stages))
+        self.assertEqual(5, sum("ConsoleBrowserTest" in stage.sample for stage in stages))
         self.assertIn("CorosyncEngineTest", stages[0].command[-1])
 
     def test_the_stage_commands_has_one_turn_and_is_listed_otherwise(self) -> None:
-        plans = [fast(replace(self.catalogue, seed=seed)) for seed in range(3)]
-        self.assertEqual([(True, False), (False, True), (False, True)],
+        plans = [fast(replace(self.catalogue, seed=seed)) for seed in range(6)]
+        self.assertEqual([(True, False), *[(False, True)] * 5],
                          [(any(stage.name == "commands" for stage in stages), "commands" in left)
                           for stages, left in plans])
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 /** A cluster comes to rest after a resource or a node was deleted. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("lab")
-@Tag("turn-3")
+@Tag("turn-6")
 final class DeletionTest {
   private static final String SCRIPT =
       """

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes stop in order and start again. The promises are checked as always. */
+@Tag("turn-4")
 class OrderlyStopTest {
 
   private static final Duration SOON = Duration.ofMinutes(2);

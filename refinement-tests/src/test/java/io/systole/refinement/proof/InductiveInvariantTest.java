@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Z3 checks each proof, and finds a counterexample without any one of its premises. */
+@Tag("turn-5")
 class InductiveInvariantTest {
 
   private static final String RECOVERY = "recovery/Recovery.smt2";

@@ -28,12 +28,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The others serve beside a sick replica, and while it catches up. */
+@Tag("turn-6")
 class SickReplicaTest {
   private static final NodeName FIRST = new NodeName("n1");
   private static final NodeName SECOND = new NodeName("n2");

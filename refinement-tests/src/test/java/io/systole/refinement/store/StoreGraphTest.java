@@ -3,9 +3,11 @@ package io.systole.refinement.store;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** The replicas of the store and their specification have one graph. */
+@Tag("turn-4")
 class StoreGraphTest {
   @TestFactory
   Stream<DynamicTest> sameGraphs() {

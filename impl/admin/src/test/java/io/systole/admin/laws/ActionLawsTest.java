@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A command changes what it names and nothing else, and the cluster does what its preview showed.
  * {@code -Dsystole.all=true} takes all CIBs of the suite, and more drawn ones.
  */
+@Tag("turn-2")
 final class ActionLawsTest {
 
   private static final boolean ALL = Boolean.getBoolean("systole.all");

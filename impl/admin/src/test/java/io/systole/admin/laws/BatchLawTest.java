@@ -18,9 +18,11 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Laws on drawn actions: for several edits as one change, and for the forecast of rights. */
+@Tag("turn-4")
 final class BatchLawTest {
   private static final int CIBS = Boolean.getBoolean("systole.all") ? 200 : 20;
 

@@ -4,8 +4,10 @@ import io.systole.cluster.EngineContract;
 import io.systole.cluster.EngineHarness;
 import io.systole.cluster.group.QuorumPolicy;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, on real sockets. */
+@Tag("turn-6")
 final class JGroupsEngineTest extends EngineContract {
 
   @Override

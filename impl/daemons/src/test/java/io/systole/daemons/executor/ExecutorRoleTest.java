@@ -19,12 +19,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Orders a real executor process, which runs real agents, and kills it. */
 @Timeout(120)
+@Tag("turn-4")
 final class ExecutorRoleTest {
 
   @TempDir Path folder;

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Promise 3 over random schedules of crashes, partitions, failing disks and rival coordinators. */
+@Tag("turn-5")
 final class CibReplicationTest {
 
   private static final int STEPS = 1500;

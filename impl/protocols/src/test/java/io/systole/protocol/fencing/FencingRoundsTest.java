@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Rounds under loss, crashes, restarts, partitions and failing devices: the promises of {@link
  * FencingMachine} hold in every seeded run.
  */
+@Tag("turn-4")
 class FencingRoundsTest {
 
   private static final ImmutableList<NodeName> NODES =

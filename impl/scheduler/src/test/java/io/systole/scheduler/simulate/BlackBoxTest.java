@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same changes with the same reasons, the same actions in the same order, the same status after.
  * {@code -Dsystole.blackbox=N} compares N clusters.
  */
+@Tag("turn-3")
 class BlackBoxTest {
 
   private static final Path TOOL = Path.of("/usr/sbin/crm_simulate");

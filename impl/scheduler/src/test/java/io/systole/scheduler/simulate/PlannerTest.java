@@ -20,9 +20,11 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A planner that receives changes plans as a new one would. */
+@Tag("turn-4")
 class PlannerTest {
 
   private static final long NOW = 1_790_000_000L;

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * three. Without {@code -Dsystole.all=true} only an eighth of those with several resources runs,
  * which {@code -Dsystole.seed} chooses.
  */
+@Tag("turn-5")
 class SmallClustersTest {
   private static final int MAX_TRANSITIONS = 6;
   private static final int SHARE = 8;

@@ -29,12 +29,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An export that is applied to an empty cluster gives the same configuration. */
+@Tag("turn-4")
 final class RoundTripTest {
 
   private static final int COMMANDS = 70;
