@@ -113,6 +113,25 @@ class LaunchersTest(unittest.TestCase):
             said = subprocess.check_output(["sh", "-c", script], text=True)
             self.assertEqual(expected, said.strip())
 
+    def test_archives_are_made_with_a_loopback_or_refused_at_once(self) -> None:
+        isolated = ["unshare", "--user", "--map-root-user", "--net"]
+        if subprocess.call([*isolated, "ip", "link"], stdout=subprocess.DEVNULL,
+                           stderr=subprocess.DEVNULL):
+            self.skipTest("this user can make no network")
+        (self.jdk / "bin/java").write_text(
+            f"#!/bin/sh\ngrep -qF 127.0.0.1 /proc/net/fib_trie && touch {self.jdk}/loopback; exit 1")
+
+        def errors() -> str:
+            return subprocess.run(
+                [*isolated, "sh", self.image / "bin/systole-archive"], timeout=60, text=True,
+                env={"PATH": f"{self.jdk}/bin:{os.environ['PATH']}", "JAVA_HOME": str(self.jdk)},
+                capture_output=True).stderr
+
+        self.assertNotIn("needs the loopback", errors())
+        self.assertTrue((self.jdk / "loopback").exists())
+        (self.jdk / "bin/ip").symlink_to("/bin/false")
+        self.assertIn("needs the loopback", errors())
+
     def test_only_the_supervisor_and_the_engine_keep_a_high_priority(self) -> None:
         (self.jdk / "bin/java").write_text("#!/bin/sh\nnice\n")
 

@@ -43,7 +43,7 @@ def expect_ours(node: Node) -> None:
 def beside_pacemaker(node: Node, manager: Manager, package: str) -> None:
     expect_refusal(node, f"{manager.install} {package}", "provides")
     node.run(f"{manager.install} system/*.rpm java/*25.0.1*.rpm 2.1.7/*.rpm")
-    node.run(f"{manager.install} {package}")
+    node.run(f"{manager.install} {package}; ls /usr/lib/systole/archive/tools.*.aot")
     expect(printed(node, THEIR_CHANGED_FILES), "", "Pacemaker's files before a takeover")
     node.run(f"{SHARED_PATHS} claim; systemctl enable systole")  # as a takeover does
 
