@@ -119,7 +119,7 @@ class LaunchersTest(unittest.TestCase):
                            stderr=subprocess.DEVNULL):
             self.skipTest("this user can make no network")
         (self.jdk / "bin/java").write_text(
-            f"#!/bin/sh\ngrep -qF 127.0.0.1 /proc/net/fib_trie && touch {self.jdk}/loopback; exit 1")
+            f"#!/bin/sh\ngrep -qF 127.0.0.1 /proc/net/fib_trie && touch {self.jdk}/seen; exit 1")
 
         def errors() -> str:
             return subprocess.run(
@@ -128,7 +128,7 @@ class LaunchersTest(unittest.TestCase):
                 capture_output=True).stderr
 
         self.assertNotIn("needs the loopback", errors())
-        self.assertTrue((self.jdk / "loopback").exists())
+        self.assertTrue((self.jdk / "seen").exists())
         (self.jdk / "bin/ip").symlink_to("/bin/false")
         self.assertIn("needs the loopback", errors())
 
