@@ -160,7 +160,7 @@ final class SiteCommandsTest {
         as("alice", "options", "set", "enable-acl=true", "--dry-run").contains("locks you out"));
     assertTrue(
         as("bob", "options", "set", "enable-acl=true", "--dry-run").contains("locks you out"));
-    assertFalse(cluster.run("options set enable-acl=true").contains("locks you out"));
+    assertFalse(as("root", "options", "set", "enable-acl=true").contains("locks you out"));
     assertFalse(as("alice", "acl", "user", "bob", "viewer").contains("note:"));
     assertTrue(as("alice", "acl", "user", "alice", "viewer").contains("locks you out"));
   }

@@ -63,10 +63,9 @@ final class CommandSuiteTest {
     for (Object action : (List<?>) of(entry, "before")) {
       Map<?, ?> step = (Map<?, ?>) action;
       if (step.containsKey("copy")) {
-        Files.copy(
-            Path.of(filled(of(step, "copy"))),
-            Path.of(filled(of(step, "to"))),
-            java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        // A copy would keep the mode of an original that nobody may write.
+        byte[] original = Files.readAllBytes(Path.of(filled(of(step, "copy"))));
+        Files.write(Path.of(filled(of(step, "to"))), original);
       } else {
         run(List.of(filled(of(step, "run")).split(" ", -1)), environment);
       }
