@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.io.Resources;
@@ -34,6 +35,7 @@ import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.leadership.LeadershipEffect;
 import io.systole.protocol.leadership.Mandate;
 import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.EarlyFencing;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.ParticipationEffect;
@@ -58,6 +60,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -191,6 +194,20 @@ class RoutesTest {
                 samples.of(ControllerEvent.Executed.class).getFirst())
             .map(event -> route(event, (to, one) -> Observations.after(to, one, state)))
             .collect(Collectors.joining()));
+  }
+
+  /** Else the writes of a busy ledger could follow each other, and hold the result back. */
+  @Test
+  void anEarlyFencingIsReleasedAfterItsFirstOrdersAndBeforeTheNextWrite() {
+    state = with(state, "nodes.early", new EarlyFencing(1, Optional.of(node(2)), Optional.empty()));
+    TransitionKey sent = state.ledger().underWay().getFirst().key();
+    ControllerState before = with(state, "ledger.writes.unsent", ImmutableSet.of(sent));
+
+    String routes =
+        route(
+            new ControllerEvent.VotesNotStored(), (to, one) -> Observations.after(to, one, before));
+
+    assertEquals("  Nodes: PlanStarted", routes.lines().skip(1).findFirst().orElseThrow());
   }
 
   @Test
