@@ -30,10 +30,17 @@ start)
   ;;
 inside)
   read -r pid _ </proc/self/stat
+  # A layer hides the mounts below it, and on-debian mounts these two.
+  kept=()
+  for folder in "${JAVA_HOME:-}" "${SYSTOLE_IMAGE:-}"; do
+    ! mountpoint -q "$folder" || kept+=("$folder")
+  done
+  for folder in "${kept[@]}"; do mount --bind --mkdir "$folder" "$home/kept$folder"; done
   for folder in usr etc var; do
     mkdir -p "$home/layer/$folder" "$home/workdir/$folder"
     mount -t overlay -o "lowerdir=/$folder,upperdir=$home/layer/$folder,workdir=$home/workdir/$folder" private-machine "/$folder"
   done
+  for folder in "${kept[@]}"; do mount --move "$home/kept$folder" "$folder"; done
   mount --bind "$home/lab" /tmp/lab
   mount --bind "$cgroup" $cgroups
   mount -t tmpfs names /run/netns
