@@ -61,6 +61,13 @@ class WidthTest(unittest.TestCase):
                          refused("change (reprobed)", cause, *tied, *others))
         self.assertEqual({"vm", "solo"}, tied_to("vm", SCENARIO))
 
+    def test_a_cause_can_require_a_difference_of_its_own_entry(self) -> None:
+        moved = ("state of solo on a", "started", ABSENT)
+        refusal = ("status of [a] pcs resource move solo a", "0", "1")
+        self.assertEqual([], refused("move (changed-solo)", moved, refusal))
+        self.assertEqual([moved[0]], refused("move (changed-solo)", moved))
+        self.assertEqual([moved[0], refusal[0]], refused("move", moved, refusal))
+
     def test_what_no_reason_explains_is_refused(self) -> None:
         stop = "environment of solo stop on a: OCF_RESKEY_"
         for kind, *seen in (

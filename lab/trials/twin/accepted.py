@@ -15,8 +15,11 @@ class Entry(NamedTuple):
     name: str
     versions: Sequence[str]
     patterns: Sequence[re.Pattern[str]]  # each accepts the differences that it matches as a whole
-    causes: Sequence[re.Pattern[str]]  # each is searched in all other differences of a step
+    causes: Sequence[re.Pattern[str]]  # searched in the differences that no other entry accepts
     reason: str
+
+    def accepts(self, difference: str) -> bool:
+        return any(pattern.fullmatch(difference) for pattern in self.patterns)
 
 
 @cache

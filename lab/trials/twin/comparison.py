@@ -77,12 +77,13 @@ def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference], scenari
     """
     rest, needed = [each for each in seen if not any(map(each.goes_on, accepted))], set()
     for entry in entries(version):
-        left = [each for each in rest
-                if not any(pattern.fullmatch(str(each)) for pattern in entry.patterns)]
+        left = [each for each in rest if not entry.accepts(str(each))]
         needed |= {entry.name} if left != rest else set()
         rest = left
-    together = " | ".join(map(str, rest))
+    others = set(rest)
     for entry in entries(version):
+        together = " | ".join(str(each) for each in seen
+                              if each in others or entry.accepts(str(each)))
         for cause in filter(None, (pattern.search(together) for pattern in entry.causes)):
             tied = tied_to(cause["resource"], scenario)
             rest = [each for each in rest if not is_operation_of(each.name, tied)]

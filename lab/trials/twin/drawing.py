@@ -13,8 +13,8 @@ HELD = 4
 HELD_ATTEMPTS = 40  # then the hold is put off, for example until a maintenance has ended
 KINDS = resource_steps.KINDS | node_steps.KINDS | fault_steps.KINDS
 # These facts follow the name of a step, so that a difference can be accepted only where they hold.
-CIRCUMSTANCES = {"bare-corosync", "changed-vm", "failed-db", "failed-migration", "fatal-failure",
-                 "maintenance", "reprobed", "unmanaged"}
+CIRCUMSTANCES = {"bare-corosync", "changed-solo", "changed-vm", "failed-db", "failed-migration",
+                 "fatal-failure", "maintenance", "reprobed", "unmanaged"}
 RELOADED = "reloaded-"  # and the name of a resource
 
 
