@@ -80,6 +80,19 @@ final class UnitWatchTest {
   }
 
   @Test
+  void aFailedAttemptDoesNotRepeatTheLoss() throws Exception {
+    loseTheBus();
+    RecordedNews later = new RecordedNews();
+    watcher.watch("db", new AgentName("systemd", "", "db"), later);
+    assertEquals("watching ", later.next(), "an attempt has failed");
+
+    systemd = new FakeSystemd(folder.resolve("bus"), folder, "web.service", "db.service");
+
+    assertEquals("watching unit web.service", news.next());
+    assertEquals("watching unit db.service", later.next());
+  }
+
+  @Test
   void otherRequestsDoNotPutOffTheReturnToTheBus() throws Exception {
     loseTheBus();
     try (ScheduledExecutorService others = Executors.newSingleThreadScheduledExecutor()) {

@@ -37,9 +37,19 @@ final class UnitWatcher {
     /** systemd repeats the state of a unit with each change of another property. */
     boolean ended;
 
+    /** Each failed attempt to reach systemd would repeat the subject. */
+    Optional<String> reported = Optional.empty();
+
     Watched(String unit, Listener listener) {
       this.unit = unit;
       this.listener = listener;
+    }
+
+    void watching(String subject) {
+      if (!reported.equals(Optional.of(subject))) {
+        reported = Optional.of(subject);
+        listener.watching(subject);
+      }
     }
 
     void update(boolean endedNow) {
@@ -103,7 +113,7 @@ final class UnitWatcher {
           Systemd systemd = connected();
           one.path = systemd.path(one.unit);
           one.update(systemd.hasEnded(one.unit));
-          one.listener.watching("unit " + one.unit);
+          one.watching("unit " + one.unit);
         }
       }
       away = false;
@@ -152,7 +162,7 @@ final class UnitWatcher {
     disconnect();
     for (Watched one : watched.values()) {
       one.path = "";
-      one.listener.watching("");
+      one.watching("");
     }
   }
 
