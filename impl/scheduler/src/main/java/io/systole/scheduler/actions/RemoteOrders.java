@@ -123,9 +123,10 @@ final class RemoteOrders {
 
   private boolean isCancelled(Action action) {
     Resource resource = action.resource;
+    String task = TaskActions.cancellationOf(action.key());
     return resource != null
-        && actions.table.of(resource, "cancel", action.interval).stream()
-            .anyMatch(cancel -> cancel.node == action.node && cancel.key().equals(action.key()));
+        && actions.table.of(resource, task, action.interval).stream()
+            .anyMatch(cancel -> cancel.node == action.node);
   }
 
   // Remote nodes

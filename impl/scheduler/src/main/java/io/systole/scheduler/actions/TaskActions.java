@@ -35,12 +35,20 @@ final class TaskActions {
 
   /**
    * Returns the lookup key of an action's task. Notifications of one clone differ only in their
-   * keys.
+   * keys, and so do the cancellations of two operations with one interval.
    */
   static String task(Action.Name name, Resource resource) {
+    if (name.task().equals("cancel")) {
+      return cancellationOf(name.key());
+    }
     return name.task().startsWith("notif")
         ? name.key().substring(resource.id().length() + 1, name.key().lastIndexOf('_'))
         : name.task();
+  }
+
+  /** The lookup key for the cancellation of the operation with this key. */
+  static String cancellationOf(String key) {
+    return "cancel " + key;
   }
 
   boolean are(String otherTask, long otherInterval) {

@@ -66,6 +66,18 @@ class ActionsTest {
   }
 
   @Test
+  void twoOperationsWithOneIntervalAreBothEnded() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(primitive("a"))
+            .ran("n", "a", "start=0 monitor/20000=0 status/20000=0")
+            .plan();
+    assertEquals(
+        List.of("cancel a_monitor_20000 n", "cancel a_status_20000 n"),
+        plan.actions().stream().sorted().toList());
+  }
+
+  @Test
   void parametersThatAreOthersRestart() {
     String changed =
         watched("a")
