@@ -3,6 +3,7 @@ package io.systole.scheduler.simulate;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
@@ -27,6 +28,7 @@ final class Execution {
   private final Set<String> names = new LinkedHashSet<>();
   private final ImmutableList.Builder<Executed> executed = ImmutableList.builder();
   private final long now;
+  private final int lastCall;
 
   /**
    * The result of an execution.
@@ -35,7 +37,8 @@ final class Execution {
    */
   record Result(Element cib, ImmutableList<Executed> executed, GraphRunner.End end) {}
 
-  private Execution(Plan plan, ImmutableList<OperationSpec> failures) {
+  private Execution(Plan plan, ImmutableList<OperationSpec> failures, int lastCall) {
+    this.lastCall = lastCall;
     this.plan = plan;
     this.draft = new StatusDraft(plan.cluster().cib());
     this.failures = failures;
@@ -46,21 +49,33 @@ final class Execution {
     }
   }
 
-  /** Executes a plan; the operations in {@code failures} fail. */
+  /** Executes a plan with Pacemaker's call numbers; the operations in {@code failures} fail. */
   static Result of(Plan plan, ImmutableList<OperationSpec> failures) {
-    return of(plan, failures, _ -> true);
+    return new Execution(plan, failures, 0).run(_ -> true);
   }
 
   /**
-   * Executes a plan. {@code possible} is asked before each action; one that is not fails without a
-   * trace.
+   * Executes one plan of a series. All their results have the same date. So the call numbers
+   * continue after the highest of all nodes, and show that an earlier migration is over.
+   *
+   * @param possible is asked before each action; an impossible one fails without a trace
    */
   static Result of(Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
-    Execution execution = new Execution(plan, failures);
+    return new Execution(plan, failures, lastSimulatedCall(plan.cluster().cib())).run(possible);
+  }
+
+  private static int lastSimulatedCall(Element cib) {
+    return cib.child("status").stream()
+        .flatMap(Element::descendants)
+        .filter(OperationResult::isSimulated)
+        .mapToInt(entry -> new OperationRecord(entry).callId())
+        .reduce(0, Math::max);
+  }
+
+  private Result run(Predicate<Synapse> possible) {
     GraphRunner.End end =
-        new GraphRunner(plan.graph())
-            .run(synapse -> possible.test(synapse) && execution.execute(synapse));
-    return new Result(execution.draft.build(), execution.executed.build(), end);
+        new GraphRunner(plan.graph()).run(synapse -> possible.test(synapse) && execute(synapse));
+    return new Result(draft.build(), executed.build(), end);
   }
 
   private boolean execute(Synapse synapse) {
@@ -114,6 +129,7 @@ final class Execution {
         (int) Values.leadingNumber(attributes.attribute(META + "op_target_rc", "0")).orElse(0);
     StatusDraft.NodeDraft state = draft.node(node, action.attribute("on_node_uuid", node));
     StatusDraft.HistoryDraft history = Histories.of(state, resource, primitive);
+    history.numberAfter(lastCall);
     int rc = expected;
     boolean fails = false;
     for (OperationSpec failure : failures) {

@@ -50,6 +50,11 @@ record OperationResult(
         cluster.now());
   }
 
+  /** Whether a simulation has written this entry of a history. */
+  static boolean isSimulated(Element entry) {
+    return entry.attribute("transition-key", "").endsWith(NOBODY);
+  }
+
   /** Writes it into a history as an executor would. */
   void record(StatusDraft.HistoryDraft history, String node) {
     String resource = history.resource();

@@ -231,6 +231,11 @@ final class StatusDraft {
       }
     }
 
+    /** The next operations get higher numbers than this one. */
+    void numberAfter(int call) {
+      lastCall = Math.max(lastCall, call);
+    }
+
     /** The number for the next operation. */
     int nextCall() {
       return lastCall + 1;
@@ -249,8 +254,7 @@ final class StatusDraft {
 
     private void keep(Element entry) {
       entries.put(entry.id(), entry);
-      int call = (int) Values.leadingNumber(entry.attribute("call-id", "0")).orElse(0);
-      lastCall = Math.max(lastCall, call);
+      numberAfter((int) Values.leadingNumber(entry.attribute("call-id", "0")).orElse(0));
     }
 
     Element build() {
