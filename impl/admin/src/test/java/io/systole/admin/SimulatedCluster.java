@@ -205,8 +205,9 @@ public class SimulatedCluster extends Session {
 
   @Override
   public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
-    assertTrue(condition.test(root()), "the wait would not end");
-    return root();
+    Element seen = cib().query("");
+    assertTrue(condition.test(seen), "the wait would not end");
+    return seen;
   }
 
   @Override
