@@ -162,6 +162,7 @@ final class ResourceActions {
       migrates = false;
     } else if (activeTooOften(resource)) {
       spares = resource.multipleActive() == Resource.MultipleActive.STOP_UNEXPECTED;
+      migrates &= !spares;
       stops |= spares || resource.multipleActive() == Resource.MultipleActive.STOP_START;
     }
     if (actions.startPending[resource.index()] && next != null) {
@@ -288,9 +289,13 @@ final class ResourceActions {
     return true;
   }
 
-  /** With several instances active, the one that is where it belongs may go on. */
-  private static boolean spared(Way way, @Nullable Node node) {
-    return way.spares && node != null && node == way.next;
+  /** Of several active copies, the one on the chosen node goes on unless it has to stop anyway. */
+  private static boolean spared(Resource resource, Way way, @Nullable Node node) {
+    return way.spares
+        && node != null
+        && node == way.next
+        && resource.status().running().contains(node)
+        && !resource.status().mustStopOn().contains(node);
   }
 
   private void start(Resource resource, Way way, boolean optional) {
@@ -302,7 +307,7 @@ final class ResourceActions {
     if (start.runnable && !optional) {
       start.optional = false;
     }
-    if (spared(way, node)) {
+    if (spared(resource, way, node)) {
       start.pseudo = true;
     }
   }
@@ -310,7 +315,7 @@ final class ResourceActions {
   private void stop(Resource resource, Way way, boolean optional) {
     ResourceStatus status = resource.status();
     for (Node node : status.running()) {
-      if (spared(way, node)) {
+      if (spared(resource, way, node)) {
         continue;
       }
       boolean needed = !optional;
@@ -349,7 +354,8 @@ final class ResourceActions {
     }
     if (possible) {
       Action promote = actions.action(resource, "promote", way.next, optional);
-      promote.pseudo |= spared(way, way.next);
+      promote.pseudo |=
+          spared(resource, way, way.next) && resource.status().staysPromotedOn(way.next);
     } else {
       for (Action promote : actions.table.of(resource, "promote", 0)) {
         promote.runnable = false;
@@ -359,7 +365,7 @@ final class ResourceActions {
 
   private void demote(Resource resource, Way way, boolean optional) {
     for (Node node : resource.status().running()) {
-      if (spared(way, node)) {
+      if (spared(resource, way, node)) {
         continue;
       }
       actions.action(resource, "demote", node, optional);

@@ -32,6 +32,9 @@ final class Activity {
     }
     if (status.role.compareTo(Role.STOPPED) > 0) {
       addRunning(resource, node, severest != OnFail.IGNORE);
+      if (status.role == Role.PROMOTED) {
+        status.addPromoted(node);
+      }
       if (onFail == OnFail.DEMOTE || onFail == OnFail.BLOCK) {
         status.failed = true;
       } else if (onFail != OnFail.IGNORE) {

@@ -51,6 +51,7 @@ public final class ResourceStatus {
   private Set<Node> mustStopOn = ImmutableSet.of();
   private Set<Node> mayStopOn = ImmutableSet.of();
   private Set<Node> mustDemoteOn = ImmutableSet.of();
+  private Set<Node> promotedOn = ImmutableSet.of();
   private Set<String> expiredMonitors = ImmutableSet.of();
 
   /**
@@ -81,6 +82,7 @@ public final class ResourceStatus {
     mustStopOn = ImmutableSet.copyOf(mustStopOn);
     mayStopOn = ImmutableSet.copyOf(mayStopOn);
     mustDemoteOn = ImmutableSet.copyOf(mustDemoteOn);
+    promotedOn = ImmutableSet.copyOf(promotedOn);
     expiredMonitors = ImmutableSet.copyOf(expiredMonitors);
     histories = ImmutableMap.copyOf(histories);
   }
@@ -109,6 +111,10 @@ public final class ResourceStatus {
       mustStopOn.remove(node);
       mayStopOn = with(mayStopOn, node);
     }
+  }
+
+  void addPromoted(Node node) {
+    promotedOn = with(promotedOn, node);
   }
 
   void requireDemotion(Node node) {
@@ -247,6 +253,11 @@ public final class ResourceStatus {
 
   public Set<Node> mustDemoteOn() {
     return mustDemoteOn;
+  }
+
+  /** Whether the copy on a node is promoted, and no failure requires its demotion. */
+  public boolean staysPromotedOn(@Nullable Node node) {
+    return promotedOn.contains(node) && !mustDemoteOn.contains(node);
   }
 
   /** The ids of the history's entries of recurring operations whose failure has expired. */

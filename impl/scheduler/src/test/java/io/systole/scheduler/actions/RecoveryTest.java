@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.Constraints.ban;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
@@ -109,6 +110,76 @@ class RecoveryTest {
             .plan();
 
     assertEquals(List.of("a:0_demote_0 n", "a:0_stop_0 n"), plan.work());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "start=0 | a_stop_0 m, a_stop_0 n, b_start_0 o",
+        "monitor=7 | a_start_0 o, a_stop_0 m, a_stop_0 n, b_start_0 o",
+        "start=0 monitor/10000=1 | a_start_0 o, a_stop_0 m, a_stop_0 n, a_stop_0 o, b_start_0 o",
+      })
+  void onlyAHealthyCopyOnTheChosenNodeGoesOn(String history, String work) {
+    GraphWords plan =
+        nodes("m", "n", "o")
+            .resources(group("g", watched("a", "multiple-active=stop_unexpected"), primitive("b")))
+            .constraints(at("g", "o"))
+            .ran("m", "a", "start=0")
+            .ran("n", "a", "start=0")
+            .ran("o", "a", history)
+            .plan();
+
+    assertEquals("[" + work + "]", plan.work().toString());
+  }
+
+  @Test
+  void aMachineThatRunsTwiceDoesNotMigrateOntoItsCopy() {
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(primitive("a", "multiple-active=stop_unexpected", "allow-migrate=true"))
+            .constraints(at("a", "n"))
+            .ran("m", "a", "start=0")
+            .ran("n", "a", "start=0")
+            .plan();
+
+    assertEquals(List.of("a_stop_0 m"), plan.work());
+  }
+
+  @Test
+  void theCopyThatGoesOnIsPromotedIfOnlyItsTwinWas() {
+    String instance = primitive("a", "multiple-active=stop_unexpected");
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(
+                cloned("k", instance, "promotable=true", "globally-unique=true", "clone-max=1"))
+            .constraints(ban("k", "n"))
+            .status("m", "master-a:0", "10")
+            .ran("m", "a:0", "start=0")
+            .ran("n", "a:0", "start=0 promote=0")
+            .plan();
+
+    assertEquals(List.of("a:0_demote_0 n", "a:0_promote_0 m", "a:0_stop_0 n"), plan.work());
+    assertTrue(plan.waits("a:0_promote_0 m", "a:0_stop_0 n"));
+  }
+
+  @Test
+  void theCopyThatGoesOnIsPromotedAgainAfterAFailure() {
+    String plain = primitive("a", "multiple-active=stop_unexpected");
+    String instance = monitored(plain, "interval=7s", "role=Promoted", "on-fail=demote");
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(
+                cloned("k", instance, "promotable=true", "globally-unique=true", "clone-max=1"))
+            .constraints(ban("k", "n"))
+            .status("m", "master-a:0", "10")
+            .ran("m", "a:0", "start=0 promote=0 monitor/7000=9")
+            .ran("n", "a:0", "start=0")
+            .plan();
+
+    assertEquals(
+        List.of("a:0_demote_0 m", "a:0_demote_0 n", "a:0_promote_0 m", "a:0_stop_0 n"),
+        plan.work());
   }
 
   @Test
