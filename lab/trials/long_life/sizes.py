@@ -18,8 +18,8 @@ STATE = "/var/lib/pacemaker/systole"
 # The second half may exceed the first by so much. Pools and caches come and go.
 MARGINS = {"anonymous KiB": 8192, "live heap KiB": 1024, "threads": 8, "descriptors": 16,
            "CIB KiB": 16, "state KiB": 512}
-# Logs and journals are full only after days. These are their limits.
-LIMITS = {"largest log KiB": 11 << 10, "largest journal KiB": 5 << 10}
+# Logs, journals and kept plans are full only after days. These are their limits.
+LIMITS = {"largest log KiB": 11 << 10, "largest journal KiB": 5 << 10, "plans KiB": 128 << 10}
 
 
 def of_process(pid: int, histogram: Path) -> dict[str, int]:
@@ -38,7 +38,10 @@ def of_process(pid: int, histogram: Path) -> dict[str, int]:
 def of_disk(cluster: Cluster[Namespaces], node: str) -> dict[str, int]:
     largest = "-type f -printf '%k\\n' | sort -n | tail -1"
     questions = {"CIB KiB": "echo $(($(cibadmin -Q | wc -c) / 1024))",
-                 "state KiB": f"du -skc --exclude=journal {STATE} /run/systole | tail -1",
+                 "state KiB": f"du -skc --exclude=journal --exclude=plans {STATE} /run/systole"
+                              " | tail -1",
+                 "plans KiB": f"find {STATE} -path '*/plans/*' -printf '%k\\n'"
+                              " | awk '{ sum += $1 } END { print sum + 0 }'",
                  "largest journal KiB": f"find {STATE}/journal {largest}",
                  "largest log KiB": f"find /var/log/pacemaker/systole {largest}"}
     return {name: int(cluster.script(node, text).split()[0]) for name, text in questions.items()}

@@ -22,6 +22,7 @@ def pcs_alone(site: Site) -> None:
     site.serves()
     lost.await_boot()
     site.settle()
+    site.until("pcs status pcsd")
     site.run(f"pcs cluster node remove {spare.name}")
     site.use(site.machines[:2])
     site.serves()
