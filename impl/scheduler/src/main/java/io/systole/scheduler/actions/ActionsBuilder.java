@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
@@ -29,6 +30,9 @@ final class ActionsBuilder {
   final List<Order> orders = new ArrayList<>();
   final Role[] nextRoles;
   final boolean[] startPending;
+
+  /** The copies that need a restart for their changed parameters. */
+  final SetMultimap<Resource, Node> outdated = HashMultimap.create();
 
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;

@@ -220,6 +220,9 @@ final class HistoryChecks {
         reload(resource, node);
       }
       case RESTART -> {
+        if (!recurring) {
+          actions.outdated.put(resource, node);
+        }
         actions.action(name(resource, entry), null, false).reason =
             ActionReason.Simple.DEFINITION_CHANGED;
         unfencing.deviceChanged(resource, node, Unfencing.PARAMETERS_CHANGED);

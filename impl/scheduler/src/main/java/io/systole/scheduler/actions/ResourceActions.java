@@ -290,12 +290,14 @@ final class ResourceActions {
   }
 
   /** Of several active copies, the one on the chosen node goes on unless it has to stop anyway. */
-  private static boolean spared(Resource resource, Way way, @Nullable Node node) {
+  private boolean spared(Resource resource, Way way, @Nullable Node node) {
     return way.spares
         && node != null
         && node == way.next
         && resource.status().running().contains(node)
-        && !resource.status().mustStopOn().contains(node);
+        && !actions.outdated.containsEntry(resource, node)
+        && actions.table.of(resource, "stop", 0).stream()
+            .noneMatch(stop -> stop.node == node && !stop.optional);
   }
 
   private void start(Resource resource, Way way, boolean optional) {
