@@ -60,7 +60,8 @@ final class Execution {
    *
    * @param possible is asked before each action; an impossible one fails without a trace
    */
-  static Result of(Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
+  static Result inSeries(
+      Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
     return new Execution(plan, failures, lastSimulatedCall(plan.cluster().cib())).run(possible);
   }
 

@@ -123,7 +123,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
           }
           return true;
         };
-    Execution.Result result = Execution.of(plan, conditions.failures(), possible);
+    Execution.Result result = Execution.inSeries(plan, conditions.failures(), possible);
     return new Execution.Result(
         recorded(plan.cluster(), result.cib(), done), result.executed(), result.end());
   }

@@ -30,13 +30,27 @@ final class ReasonText {
 
   private static String ordered(ActionReason.Ordered reason) {
     Resource resource = reason.resource();
-    String about = resource == null ? reason.task() : resource.id();
+    if (resource == null) {
+      String step = "it depends on " + stepOfCluster(reason.task());
+      return reason.consequence() == ActionReason.Consequence.UNRUNNABLE
+          ? step + ", which is not possible"
+          : step;
+    }
+    String about = resource.id();
     String done = done(reason.task());
     return switch (reason.consequence()) {
-      case REQUIRED ->
-          resource == null ? reason.text() : about + " is " + done + ", and it depends on that";
+      case REQUIRED -> about + " is " + done + ", and it depends on that";
       case UNRUNNABLE -> about + " cannot be " + done;
       case UNMIGRATABLE -> about + " cannot be moved without being " + done;
+    };
+  }
+
+  /** An action that belongs to no resource. */
+  private static String stepOfCluster(String task) {
+    return switch (task) {
+      case "stonith" -> "the fencing or unfencing of a node";
+      case "do_shutdown" -> "the shutdown of a node";
+      default -> "an action of other resources (" + task + ")";
     };
   }
 

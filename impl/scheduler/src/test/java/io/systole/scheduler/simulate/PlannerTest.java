@@ -165,7 +165,7 @@ class PlannerTest {
   }
 
   private static Element executed(Plan plan) {
-    return Execution.of(plan, ImmutableList.of(), _ -> true).cib();
+    return Execution.inSeries(plan, ImmutableList.of(), _ -> true).cib();
   }
 
   private static List<Resource> primitives(ClusterState cluster) {

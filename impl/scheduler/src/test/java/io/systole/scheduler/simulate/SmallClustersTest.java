@@ -85,7 +85,7 @@ class SmallClustersTest {
             .map(_ -> "it stays active twice");
       }
       List<Synapse> done = new ArrayList<>();
-      Execution.Result result = Execution.of(plan, ImmutableList.of(), done::add);
+      Execution.Result result = Execution.inSeries(plan, ImmutableList.of(), done::add);
       if (result.end() != GraphRunner.End.COMPLETE) {
         return Optional.of("a cycle");
       }

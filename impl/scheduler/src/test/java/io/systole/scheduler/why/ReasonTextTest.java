@@ -33,6 +33,21 @@ class ReasonTextTest {
     assertEquals(plain, ReasonText.plain(reason));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          REQUIRED   | stonith       | the fencing or unfencing of a node
+          UNRUNNABLE | do_shutdown   | the shutdown of a node, which is not possible
+          REQUIRED   | one-or-more:s | an action of other resources (one-or-more:s)
+          """)
+  void anActionWithoutAResourceIsDescribed(Consequence consequence, String task, String step) {
+    assertEquals(
+        "it depends on " + step,
+        ReasonText.plain(new ActionReason.Ordered(consequence, null, task)));
+  }
+
   @Test
   void aColocationNamesThePrimary() {
     ActionReason reason = new ActionReason.Colocated(db);
