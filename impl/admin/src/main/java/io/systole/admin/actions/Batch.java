@@ -30,12 +30,15 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
       throw AdminException.usage(
           "the change has " + edits.size() + " edits", "Give 1 to " + MAX_EDITS + ".");
     }
-    Sum sum = sum(target, target.cib());
+    Element before = target.cib();
+    Sum sum = sum(target, before);
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), sum.cib()));
+    // An edit may ask where a resource runs, so it must not see the effects of the stop.
+    ChangeStep.Rewrite afterStop =
+        cib -> withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
     return sum.stopsFirst()
-        ? StopFirst.perform(
-            target, cib -> sum(target, cib).cib(), atOnce, new StopFirst.Manner(false, true, limit))
+        ? StopFirst.perform(target, afterStop, atOnce, new StopFirst.Manner(false, true, limit))
         : atOnce.perform(target);
   }
 
@@ -63,6 +66,11 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
       }
     }
     return new Sum(cib, stopsFirst);
+  }
+
+  private static Element withStatusOf(Element source, Element cib) {
+    Element bare = cib.withoutChildren(part -> part.is("status"));
+    return source.child("status").map(bare::plus).orElse(bare);
   }
 
   private static void requireEdit(Target.Trial trial, Element before) throws AdminException {

@@ -3,9 +3,12 @@ package io.systole.admin.actions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.change.Action;
+import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.plan.Course;
 import io.systole.admin.status.Running;
 import io.systole.scheduler.Origin;
@@ -57,6 +60,19 @@ final class MoveTest {
     cluster.exports("+date_expression", "-cli-ban");
     cluster.apply(ResourceControl.place(false, "a", "n2", now));
     assertEquals(lasting, cluster.configured());
+  }
+
+  @Test
+  void aBatchMovesAResourceAwayFromWhereItRanBeforeTheTemporaryStop() throws Exception {
+    SimulatedCluster cluster =
+        SimulatedCluster.running("<group id='g'><p id='a'/><p id='b'/></group>");
+    assertEquals(List.of("n1"), Running.places(cluster.state(), "b"));
+    Action<?> delete =
+        new StopFirst(new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
+    cluster.apply(
+        new Batch(
+            List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT));
+    assertEquals(List.of("n2"), Running.places(cluster.state(), "b"));
   }
 
   @Test
