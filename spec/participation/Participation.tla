@@ -22,9 +22,17 @@ Ends ==
     \cup [type : {"ViewChanged", "ShutdownFound", "LeaveAllowed", "SelfFencingFailed"}]
     \cup {History(holding, conflict, FALSE) : holding \in BOOLEAN, conflict \in Maybe({"watchdog"})}
     \cup [type : {"LeaveRequested"}, nowSeconds : {7}, early : BOOLEAN, hadView : BOOLEAN]
-    \cup [type : {"SelfFenced"}, asOf : Maybe({<<1, 2>>, <<2, 2>>}), since : {0, 2}]
 
-Events == IF Alphabet = "daemons" THEN Daemons ELSE Ends
+Own == <<2, 1>>
+Foreign == <<2, 2>>
+
+Fencings ==
+  {History(holding, None, FALSE) : holding \in BOOLEAN}
+    \cup [type : {"EpochJoined"}, epoch : {Own, <<3, 2>>}, quorate : BOOLEAN]
+    \cup [type : {"ActivationOrdered"}, epoch : {Own, <<3, 2>>}]
+    \cup [type : {"SelfFenced"}, asOf : Maybe({<<1, 2>>, Own, Foreign}), joined : Maybe({Own})]
+
+Events == CASE Alphabet = "daemons" -> Daemons [] Alphabet = "ends" -> Ends [] OTHER -> Fencings
 
 InBounds(s) == ~s.left
 
@@ -60,5 +68,20 @@ MisconfiguredHoldsNothing == Among(does, "EndMisconfigured") # {} => ~node.holdi
 
 ShutdownIsNotWithdrawn ==
   IsSome(node.leavingSince) => N!Announce(None) \notin Among(does, "AnnounceShutdown")
+
+(* Whether the node ends if it takes the event, and then learns of a fencing by another part. *)
+EndsAfter(e) ==
+  N!Step(1, N!Step(1, node, e).to, [type |-> "SelfFenced", asOf |-> Some(Foreign), joined |-> Some(Own)]).to.left
+
+Joined(quorate) == [type |-> "EpochJoined", epoch |-> Own, quorate |-> quorate]
+IsNew == ~node.left /\ node.since = 0
+
+(* A fencing has restarted the node, and it is still cut off. *)
+IdleNodeWithoutQuorumStays == IsNew /\ ~node.holding => ~EndsAfter(Joined(FALSE))
+
+NodeThatMayRunSomethingEnds ==
+  IsNew => /\ EndsAfter(Joined(TRUE))
+           /\ EndsAfter([type |-> "ActivationOrdered", epoch |-> Own])
+           /\ node.holding => EndsAfter(Joined(FALSE))
 
 =============================================================================

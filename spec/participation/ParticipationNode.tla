@@ -10,7 +10,7 @@ Services == <<"CIB", "SCHEDULER", "EXECUTOR", "FENCER", "ATTRIBUTES">>
 
 Initial ==
   [inGroups |-> FALSE, daemons |-> [connected |-> {}, awaited |-> {}, overdue |-> {}],
-   holding |-> FALSE, leavingSince |-> None, left |-> FALSE]
+   holding |-> FALSE, since |-> 0, leavingSince |-> None, left |-> FALSE]
 
 Has(s, daemon) == daemon \in s.daemons.connected
 MayEnter(s) == ~s.inGroups /\ s.daemons.overdue = {} /\ Has(s, "CIB")
@@ -83,8 +83,14 @@ LeaveRequested(s, e) ==
 
 ShutdownFound(s) == Guarded(NotLeavingOutcome(s), s, Taken(s, <<Announce(None)>>))
 
+Engage(s, epoch) == Draft([s EXCEPT !.since = IF @ = 0 THEN Number(epoch) ELSE @])
+
+(* Parts of a cluster number their epochs independently. *)
+EpochJoined(s, e) == IF e.quorate \/ s.holding THEN Engage(s, e.epoch) ELSE Draft(s)
+
 IsOfThisRun(s, e) ==
-  IF e.since = 0 THEN s.holding ELSE e.asOf = None \/ Number(The(e.asOf)) >= e.since
+  IF s.since = 0 THEN s.holding \/ (IsSome(e.joined) /\ e.asOf = e.joined)
+  ELSE e.asOf = None \/ Number(The(e.asOf)) >= s.since
 
 SelfFencedOutcome(s, e) ==
   IF ~IsOfThisRun(s, e) THEN "STALE_FENCING"
@@ -102,6 +108,8 @@ Step(self, s, e) ==
     [] e.type = "LeaveRequested" -> LeaveRequested(s, e)
     [] e.type = "ShutdownFound" -> ShutdownFound(s)
     [] e.type = "LeaveAllowed" -> End(Draft(s), "CompleteLeave")
+    [] e.type = "EpochJoined" -> EpochJoined(s, e)
+    [] e.type = "ActivationOrdered" -> Engage(s, e.epoch)
     [] e.type = "SelfFenced" -> SelfFenced(s, e)
     [] e.type = "SelfFencingFailed" -> End(Draft(s), "StopAtOnce")
 

@@ -198,6 +198,7 @@ public record SpecScope(
         true,
         new ParticipationState.Daemons(daemons, ImmutableSortedSet.of(), late),
         false,
+        0,
         Optional.empty(),
         false);
   }

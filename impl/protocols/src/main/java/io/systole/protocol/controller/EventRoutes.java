@@ -195,7 +195,7 @@ final class EventRoutes {
       to.participation.send(
           new ParticipationEvent.SelfFenced(
               heard.asOf(),
-              facts.state().nodes().tracker().since(),
+              facts.state().join().offer(),
               "the cluster has fenced this node (" + heard.action() + ")"));
     } else {
       to.nodes.send(

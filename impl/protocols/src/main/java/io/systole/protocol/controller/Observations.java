@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.View;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.election.ElectionPhase;
 import io.systole.protocol.election.ElectionState;
@@ -8,6 +9,7 @@ import io.systole.protocol.election.Round;
 import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlannerEvent;
@@ -76,6 +78,7 @@ final class Observations {
             facts.state().join().offer(),
             facts.members(),
             facts.has(Service.FENCER)));
+    to.participation.sendIfAny(Observations::epochJoined);
     to.leadership.sendWith(
         facts -> new LeadershipEvent.OfferObserved(facts.state().join().offer()));
     reviewMandate(to);
@@ -87,6 +90,15 @@ final class Observations {
         Optional.of(facts.seen())
             .filter(seen -> facts.state().election().seen().compareTo(seen) < 0)
             .map(ElectionEvent.EpochSeen::new));
+  }
+
+  private static Optional<ParticipationEvent> epochJoined(Facts facts) {
+    boolean quorate = facts.view().filter(View::quorate).isPresent();
+    return facts
+        .state()
+        .join()
+        .offer()
+        .map(epoch -> new ParticipationEvent.EpochJoined(epoch, quorate));
   }
 
   private static Optional<NodesEvent> termEnded(Facts facts) {

@@ -74,6 +74,9 @@ final class OrderRoutes {
       case OrdersEffect.EndInherited(TransitionKey key, Ending ending) ->
           to.ledger.send(new LedgerEvent.OperationEnded(key, ending));
       case OrdersEffect.Pass(Order order) -> {
+        if (OrderReader.activates(order)) {
+          to.participation.send(new ParticipationEvent.ActivationOrdered(order.epoch()));
+        }
         Element operation = facts.orders().forExecutor(order);
         to.emit(
             OrderReader.cancels(order)

@@ -4,6 +4,7 @@ import static io.systole.kernel.SortedCollections.with;
 import static io.systole.kernel.SortedCollections.without;
 
 import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Step;
 import java.util.Optional;
@@ -41,6 +42,8 @@ public final class Participation
       case ParticipationEvent.ShutdownFound _ -> shutdownFound(draft);
       case ParticipationEvent.LeaveAllowed(String reason) ->
           end(draft, new ParticipationEffect.CompleteLeave(reason));
+      case ParticipationEvent.EpochJoined joined -> epochJoined(draft, joined);
+      case ParticipationEvent.ActivationOrdered(Epoch epoch) -> draft.set(state.engagedIn(epoch));
       case ParticipationEvent.SelfFenced fenced -> selfFenced(draft, fenced);
       case ParticipationEvent.SelfFencingFailed _ ->
           end(
@@ -150,6 +153,17 @@ public final class Participation
   }
 
   /**
+   * A fenced node may boot while it is still cut off. The numbers of its epochs then do not show
+   * that they follow the fencing, because each part of a cluster counts by itself.
+   */
+  private static void epochJoined(
+      Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
+    if (joined.quorate() || draft.state().holding()) {
+      draft.set(draft.state().engagedIn(joined.epoch()));
+    }
+  }
+
+  /**
    * A device may report a success that was none, or cut only the storage off, and an administrator
    * may confirm by mistake. A node that was reset may learn of that only when it is back.
    *
@@ -157,11 +171,13 @@ public final class Participation
    */
   private static void selfFenced(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.SelfFenced fenced) {
-    // Before this controller's first epoch, only an earlier one can have started anything.
+    ParticipationState state = draft.state();
+    // Until an epoch counts, only an earlier controller can have started anything.
     boolean ofThisRun =
-        fenced.since() == 0
-            ? draft.state().holding()
-            : fenced.asOf().map(epoch -> epoch.number() >= fenced.since()).orElse(true);
+        state.since() == 0
+            ? state.holding()
+                || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()))
+            : fenced.asOf().map(epoch -> epoch.number() >= state.since()).orElse(true);
     if (ofThisRun) {
       end(draft, new ParticipationEffect.StopAtOnce(fenced.reason()));
     } else {

@@ -42,13 +42,19 @@ public sealed interface ParticipationEvent {
 
   record LeaveAllowed(String reason) implements ParticipationEvent {}
 
+  /** This node has taken the offer of a round in its present view. */
+  record EpochJoined(Epoch epoch, boolean quorate) implements ParticipationEvent {}
+
+  /** This node's executor is ordered to start, promote or migrate a resource. */
+  record ActivationOrdered(Epoch epoch) implements ParticipationEvent {}
+
   /**
    * The cluster has fenced this node.
    *
    * @param asOf the epoch of the request, if it is known
-   * @param since the number of the first epoch that this controller was a member of; 0 before
+   * @param joined the epoch that this node is a member of now
    */
-  record SelfFenced(Optional<Epoch> asOf, long since, String reason)
+  record SelfFenced(Optional<Epoch> asOf, Optional<Epoch> joined, String reason)
       implements ParticipationEvent {}
 
   /** The other nodes count on the end of this one, and no device has brought it about. */

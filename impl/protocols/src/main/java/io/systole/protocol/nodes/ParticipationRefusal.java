@@ -10,6 +10,6 @@ public enum ParticipationRefusal implements Refusal {
   NO_EXECUTOR,
   /** This node is leaving already. */
   LEAVING,
-  /** The fencing was requested before this node's present run began. */
+  /** The fencing was requested before this run of the node had quorum or a resource. */
   STALE_FENCING
 }

@@ -1,6 +1,7 @@
 package io.systole.protocol.nodes;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Epoch;
 import java.util.Optional;
 
 /**
@@ -10,17 +11,25 @@ import java.util.Optional;
  * @param daemons of this node
  * @param holding whether the executor had a resource that is not stopped when it last reported its
  *     history
+ * @param since the number of the first epoch in which this controller had quorum or a resource; 0
+ *     before
  * @param leavingSince when this node was asked to leave, in seconds since 1970
  * @param left whether it may leave, or has left: it takes part in nothing any more
  */
 public record ParticipationState(
-    boolean inGroups, Daemons daemons, boolean holding, Optional<Long> leavingSince, boolean left) {
+    boolean inGroups,
+    Daemons daemons,
+    boolean holding,
+    long since,
+    Optional<Long> leavingSince,
+    boolean left) {
 
   public static final ParticipationState INITIAL =
       new ParticipationState(
           false,
           new Daemons(ImmutableSortedSet.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of()),
           false,
+          0,
           Optional.empty(),
           false);
 
@@ -58,29 +67,35 @@ public record ParticipationState(
   }
 
   ParticipationState withGroups(boolean member) {
-    return new ParticipationState(member, daemons, holding, leavingSince, left);
+    return new ParticipationState(member, daemons, holding, since, leavingSince, left);
   }
 
   ParticipationState withConnected(ImmutableSortedSet<Service> connected) {
     Daemons next = new Daemons(connected, daemons.awaited, daemons.overdue);
-    return new ParticipationState(inGroups, next, holding, leavingSince, left);
+    return new ParticipationState(inGroups, next, holding, since, leavingSince, left);
   }
 
   ParticipationState withLate(
       ImmutableSortedSet<Service> awaited, ImmutableSortedSet<Service> overdue) {
     Daemons next = new Daemons(daemons.connected, awaited, overdue);
-    return new ParticipationState(inGroups, next, holding, leavingSince, left);
+    return new ParticipationState(inGroups, next, holding, since, leavingSince, left);
   }
 
   ParticipationState withHolding(boolean any) {
-    return new ParticipationState(inGroups, daemons, any, leavingSince, left);
+    return new ParticipationState(inGroups, daemons, any, since, leavingSince, left);
+  }
+
+  ParticipationState engagedIn(Epoch epoch) {
+    return since == 0
+        ? new ParticipationState(inGroups, daemons, holding, epoch.number(), leavingSince, left)
+        : this;
   }
 
   ParticipationState leaving(long nowSeconds) {
-    return new ParticipationState(inGroups, daemons, holding, Optional.of(nowSeconds), left);
+    return new ParticipationState(inGroups, daemons, holding, since, Optional.of(nowSeconds), left);
   }
 
   ParticipationState gone() {
-    return new ParticipationState(inGroups, daemons, holding, leavingSince, true);
+    return new ParticipationState(inGroups, daemons, holding, since, leavingSince, true);
   }
 }

@@ -89,6 +89,14 @@ public record OrderReader(StatusView view) {
     return order.operation().attribute("operation", "").equals("cancel");
   }
 
+  /** Whether a node holds more of a resource after an order. Fence devices do not count. */
+  public static boolean activates(Order order) {
+    Element operation = order.operation();
+    return Intent.Call.ACTIVATING.contains(operation.attribute("operation", ""))
+        && operation.children("primitive").stream()
+            .noneMatch(primitive -> StatusHistories.agentOf(primitive).isFenceDevice());
+  }
+
   /** The operation of an order as this node's executor needs it. */
   public Element forExecutor(Order order) {
     return RemoteNodeWriter.numbered(view.cib(), order.operation());

@@ -12,11 +12,13 @@ import io.systole.kernel.Refusal;
 import io.systole.protocol.nodes.ParticipationRefusal;
 import io.systole.xml.Element;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a node that was fenced but still runs, and one that should be fenced but cannot be. */
 class OwnFencingTest {
@@ -55,6 +57,48 @@ class OwnFencingTest {
     assertEquals(
         Optional.of(ParticipationRefusal.STALE_FENCING),
         refusal(cluster, heard("reboot", true, 1)));
+  }
+
+  /** Its own epoch has the number of the one in which the others have fenced it. */
+  @ParameterizedTest
+  @CsvSource({"monitor, ocf, false", "start, stonith, false", "start, ocf, true"})
+  void aNodeThatBootsCutOffStopsOnlyIfItHasStartedSomething(
+      String operation, String standard, boolean stops) {
+    Element order =
+        TestGraphs.operation(1, "db", operation, 2)
+            .withoutChildren(part -> part.is("primitive"))
+            .plus(Element.of("primitive", "id", "db", "class", standard));
+    Iterator<Element> plans = List.of(graph(order)).iterator();
+    TestCluster cluster = new TestCluster(3);
+    cluster.scheduler = _ -> plans.hasNext() ? plans.next() : graph();
+    cluster.start(2).fire(2, Timer.of(Timer.Kind.DEADTIME));
+    assertFalse(plans.hasNext());
+    cluster.happen(2, heard("reboot", true, 1));
+    assertEquals(
+        stops, cluster.story.contains("n2 stops at once: " + FENCED), cluster.story::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMinorityThatBootsCutOffStaysWheneverItLearnsOfThatFencing(boolean merged) {
+    TestCluster cluster = new TestCluster(5).start(2, 3);
+    cluster.fire(2, Timer.of(Timer.Kind.DEADTIME));
+    long number = cluster.at(2).state().join().offer().orElseThrow().number();
+    if (merged) {
+      cluster.start(1, 4, 5);
+    }
+    assertEquals(
+        Optional.of(ParticipationRefusal.STALE_FENCING),
+        refusal(cluster, heard("reboot", true, number)));
+  }
+
+  @Test
+  void anIdleNodeWithoutQuorumStopsIfItsOwnPartHasFencedIt() {
+    TestCluster cluster = new TestCluster(3).start(2);
+    cluster.fire(2, Timer.of(Timer.Kind.DEADTIME));
+    Optional<Epoch> own = cluster.at(2).state().join().offer();
+    cluster.happen(2, new ControllerEvent.FencingHeard(node(2), "reboot", true, own));
+    assertTrue(cluster.story.contains("n2 stops at once: " + FENCED), cluster.story::toString);
   }
 
   @ParameterizedTest
