@@ -70,6 +70,8 @@ def install_system(folder: Path, installations: Sequence[str] = ()) -> Path:
     hosts = "".join(f"{address} {name}\n" for name, address, _ in table(9))
     (tree / "etc/hosts").write_text(f"127.0.0.1 localhost\n{hosts}")
     shutil.move(tree / "usr/bin/linux.uml", folder / "kernel")
+    call("gcc", "-Wall", "-Wextra", "-Werror", "-O2", "-shared", "-fPIC", "-Wl,-z,now",
+         "-o", str(folder / "whole-xstate.so"), str(TOP / "lab/nodes/whole-xstate.c"))
     shutil.copy(tree / "root/.ssh/id_ed25519", folder / "key")
     call("mke2fs", "-q", "-t", "ext4", "-d", str(tree), str(folder / "disk"), "2G")
     shutil.rmtree(tree)
@@ -101,6 +103,7 @@ class KernelNode(Machine):
             ["ip", "netns", "exec", self.network, "env", "TMPDIR=/dev/shm", "prlimit", "--core=0",
              "taskset", "-c", str(processors[number % len(processors)]),
              "unshare", "--pid", "--fork", "--kill-child", "sh", "-c", '"$@"; exit', "-",
+             "env", f"LD_PRELOAD={self.system}/whole-xstate.so",
              self.system / "kernel", "mem=1024M", f"uml_dir={work}", "con=null", "ssl=null",
              "con0=null,fd:1", f"ubd0={self.stem}.disk", f"ubd1={self.stem}.spare",
              f"ubd2c={work}/shared", "root=/dev/ubda", "rootfstype=ext4", "rw",
