@@ -15,6 +15,10 @@ wal_receiver_timeout = 5s
 wal_retrieve_retry_interval = 500ms
 """
 
+# A demoted primary connects to itself until the address goes. PostgreSQL has no limit for a login
+# that gets no answer then.
+KEEPALIVE = "keepalives_idle=2 keepalives_interval=1 tcp_user_timeout=5000"
+
 # Without `replicaof` a server starts as a primary, until its agent has demoted it.
 REDIS = f"""replicaof no-such-master 6379
 bind 0.0.0.0
@@ -96,11 +100,12 @@ class Paf(PostgreSql):
     def create(self, cleanup: ExitStack) -> None:
         super().create(cleanup)
         for number, node in enumerate(self.cluster.names):
+            primary = f"host={ADDRESS} user=postgres application_name={node} {KEEPALIVE}"
             standby = f"install -o postgres /dev/null {self.home}/data/standby.signal"
             self.cluster.script(node, f"""
                 cd {self.home}/data
                 echo "synchronous_standby_names = '*'
-                primary_conninfo = 'host={ADDRESS} user=postgres application_name={node}'
+                primary_conninfo = '{primary}'
                 " >>postgresql.conf
                 sed -i '1i host replication all {ADDRESS}/32 reject' pg_hba.conf
                 sed -i '1i host replication all {node} reject' pg_hba.conf
