@@ -30,14 +30,14 @@ def pcs_alone(site: Site) -> None:
 
     site.run("pcs config backup saved; pcs cluster destroy --all")
     site.set_up_by_pcs("other")
-    site.expect("pcs status", "WebCluster name: other", "0 resource instances configured")
+    site.expect("pcs status", "Cluster name: other", "0 resource instances configured")
     site.each("grep -l nginx /var/lib/systole/cib/before-*.xml; ! pgrep nginx &&"
               "grep 'was deleted while the node was stopped' /var/log/systole/core.log")
 
     site.run("pcs cluster stop --all; pcs config restore saved.tar.bz2 --request-timeout=200;"
              "pcs cluster start --all --wait=120")
     site.serves()
-    site.expect("pcs status; pcs property set batch-limit=7", "WebCluster name: shop")
+    site.expect("pcs status; pcs property set batch-limit=7", "Cluster name: shop")
     if site.backend.power_cuts() != 1:
         raise Failure("a node was fenced for nothing")
 
