@@ -9,7 +9,8 @@ from pathlib import Path
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
 SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 # Files of these names below the node hide those of the kernel.
-KERNEL_FILES = ("proc/stat", "proc/meminfo", "proc/cpuinfo", "proc/loadavg", "sys/class/net")
+KERNEL_FILES = ("proc/stat", "proc/meminfo", "proc/cpuinfo", "proc/loadavg", "sys/class/net",
+                "sys/kernel")
 
 
 @dataclass(frozen=True)
