@@ -93,6 +93,15 @@ class OwnFencingTest {
   }
 
   @Test
+  void aNodeThatHeldAResourceWithoutQuorumStopsAlsoAfterTheMerge() {
+    TestCluster cluster = new TestCluster(3).start(2);
+    cluster.fire(2, Timer.of(Timer.Kind.DEADTIME));
+    cluster.happen(2, history("start", "0"));
+    cluster.start(1, 3).happen(2, heard("reboot", true, 1));
+    assertTrue(cluster.story.contains("n2 stops at once: " + FENCED), cluster.story::toString);
+  }
+
+  @Test
   void anIdleNodeWithoutQuorumStopsIfItsOwnPartHasFencedIt() {
     TestCluster cluster = new TestCluster(3).start(2);
     cluster.fire(2, Timer.of(Timer.Kind.DEADTIME));
@@ -112,10 +121,7 @@ class OwnFencingTest {
   void aNewControllerCountsWhatAnEarlierOneHasStarted(
       String operation, String result, boolean stops) {
     TestCluster cluster = new TestCluster(3).start(2);
-    Element entry =
-        Element.of("lrm_rsc_op", "id", "db_last_0", "operation", operation, "rc-code", result);
-    Element resource = Element.of("lrm_resource", "id", "db", "class", "ocf").plus(entry);
-    cluster.happen(2, new ControllerEvent.HistoryTold(Element.of("lrm_resources").plus(resource)));
+    cluster.happen(2, history(operation, result));
     cluster.happen(2, heard("reboot", true, 1));
     assertEquals(stops, cluster.story.contains("n2 stops at once: " + FENCED));
   }
@@ -154,6 +160,13 @@ class OwnFencingTest {
         cluster.story.contains(
             "n1 stops at once: quorum is lost, and no fence device could fence this node"),
         cluster.story::toString);
+  }
+
+  private static ControllerEvent history(String operation, String result) {
+    Element entry =
+        Element.of("lrm_rsc_op", "id", "db_last_0", "operation", operation, "rc-code", result);
+    Element resource = Element.of("lrm_resource", "id", "db", "class", "ocf").plus(entry);
+    return new ControllerEvent.HistoryTold(Element.of("lrm_resources").plus(resource));
   }
 
   private static Optional<Refusal> refusal(TestCluster cluster, ControllerEvent event) {
