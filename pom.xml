@@ -22,6 +22,7 @@
     <module>impl/posix</module>
     <module>impl/xml</module>
     <module>impl/cib</module>
+    <module>impl/testing/cibs</module>
     <module>impl/scheduler</module>
     <module>impl/protocols</module>
     <module>impl/cluster</module>
@@ -34,7 +35,7 @@
     <module>impl/daemons</module>
     <module>impl/simulation</module>
     <module>impl/conformance</module>
-    <module>impl/testing</module>
+    <module>impl/testing/nodes</module>
     <module>impl/admin</module>
     <module>impl/console</module>
     <module>impl/tools</module>

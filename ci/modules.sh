@@ -12,7 +12,7 @@ modules() {
 
 # Prints the folders of the modules that module $1 depends on directly.
 dependencies_of() {
-  sed -n 's,.*<artifactId>systole-\(.*\)</artifactId>.*,impl/\1,p' "$top/$1/pom.xml" | grep -vx "impl/${1##*/}"
+  sed -n 's,.*<artifactId>systole-\(.*\)</artifactId>.*,impl/\1,p' "$top/$1/pom.xml" | tr - / | grep -vx "$1"
 }
 
 # Makes Maven compile the modules $@ completely the next time.

@@ -72,7 +72,7 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-testing</artifactId>
+      <artifactId>systole-testing-nodes</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

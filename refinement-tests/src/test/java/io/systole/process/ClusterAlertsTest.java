@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each node of a running cluster calls its alert agents for what it sees. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("lab")
-@Tag("turn-4")
 final class ClusterAlertsTest {
 
   /** Writes a line for each call into a file of its node. */

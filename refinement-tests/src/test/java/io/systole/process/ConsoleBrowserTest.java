@@ -49,7 +49,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
 @Tag("lab")
-@Tag("turn-1")
 class ConsoleBrowserTest {
   private static final String PASSWORD = "correct horse";
   private static final String SECRET = "open-sesame-4711";

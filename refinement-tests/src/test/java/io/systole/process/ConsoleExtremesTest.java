@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 @Tag("lab")
-@Tag("turn-2")
 class ConsoleExtremesTest {
   private final Closer closer = Closer.create();
   private Chromium browser;

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 @Tag("lab")
-@Tag("turn-3")
 class ConsoleSavedCibsTest {
   private static final int LARGEST = 10;
 

@@ -56,7 +56,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("turn-5")
 final class DaemonFaultsTest {
 
   private static final int PAUSE_SECONDS = 20;

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Timeout;
 /** A cluster comes to rest after a resource or a node was deleted. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("lab")
-@Tag("turn-6")
 final class DeletionTest {
   private static final String SCRIPT =
       """

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A start that hangs on a node with a full disk does not outlive its executor. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("lab")
-@Tag("turn-5")
 final class FullDiskTwiceTest {
   /** On one node its start waits for the file {@code go}. Dummy does the rest. */
   private static final String SLOW_START =

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("lab")
-@Tag("turn-4")
 final class HostedCommandsTest {
   /** The line that a JVM prints when it starts with the variable that {@link #shell} sets. */
   private static final String JVM = "Picked up JAVA_TOOL_OPTIONS: -Dseen\n";

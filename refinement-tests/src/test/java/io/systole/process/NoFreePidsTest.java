@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("lab")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("turn-2")
 final class NoFreePidsTest {
   private static final Path PIDS = Path.of("/sys/fs/cgroup/pids");
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resources are created from the metadata of the image's own agents. */
-@Tag("turn-6")
+@Tag("slow")
 final class ResourceCreationTest {
   @TempDir private Path folder;
 

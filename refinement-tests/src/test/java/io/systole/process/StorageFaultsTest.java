@@ -28,7 +28,6 @@ import org.junit.jupiter.api.TestInstance;
 /** Disks that are full and files that are damaged, on a real node of a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("lab")
-@Tag("turn-6")
 final class StorageFaultsTest {
 
   private RealCluster cluster;

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 /** A node of a running cluster feeds its watchdog only as long as the others may count on it. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("lab")
-@Tag("turn-3")
 final class WatchdogTest {
 
   private static final String SETTINGS = "watchdog-timeout=\"20s\"";

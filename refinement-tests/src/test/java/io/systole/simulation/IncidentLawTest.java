@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The outages of {@code systole incidents} are those that the simulated agents had. The property
  * {@code systole.all=true} draws more layouts.
  */
-@Tag("turn-6")
+@Tag("slow")
 class IncidentLawTest {
 
   /**

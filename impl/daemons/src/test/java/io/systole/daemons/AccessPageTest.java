@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("turn-3")
+@Tag("slow")
 final class AccessPageTest {
 
   private static final Path EXAMPLES = Path.of("../../schemas/ipc/examples");

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The supervisor with real processes that are killed, stopped, stuck and replaced. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @Tag("lab")
-@Tag("turn-1")
 class SupervisorProcessTest {
 
   private static final String PATIENT = "ping-timeout=\"20s\"";

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No depth of a configuration uses up the stack. */
-@Tag("turn-6")
+@Tag("slow")
 class LongChainsTest {
   private static final int LENGTH = 20_000;
   private static final String[] RESOURCES =

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No kind of fault is idle: with it the daemons take other steps than without it. */
-@Tag("turn-6")
+@Tag("slow")
 class FaultEffectTest {
 
   @ParameterizedTest

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes stop in order and start again. The promises are checked as always. */
-@Tag("turn-4")
+@Tag("slow")
 class OrderlyStopTest {
 
   private static final Duration SOON = Duration.ofMinutes(2);

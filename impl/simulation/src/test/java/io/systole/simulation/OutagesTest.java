@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A sample of {@code ci/simulate survivors}, with each kind of quorum. */
-@Tag("turn-6")
+@Tag("slow")
 class OutagesTest {
 
   /** In this schedule nodes boot and join before their fencing acts. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sweep and slow storms. Without {@code -Dsystole.all=true} a sample of the sweep runs. */
-@Tag("turn-3")
+@Tag("slow")
 class SweepTest {
 
   private static final boolean ALL = Boolean.getBoolean("systole.all");

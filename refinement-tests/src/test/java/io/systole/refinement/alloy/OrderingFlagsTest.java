@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** {@code spec/alloy/ordering.als} holds, and the scheduler's rule is the same thing. */
-@Tag("turn-5")
+@Tag("slow")
 class OrderingFlagsTest {
 
   private static final String MODEL = Path.of("../spec/alloy/ordering.als").toString();

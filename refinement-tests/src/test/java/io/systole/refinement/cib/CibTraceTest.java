@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run of three replicas conforms to their specification, step by step. */
-@Tag("turn-3")
+@Tag("slow")
 class CibTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 1, 8, 51, 58, 59);

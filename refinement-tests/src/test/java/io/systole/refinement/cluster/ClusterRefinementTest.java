@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulated daemons take no step that the one page in {@code spec/cluster} does not have. */
-@Tag("turn-2")
+@Tag("slow")
 class ClusterRefinementTest {
 
   private static final int SEEDS = Integer.getInteger("systole.cluster.seeds", 40);

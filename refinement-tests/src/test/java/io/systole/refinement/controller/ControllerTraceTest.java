@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Simulated controllers treat orders, results and failures as {@code spec/controller} specifies.
  */
-@Tag("turn-2")
+@Tag("slow")
 class ControllerTraceTest {
 
   private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elections on a weak bus conform to their specification, far beyond a model's bounds. */
-@Tag("turn-3")
+@Tag("slow")
 public class ElectionTraceTest {
 
   private static final Names NAMES = Names.count(3);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run of three fencers conforms to their specification, step by step. */
-@Tag("turn-2")
+@Tag("slow")
 class FencingTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 13, 22, 23);

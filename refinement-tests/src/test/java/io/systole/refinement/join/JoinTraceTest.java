@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run of three nodes, one with another protocol version, conforms to the specification. */
-@Tag("turn-3")
+@Tag("slow")
 class JoinTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 2, 3, 4, 7, 9, 12, 25, 53, 56, 78, 79);

@@ -83,7 +83,7 @@ class PlantedMistakesTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
-  @Tag("turn-5")
+  @Tag("slow")
   void isFound(Mistake mistake, @TempDir Path planted) throws Exception {
     compile(mistake, planted);
     Thread thread = Thread.currentThread();

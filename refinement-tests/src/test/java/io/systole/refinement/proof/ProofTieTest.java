@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
  * Every edge of TLC's graphs is allowed by the transition relation that Z3 has proved safe. A
  * change of either text breaks that.
  */
-@Tag("turn-5")
+@Tag("slow")
 class ProofTieTest {
 
   /**

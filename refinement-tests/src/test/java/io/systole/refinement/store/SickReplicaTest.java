@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The others serve beside a sick replica, and while it catches up. */
-@Tag("turn-6")
+@Tag("slow")
 class SickReplicaTest {
   private static final NodeName FIRST = new NodeName("n1");
   private static final NodeName SECOND = new NodeName("n2");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** The replicas of the store and their specification have one graph. */
-@Tag("turn-4")
+@Tag("slow")
 class StoreGraphTest {
   @TestFactory
   Stream<DynamicTest> sameGraphs() {

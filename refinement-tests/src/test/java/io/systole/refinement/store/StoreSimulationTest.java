@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of the store under faults. {@code -Dsystole.store.seeds=N} runs more seeds. */
-@Tag("turn-6")
+@Tag("slow")
 class StoreSimulationTest {
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
   private static final NodeName FIRST = new NodeName("n1");

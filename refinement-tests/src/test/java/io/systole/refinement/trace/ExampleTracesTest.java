@@ -107,7 +107,7 @@ class ExampleTracesTest {
 
   /** A program without a guard takes the steps of the specification without that guard. */
   @Test
-  @Tag("turn-1")
+  @Tag("slow")
   void theSuiteNoticesEachDroppedGuard() throws Exception {
     try (DroppedGuards guards = DroppedGuards.open()) {
       List<String> unnoticed = new ArrayList<>();
@@ -124,7 +124,7 @@ class ExampleTracesTest {
   /** Whole runs go through their text, as the traces of real daemons do. */
   @ParameterizedTest
   @ValueSource(longs = {1, 7})
-  @Tag("turn-1")
+  @Tag("slow")
   void theTraceOfASimulatedClusterIsAsSpecified(long seed) throws Exception {
     List<String> lines =
         text(

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The check of a whole run refuses a forged value, and names the lines that contradict. */
-@Tag("turn-6")
+@Tag("slow")
 class ForgedRunsTest {
   private static final int FAILURES_PER_MILLE = 10;
 

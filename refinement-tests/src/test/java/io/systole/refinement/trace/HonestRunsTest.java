@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The check of a whole run accepts what simulated clusters do, and any part of it. {@code
  * -Dsystole.trace.seeds=N} checks that many runs.
  */
-@Tag("turn-6")
+@Tag("slow")
 class HonestRunsTest {
   private static final int PARTS = Integer.getInteger("systole.trace.parts", 3);
 

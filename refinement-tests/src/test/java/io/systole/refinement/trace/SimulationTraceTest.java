@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Test;
  * of the CIB, and fencers. {@code -Dsystole.trace.seeds=N} validates that many runs, {@code
  * -Dsystole.trace.seed=N} begins with that one. Every other run is one of two nodes.
  */
-@Tag("turn-6")
+@Tag("slow")
 class SimulationTraceTest {
 
   /** The nodes, and who stands for nobody in the term of a CIB that no DC has made anybody's. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A DC that runs many transitions in sequence conforms to the specification. */
-@Tag("turn-4")
+@Tag("slow")
 class TransitionTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 2);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("turn-6")
+@Tag("slow")
 final class BackupArchiveTest {
 
   private static final String CIB =

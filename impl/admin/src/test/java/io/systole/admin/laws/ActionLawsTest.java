@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * A command changes what it names and nothing else, and the cluster does what its preview showed.
  * {@code -Dsystole.all=true} takes all CIBs of the suite, and more drawn ones.
  */
-@Tag("turn-2")
+@Tag("slow")
 final class ActionLawsTest {
 
   private static final boolean ALL = Boolean.getBoolean("systole.all");

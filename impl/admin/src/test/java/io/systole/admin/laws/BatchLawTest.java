@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Laws on drawn actions: for several edits as one change, and for the forecast of rights. */
-@Tag("turn-4")
+@Tag("slow")
 final class BatchLawTest {
   private static final int CIBS = Boolean.getBoolean("systole.all") ? 200 : 20;
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each condition of the addition and the removal of a node, alone. */
-@Tag("turn-6")
+@Tag("slow")
 final class NodeGuardsTest {
 
   @TempDir private Path folder;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules and comments survive an upgrade, and each removal is reported. */
-@Tag("turn-2")
+@Tag("slow")
 final class NothingIsLostTest {
 
   private static final String RESOURCE =

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The contract, on real sockets. */
-@Tag("turn-6")
+@Tag("slow")
 final class JGroupsEngineTest extends EngineContract {
 
   @Override

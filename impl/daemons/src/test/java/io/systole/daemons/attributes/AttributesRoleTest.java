@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two attribute managers with real sockets. */
-@Tag("turn-4")
+@Tag("slow")
 class AttributesRoleTest {
 
   private static final Element ALL = Element.of("attributes");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-@Tag("turn-5")
+@Tag("slow")
 final class CibRoleTest {
 
   private static final String ADD_NODE =

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Orders a real executor process, which runs real agents, and kills it. */
 @Timeout(120)
-@Tag("turn-4")
+@Tag("slow")
 final class ExecutorRoleTest {
 
   @TempDir Path folder;

@@ -8,7 +8,7 @@ import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Promise 3 over random schedules of crashes, partitions, failing disks and rival coordinators. */
-@Tag("turn-5")
+@Tag("slow")
 final class CibReplicationTest {
 
   private static final int STEPS = 1500;

@@ -26,7 +26,7 @@ import net.jqwik.api.Tag;
  * Rounds under loss, crashes, restarts, partitions and failing devices: the promises of {@link
  * FencingMachine} hold in every seeded run.
  */
-@Tag("turn-4")
+@Tag("slow")
 class FencingRoundsTest {
 
   private static final ImmutableList<NodeName> NODES =

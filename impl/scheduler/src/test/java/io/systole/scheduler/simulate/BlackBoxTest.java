@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same changes with the same reasons, the same actions in the same order, the same status after.
  * {@code -Dsystole.blackbox=N} compares N clusters.
  */
-@Tag("turn-3")
+@Tag("slow")
 class BlackBoxTest {
 
   private static final Path TOOL = Path.of("/usr/sbin/crm_simulate");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A planner that receives changes plans as a new one would. */
-@Tag("turn-4")
+@Tag("slow")
 class PlannerTest {
 
   private static final long NOW = 1_790_000_000L;

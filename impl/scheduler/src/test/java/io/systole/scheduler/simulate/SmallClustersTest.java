@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * three. Without {@code -Dsystole.all=true} only an eighth of those with several resources runs,
  * which {@code -Dsystole.seed} chooses.
  */
-@Tag("turn-5")
+@Tag("slow")
 class SmallClustersTest {
   private static final int MAX_TRANSITIONS = 6;
   private static final int SHARE = 8;

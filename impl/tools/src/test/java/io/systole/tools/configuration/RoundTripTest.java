@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An export that is applied to an empty cluster gives the same configuration. */
-@Tag("turn-4")
+@Tag("slow")
 final class RoundTripTest {
 
   private static final int COMMANDS = 70;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that evaluate specifications, on the examples of {@code traces}. */
-@Tag("turn-5")
+@Tag("slow")
 class SpecCommandsTest {
 
   private static final Path TRACES = Path.of("..", "..", "traces");

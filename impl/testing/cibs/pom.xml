@@ -8,22 +8,18 @@
     <groupId>io.systole</groupId>
     <artifactId>systole</artifactId>
     <version>0.2.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>systole-testing</artifactId>
-  <name>Systole test support</name>
-  <description>small clusters for the tests of admin, console and tools</description>
+  <artifactId>systole-testing-cibs</artifactId>
+  <name>Systole test CIBs</name>
+  <description>the builder and the generator of CIBs for tests</description>
 
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-daemons</artifactId>
+      <artifactId>systole-xml</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
