@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>impl/testing/seeds</module>
     <module>impl/kernel</module>
     <module>impl/posix</module>
     <module>impl/xml</module>
@@ -105,7 +106,7 @@
     <test.forks>1</test.forks>
     <!-- The tags of the tests that run (empty: any), and of those that do not. -->
     <test.tags/>
-    <test.excludedTags>lab</test.excludedTags>
+    <test.excludedTags>lab,slow</test.excludedTags>
     <!-- Whether the compiler runs without Error Prone and NullAway. -->
     <unchecked>false</unchecked>
   </properties>
@@ -396,12 +397,15 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${version.maven-surefire-plugin}</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <!-- Every machine has the same locale and time zone. They are rare ones, so a use of the default fails. -->
+            <argLine>${test.jvm} -Duser.language=tr -Duser.country=TR</argLine>
+            <runOrder>alphabetical</runOrder>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
             <excludedGroups>${test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
+              <TZ>Asia/Kathmandu</TZ>
               <!-- Under libfaketime only the date changes. Otherwise the JVM's timed waits are wrong. -->
               <FAKETIME_DONT_FAKE_MONOTONIC>1</FAKETIME_DONT_FAKE_MONOTONIC>
               <FAKETIME_FORCE_MONOTONIC_FIX>0</FAKETIME_FORCE_MONOTONIC_FIX>
@@ -497,6 +501,22 @@ java.lang.Thread#sleep(java.time.Duration)
 
   <profiles>
     <profile>
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.systole</groupId>
+          <artifactId>systole-testing-seeds</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- The inner loop: javac alone, without the checks that every commit has to pass. -->
       <id>quick</id>
       <properties>
@@ -522,32 +542,10 @@ java.lang.Thread#sleep(java.time.Duration)
       </build>
     </profile>
     <profile>
-      <!-- Only the tests with the tag lab. It compiles like the profile quick. -->
-      <id>lab</id>
-      <properties>
-        <unchecked>true</unchecked>
-        <spotless.check.skip>true</spotless.check.skip>
-        <forbiddenapis.skip>true</forbiddenapis.skip>
-        <test.tags>lab</test.tags>
-        <test.excludedTags/>
-      </properties>
+      <!-- ci/lint compiles into a folder of its own, so the classes of the tests stay. -->
+      <id>lint</id>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <failOnWarning>false</failOnWarning>
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:none</arg>
-                </compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
-                <generatedSourcesDirectory>${project.build.directory}/unchecked</generatedSourcesDirectory>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <directory>${project.basedir}/target/lint</directory>
       </build>
     </profile>
     <profile>
@@ -569,12 +567,19 @@ java.lang.Thread#sleep(java.time.Duration)
                 <skip>true</skip>
               </configuration>
             </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <reportsDirectory>${test.reports}/${project.artifactId}</reportsDirectory>
+              </configuration>
+            </plugin>
           </plugins>
         </pluginManagement>
       </build>
     </profile>
     <profile>
-      <!-- The profiles quick and lab leave the folder target/unchecked. A build with checks then compiles the module again. -->
+      <!-- The profile quick leaves the folder target/unchecked. A build with checks then compiles the module again. -->
       <id>recheck</id>
       <activation>
         <file>
@@ -614,19 +619,6 @@ java.lang.Thread#sleep(java.time.Duration)
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- A complete run includes the tag lab. -->
-      <id>all</id>
-      <activation>
-        <property>
-          <name>systole.all</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <test.excludedTags/>
-      </properties>
     </profile>
     <profile>
       <!-- A test that is named with -Dtest runs with any tag. -->

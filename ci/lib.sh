@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Shared by the scripts beside it: `. ci/lib.sh`, then `need_jdk` and `maven ARGUMENTS`.
-# Reads: JAVA_HOME, PATH, MVNW_REPOURL, SYSTOLE_YES, SYSTOLE_JDK_URL, SYSTOLE_IMAGE, SYSTOLE_SUITES.
+# Reads: JAVA_HOME, PATH, MVNW_REPOURL, SYSTOLE_YES, SYSTOLE_JDK_URL, SYSTOLE_IMAGE, SYSTOLE_SUITES,
+# SYSTOLE_INSTALL_NOTHING.
 # Sets: top (the folder of the project), suites, JAVA_HOME.
 # Each script has the option --yes, which answers its questions. It is taken out of the script's arguments here.
 
@@ -62,6 +63,7 @@ installed_jdk() {
 
 # Installs the Debian packages $@, if this is Debian, we are root, and it knows them. Scripts that run at once take turns.
 install_package() (
+  [ -z "${SYSTOLE_INSTALL_NOTHING:-}" ] || exit 1
   [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null || exit 1
   exec {lock}</etc/apt
   flock --timeout 1800 "$lock" || exit 1
@@ -114,4 +116,30 @@ maven() {
     fi
     exec ./mvnw -B -ntp "$@"
   )
+}
+
+# Runs Maven with the arguments $2... and the log $1. Shows only the errors of a failure.
+quiet_maven() {
+  local log=$1
+  shift
+  mkdir -p "$(dirname "$log")"
+  # With --fail-never its status is 0 after a failure.
+  maven "$@" >"$log" 2>&1 && ! grep -aq '^\[ERROR\] Failed to execute goal' "$log" && return 0
+  grep -aE '^\[(ERROR|WARNING)\] .' "$log" | grep -av '^\[WARNING\] Tests run' | sed '/-> \[Help 1\]/q' >&2 || true
+  say "Maven has FAILED; its whole output is in $log"
+  return 1
+}
+
+# Replaces the script by the module $1 of tests/runner, with the arguments $2... It installs nothing, and removes the
+# caller's settings that would change a result.
+run_tests() {
+  JAVA_HOME=$(installed_jdk || cached_jdk) || die "The tests need a JDK ${jdk_version}. Set JAVA_HOME, or let ci/build get one."
+  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' || die "The tests need Python 3.11 or later."
+  unset "${!CIB_@}" "${!PCMK_@}" "${!OCF_@}" "${!HA_@}" SYSTOLE_{ARCHIVE,CONFIG,RUN} NOTIFY_SOCKET LANGUAGE CDPATH
+  # A JVM reports these options on its standard error, which tests read. Maven may need them for a proxy.
+  export MAVEN_OPTS="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} ${MAVEN_OPTS:-}"
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  export JAVA_HOME PATH=$JAVA_HOME/bin:$PATH LC_ALL=C.UTF-8 PYTHONPATH=$top/tests PYTHONDONTWRITEBYTECODE=1 PYTHONUTF8=1
+  umask 022
+  cd "$top" && exec python3 -m "$@"
 }

@@ -18,8 +18,8 @@
   <properties>
     <test.forks>2</test.forks>
     <test.tier>4</test.tier>
-    <!-- With class archives, the tests that start nodes take a third of the processor time. Making them takes 15 s. -->
-    <archives.skip>true</archives.skip>
+    <!-- The image that the tests start. ci/test names a copy with class archives, whose nodes need a third of the time. -->
+    <test.image>${project.basedir}/../impl/dist/target/systole</test.image>
   </properties>
 
   <dependencies>
@@ -165,30 +165,10 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>class-archives</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${archives.skip}</skip>
-              <target>
-                <exec executable="${project.basedir}/../impl/dist/target/systole/bin/systole-archive" failonerror="true"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- The image that impl/dist has made before this module's tests run. -->
-            <systole.home>${project.basedir}/../impl/dist/target/systole</systole.home>
+            <systole.home>${test.image}</systole.home>
           </systemPropertyVariables>
         </configuration>
       </plugin>

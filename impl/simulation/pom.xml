@@ -22,6 +22,12 @@
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-testing-seeds</artifactId>
+      <version>${project.version}</version>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-kernel</artifactId>
       <version>${project.version}</version>
     </dependency>

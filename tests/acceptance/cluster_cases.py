@@ -2,7 +2,6 @@
 """Runs cases on small clusters of this machine, and checks what the agents did. See README.md."""
 import argparse
 import json
-import random
 import re
 import shutil
 import signal
@@ -115,12 +114,13 @@ def run_case(image: Path, folder: Path, case: dict[str, Any]) -> None:
         cluster.end()
 
 
-def passes(image: Path, path: Path, keep: bool) -> bool:
+def passes(image: Path, path: Path, processes: str, keep: bool) -> bool:
     """Runs a case and prints its line. The scratch folder of a failure stays."""
     folder, begun = Path(tempfile.mkdtemp(prefix="cluster-case-")), time.monotonic()
     problem = ""
     try:
-        run_case(image, folder, json.loads(path.read_text(encoding="utf-8")))
+        run_case(image, folder,
+                 {"processes": processes} | json.loads(path.read_text(encoding="utf-8")))
     except Difference as difference:
         problem, keep = f"  {difference}", True
     finally:
@@ -136,18 +136,16 @@ def main() -> int:
     parser.add_argument("--image", type=Path, required=True)
     parser.add_argument("--cases", type=Path, default=Path(__file__).parent)
     parser.add_argument("--only", action="append", default=[], help="a part of the name")
-    parser.add_argument("--sample", type=int, help="run only so many, chosen by --seed")
-    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--processes", choices=("compact", "node", "supervisor"), default="compact",
+                        help="the mode of systoled, unless a case names one; the unit runs node")
     parser.add_argument("--keep", action="store_true", help="keep the scratch folders")
     options = parser.parse_args()
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda *_: sys.exit(130))  # so that the nodes are ended
     paths = [path for path in sorted(options.cases.rglob("*.json"))
              if any(name in path.stem for name in options.only or [""])]
-    if options.sample and options.sample < len(paths):
-        print(f"SAMPLED: {options.sample} of {len(paths)} cluster cases", flush=True)
-        paths = sorted(random.Random(options.seed).sample(paths, options.sample))
-    passed = sum(passes(options.image.resolve(), path, options.keep) for path in paths)
+    passed = sum(passes(options.image.resolve(), path, options.processes, options.keep)
+                 for path in paths)
     print(f"{passed} passed, {len(paths) - passed} failed")
     return int(passed < len(paths) or not paths)
 

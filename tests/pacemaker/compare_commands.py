@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """Runs Pacemaker's tests of its commands on the commands of an image.
 
-A case passes if its exit status, its output, and the CIB after it are as the suite expects. The
-cases of a sequence run in order in one folder. If one leaves a wrong CIB, the CIB is put right,
-so that the next case starts from the state that the suite means.
+A case passes if its exit status, its output, and the CIB after it are as the suite expects, or if
+it has exactly the difference that command-differences.txt lists. The cases of a sequence run in order
+in one folder. If one leaves a wrong CIB, the CIB is put right, so that the next case starts from
+the state that the suite means.
 """
 import argparse
 import difflib
+import hashlib
 import json
 import sys
 import tempfile
@@ -15,8 +17,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+import differences
 from command_output import comparable_lines
 from workspace import Workspace
+
+LIST = Path(__file__).with_name("command-differences.txt")
 
 Case = dict[str, Any]
 
@@ -31,7 +36,13 @@ class Result:
         diff = list(difflib.unified_diff(comparable_lines(expected), comparable_lines(found),
                                          f"expected {what}", what, lineterm="", n=2))
         self.diff += diff
-        self.problems += [f"{what} differs"] if diff else []
+        if diff:
+            # The suite's text is not ours to store, so a digest stands for the lines.
+            changed = [line for line in diff[2:] if line[0] in "-+"]
+            digest = hashlib.sha256("\n".join(changed).encode()).hexdigest()[:12]
+            lacking = sum(line[0] == "-" for line in changed)
+            self.problems.append(
+                f"{what}: {lacking} lines fewer, {len(changed) - lacking} more; digest {digest}")
         return not diff
 
 
@@ -96,7 +107,8 @@ def main() -> int:
     parser.add_argument("--suite", type=Path, required=True, help="the folder cts-cli")
     parser.add_argument("--only", default="*", help="one file of the suite, such as crm_mon")
     parser.add_argument("--show", metavar="FILE/NUMBER", help="print the differences of this case")
-    parser.add_argument("--least", type=int, help="so many have to pass; by default all")
+    parser.add_argument("--write", action="store_true",
+                        help=f"store the present differences of the cases in {LIST.name}")
     options = parser.parse_args()
     only = options.show.split("/")[0] if options.show else options.only
     cases = [json.loads(line) for file in sorted(options.suite.glob(f"{only}.jsonl"))
@@ -107,12 +119,11 @@ def main() -> int:
         print(f"SKIPPED: {len(cases) - len(runnable)} cases need Pacemaker's resource agents")
     results = run_all(runnable, options.bin.resolve(), options.suite)
     for result in results:
-        if result.problems and options.show in (None, name_of(result.case)):
-            print(f"{name_of(result.case)} {result.case['name']}: {'; '.join(result.problems)}",
-                  *(result.diff if options.show else []), sep="\n")
-    passed, least = sum(not each.problems for each in results), options.least or len(results)
-    print(f"{passed} of {len(results)} cases are equal; {least} have to be")
-    return int(passed < least or not results)
+        if options.show == name_of(result.case):
+            print(f"{options.show} {result.case['name']}", *result.diff, sep="
+")
+    found = {name_of(result.case): result.problems for result in results}
+    return differences.judge(found, LIST, options.write)
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """Compares the transition graphs of troubled clusters with those of Pacemaker 2.1.5.
 
-Both must have the same actions, and ours must wait wherever Pacemaker's does. A graph may differ
-only if graph-differences.txt lists it, and a listed graph must differ.
+Both must have the same actions, and ours must wait wherever Pacemaker's does. A graph has to have
+exactly the difference that graph-differences.txt lists for it.
 """
 import os
 import re
@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import compare_plans
+import differences
 from troubled_clusters import Cluster
 
 LIST = Path(__file__).with_name("graph-differences.txt")
@@ -60,7 +61,7 @@ def read(file: Path) -> Graph:
 
 
 def main() -> int:
-    options, seeds = compare_plans.parse_options(__doc__)
+    options, seeds = compare_plans.parse_options(__doc__, LIST)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as threads:
         folder = options.keep or Path(scratch)
         for part in ("xml", "peer"):
@@ -76,12 +77,13 @@ def main() -> int:
 
         peers = {f"{seed}-troubled": graph for seed, graph in zip(seeds, threads.map(peer, seeds))}
         compare_plans.simulate(options.image, folder, list(peers))
-        ours, theirs = {}, {}
+        found = {}
         for case, other in peers.items():
             own = read(folder / f"exp/{case}.exp")
             orders = other.orders if own.actions == other.actions else set()
-            ours[case], theirs[case] = own.actions | (own.orders & orders), other.actions | orders
-    return int(compare_plans.compare(ours, theirs, compare_plans.reasons(LIST.read_text())) > 0)
+            found[case] = compare_plans.difference(own.actions | (own.orders & orders),
+                                                   other.actions | orders)
+    return differences.judge(found, LIST, options.write)
 
 
 if __name__ == "__main__":

@@ -1,12 +1,10 @@
 #!/usr/bin/python3
 """Compares the plans for random clusters with those of Pacemaker 2.1.5.
 
-Each seed is a cluster in six situations. A plan may differ only if plan-differences.txt lists it,
-and a listed plan must differ.
+Each seed is a cluster in six situations. A plan has to have exactly the difference that
+plan-differences.txt lists for it.
 """
 import argparse
-import collections
-import random
 import re
 import subprocess
 import sys
@@ -14,23 +12,12 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import differences
 import situations
 
-LISTED_SEEDS = range(1, 1001)
+CLUSTERS = 1000
 REFUSED = "(refused, or no answer)"
 LIST = Path(__file__).with_name("plan-differences.txt")
-CASE = re.compile(r"\d+-(?:cold|settled|lost|aside|changed|failed|troubled)")
-
-
-def reasons(text: str) -> dict[str, str]:
-    """By case, the title of its paragraph."""
-    found = {}
-    for paragraph in text.split("\n\n"):
-        title = paragraph.strip().partition("\n")[0]
-        for line in paragraph.splitlines():
-            if line.startswith("  "):
-                found.update(dict.fromkeys(CASE.findall(line), title))
-    return found
 
 
 def changes(report: str) -> set[str]:
@@ -60,44 +47,31 @@ def our_plans(image: Path, folder: Path, cases: list[str]) -> dict[str, set[str]
     return {case: changes((folder / f"summary/{case}.summary").read_text()) for case in cases}
 
 
-def compare(ours: dict[str, set[str]], theirs: dict[str, set[str]], listed: dict[str, str]) -> int:
-    """Prints the result, and returns how many cases contradict the list."""
-    explained: collections.Counter[str] = collections.Counter()
-    wrong = 0
-    for case, own in ours.items():
-        if (own != theirs[case]) != (case in listed):
-            wrong += 1
-            print(f"{case}: " + ("is listed and equal" if case in listed else "differs"))
-            for sign, lines in (("-", theirs[case] - own), ("+", own - theirs[case])):
-                print(*(f"  {sign} {line}\n" for line in sorted(lines)), sep="", end="")
-        elif case in listed:
-            explained[listed[case]] += 1
-    for reason, count in explained.most_common():
-        print(f"{count:5} {reason}")
-    print(f"{len(ours)} plans, {explained.total()} listed differences, {wrong} against the list")
-    return wrong
+def difference(ours: set[str], theirs: set[str]) -> list[str]:
+    return [*(f"- {line}" for line in sorted(theirs - ours)),
+            *(f"+ {line}" for line in sorted(ours - theirs))]
 
 
-def parse_options(description: str) -> tuple[argparse.Namespace, list[int]]:
-    """The options of both comparisons, and the seeds of the clusters that they choose."""
+def parse_options(description: str, file: Path) -> tuple[argparse.Namespace, list[int]]:
+    """The options of both comparisons, and the seeds of their clusters."""
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("--image", type=Path, required=True)
     parser.add_argument("--other", type=Path, default=Path("/usr/sbin"),
                         help="the folder of Pacemaker's commands")
-    parser.add_argument("--sample", type=int, default=len(LISTED_SEEDS),
-                        help="so many clusters, chosen by --seed")
-    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--clusters", type=int, default=CLUSTERS, help="only the first N clusters")
+    parser.add_argument("--write", action="store_true",
+                        help=f"run the clusters of {file.name}, and store their differences there")
     parser.add_argument("--keep", type=Path, help="a folder for the CIBs and the results")
     options = parser.parse_args()
-    if not 0 < options.sample <= len(LISTED_SEEDS):
-        parser.error(f"--sample is from 1 to {len(LISTED_SEEDS)}")
-    if options.sample < len(LISTED_SEEDS):
-        print(f"SAMPLED: {options.sample} of {len(LISTED_SEEDS)} random clusters", flush=True)
-    return options, sorted(random.Random(options.seed).sample(LISTED_SEEDS, options.sample))
+    if not 0 < options.clusters <= CLUSTERS:
+        parser.error(f"--clusters is from 1 to {CLUSTERS}")
+    listed = {int(case.partition("-")[0]) for case in differences.read(file.read_text())}
+    return options, [seed for seed in range(1, options.clusters + 1)
+                     if seed in listed or not options.write]
 
 
 def main() -> int:
-    options, seeds = parse_options(__doc__)
+    options, seeds = parse_options(__doc__, LIST)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as threads:
         folder = options.keep or Path(scratch)
         (folder / "xml").mkdir(parents=True, exist_ok=True)
@@ -109,7 +83,8 @@ def main() -> int:
         theirs = {case: lines for plans in threads.map(peer, seeds)
                   for case, lines in plans.items()}
         ours = our_plans(options.image, folder, list(theirs))
-    return int(compare(ours, theirs, reasons(LIST.read_text())) > 0)
+    found = {case: difference(ours[case], theirs[case]) for case in theirs}
+    return differences.judge(found, LIST, options.write)
 
 
 if __name__ == "__main__":

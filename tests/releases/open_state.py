@@ -172,11 +172,10 @@ def main() -> int:
     with tempfile.TemporaryDirectory(prefix="open-state-") as folder:
         subprocess.run(["tar", "-xpzf", archive, "-C", folder], check=True)
         release = archive.name.removeprefix("state-").removesuffix(".tar.gz")
-        for home in (Path(__file__).parent, archive.parent):
-            if (made := home / f"made-{release}.tar.gz").exists():
-                subprocess.run(["tar", "-xpzf", made, "-C", folder], check=True)
-            if (api := home / f"openapi-{release}.json").exists():
-                (Path(folder) / "openapi.json").write_bytes(api.read_bytes())
+        if (made := archive.with_name(f"made-{release}.tar.gz")).exists():
+            subprocess.run(["tar", "-xpzf", made, "-C", folder], check=True)
+        if (api := archive.with_name(f"openapi-{release}.json")).exists():
+            (Path(folder) / "openapi.json").write_bytes(api.read_bytes())
         whole = opens(image, Path(folder))
     print(f"{archive.name}: {'nothing is missing' if whole else 'FAILED'}")
     return int(not whole)

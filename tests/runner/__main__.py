@@ -1,70 +1,68 @@
 """The command line of ci/test, which calls it in the checkout."""
 import os
 import shutil
-import signal
 import sys
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
-from runner import history, junit, selection, turns
-from runner.catalogue import CONCERNS, Catalogue
+from runner import junit
+from runner.catalogue import QUICK, SHORT_LAB, SLOW, Catalogue
 from runner.report import Report
-from runner.stages import Runner, Stage
+from runner.stages import Runner, Stage, end_stages_on_signals
 
-USAGE = "usage: ci/test [lab [TRIAL...] | all [NAME...] | stage NAME...] [-OPTION OF MAVEN...]"
-
-Plan = tuple[list[Stage], dict[str, str]]  # the stages, and the reasons for leaving others out
-
-
-def fast(catalogue: Catalogue) -> Plan:
-    left_out = {"the lab": "run ci/test lab"}
-    if "turn-1" in turns.resting(catalogue.seed):
-        left_out["commands"] = "it belongs to turn-1; run ci/test stage commands"
-    stages = [*catalogue.sources(), *catalogue.comparisons()]
-    return [stage for stage in stages if stage.name not in left_out], left_out
+USAGE = ("usage: ci/test [slow | lab [TRIAL...] | all [NAME...] | stage NAME...]"
+         " [-OPTION OF MAVEN...]")
 
 
-def whole(catalogue: Catalogue, names: Sequence[str]) -> Plan:
-    """With names, only those stages, each in its whole length."""
-    stages, left_out = named(catalogue, names) if names else (
-        [stage for stage in catalogue.everything() if stage.name != "java-lab"], {})
-    sources = {stage.name for stage in catalogue.sources()}
-    first = [stage for stage in stages if stage.name in sources]
-    if not names:  # the time limits of the trials do not hold beside the models
-        first.sort(key=lambda stage: stage.name == "image")
-        first[-1] = catalogue.image(needs="refinement")
-    later = sorted((catalogue.unlocked(stage) for stage in stages if stage.name not in sources),
-                   key=lambda stage: -stage.seconds)
-    if any(stage.needs == "packages" for stage in later):
-        first.append(catalogue.packages())
-    return [*first, *later], left_out
-
-
-def lab(catalogue: Catalogue) -> Plan:
-    changed = history.changed_files()
-    wanted = set(CONCERNS) if changed is None else selection.concerned(CONCERNS, changed)
-    stages, left_out = selection.choose([catalogue.java_in_lab(), *catalogue.in_every_lab_run()],
-                                        catalogue.trials(), wanted, catalogue.turn)
-    return [catalogue.image(), *stages], left_out | {"the fast stages": "run ci/test"}
-
-
-def named(catalogue: Catalogue, names: Sequence[str]) -> Plan:
-    known = {stage.name: stage for stage in catalogue.everything()}
+def with_needs(names: Sequence[str], stages: Iterable[Stage]) -> list[Stage]:
+    """The named stages. The stages that they need come first."""
+    known = {stage.name: stage for stage in stages}
     if unknown := set(names) - set(known):
         sys.exit(f"there is no stage {min(unknown)}; there are {', '.join(known)}")
-    if not any("build" in (name, known[name].needs) for name in names if name != "image"):
-        known["image"] = catalogue.image()
-    needed = {known[name].needs for name in names}
-    first = [name for name in ("build", "image") if name in needed or name in names]
-    return ([known[name] for name in dict.fromkeys([*first, *names])],
-            {"the other stages": "they were not named"})
+
+    def needs(name: str) -> list[str]:
+        first = known[name].needs
+        return [*needs(first), first] if first else []
+
+    return [known[name] for name in dict.fromkeys(
+        [*(first for name in names for first in needs(name)), *names])]
 
 
-def number(variable: str, default: int, least: int) -> int:
-    text = os.environ.get(variable) or str(default)
-    if not text.isdecimal() or int(text) < least:
-        sys.exit(f"{variable} is '{text}'; it has to be a whole number of at least {least}")
+def whole(catalogue: Catalogue, names: Sequence[str]) -> list[Stage]:
+    """The named stages, or all but the short forms. Each trial has a lab of its own."""
+    stages = [catalogue.unlocked(stage) for stage in catalogue.everything()]
+    if names:
+        return with_needs(names, stages)
+    first = [*catalogue.builds(), *catalogue.without_root()]
+    # The time limits of the trials do not hold beside the models.
+    later = [replace(stage, after="refinement-slow") for stage in stages
+             if stage not in [*first, *map(catalogue.unlocked, catalogue.short_forms())]]
+    return [*first, *sorted(later, key=lambda stage: -stage.seconds)]
+
+
+def plan(words: Sequence[str], catalogue: Catalogue) -> list[Stage]:
+    match words:
+        case []:
+            names: Sequence[str] = QUICK
+        case ["slow"]:
+            names = SLOW
+        case ["lab"]:
+            names = SHORT_LAB
+        case ["lab" | "stage", *named] if named:
+            names = named
+        case ["all", *named]:
+            return whole(replace(catalogue, whole=True), named)
+        case _:
+            sys.exit(USAGE)
+    return with_needs(names, catalogue.everything())
+
+
+def jobs(default: int) -> int:
+    text = os.environ.get("SYSTOLE_JOBS") or str(default)
+    if not text.isdecimal() or int(text) < 1:
+        sys.exit(f"SYSTOLE_JOBS is '{text}'; it has to be a whole number of at least 1")
     return int(text)
 
 
@@ -72,35 +70,24 @@ def main() -> int:
     begun = time.monotonic()
     first_option = next((i for i, word in enumerate(sys.argv) if word.startswith("-")), None)
     words, maven = sys.argv[1:first_option], sys.argv[first_option:] if first_option else []
-    if {"-h", "--help"} & set(maven) or words[:1] not in ([], ["lab"], ["all"], ["stage"]):
+    if {"-h", "--help"} & set(maven):
         sys.exit(USAGE)
-    seed = number("SYSTOLE_SEED", history.tree_seed(), 0)
+    out = Path("target/test", words[0] if words else "quick")
+    stages = plan(words, Catalogue(out, maven))
     # Most trials wait more than they compute.
-    jobs = number("SYSTOLE_JOBS", 4 if words[:1] == ["all"] else 2, 1)
-    out = Path("target/test", words[0] if words else "fast")
-    catalogue = Catalogue(seed, words[:1] == ["all"], out, maven, history.turn())
-    budget = float("inf")
-    match words:
-        case []:
-            stages, left_out = fast(catalogue)
-        case ["all", *names]:
-            stages, left_out = whole(catalogue, names)
-        case ["lab"]:
-            stages, left_out = lab(catalogue)
-            budget = selection.BUDGET_SECONDS
-        case ["lab" | "stage", *names] if names:
-            stages, left_out = named(catalogue, names)
-        case _:
-            sys.exit(USAGE)
+    runner = Runner(out, jobs({"all": 4, "quick": 3}.get(out.name, 2)))
+    if out.name in ("quick", "slow"):
+        os.environ["SYSTOLE_INSTALL_NOTHING"] = "1"
+    if not words:  # a quick test that needs Pacemaker's data then fails on every machine
+        os.environ["SYSTOLE_SUITES"] = str(out / "no-suites")
 
     shutil.rmtree(out, ignore_errors=True)
     out.mkdir(parents=True)
-    print(f"SYSTOLE_SEED={seed}; stages: {', '.join(stage.name for stage in stages)};"
-          f" logs: {out}", flush=True)
-    for each in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(each, lambda *_: sys.exit(130))  # so that the stages are ended
-    results = Runner(out, jobs, budget).run(stages)
-    report = Report(results, junit.read_reports(out), left_out, time.monotonic() - begun, seed)
+    print(f"stages: {', '.join(stage.name for stage in stages)}; logs: {out}", flush=True)
+    end_stages_on_signals()
+    results = runner.run(stages)
+    report = Report(results, junit.read_reports(out), time.monotonic() - begun,
+                    may_skip=bool(words))
     text = "\n".join(report.lines())
     (out / "report.txt").write_text(f"{text}\n")
     (out / "classes.txt").write_text("".join(f"{line}\n" for line in report.slowest_classes()))

@@ -60,7 +60,7 @@ def details(trace: str) -> list[str]:
 def read_reports(folder: Path) -> JavaTests:
     tests = JavaTests()
     for file in sorted(folder.rglob("TEST-*.xml")):
-        module = tests.modules.setdefault(file.parent.name, JavaTests())
+        module = tests.modules.setdefault(file.parent.name.removeprefix("systole-"), JavaTests())
         try:
             suite = ET.parse(file).getroot()
             tests.add(suite)

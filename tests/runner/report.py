@@ -1,5 +1,5 @@
-"""The end of a run's output: times, failures, everything that was left out, and the verdict."""
-from collections.abc import Iterator, Mapping, Sequence
+"""The end of a run's output: times, failures, everything that was skipped, and the verdict."""
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from runner.junit import JavaTests
@@ -14,32 +14,36 @@ def clock(seconds: float) -> str:
 class Report:
     results: Sequence[Result]
     tests: JavaTests
-    left_out: Mapping[str, str]  # stages that were not begun, with the reason
     seconds: float
-    seed: int
+    may_skip: bool = True  # otherwise a skipped check fails the run
 
     def failed_stages(self) -> list[str]:
         return [result.name for result in self.results if result.status == Status.FAILED]
 
     def passed(self) -> bool:
-        return not self.failed_stages() and not self.tests.failed
+        return not self.failed_stages() and not self.tests.failed and (
+            self.may_skip or self.is_complete())
+
+    def is_complete(self) -> bool:
+        return not self.omissions() and not self.tests.skipped
 
     def omissions(self) -> list[str]:
         lines = [f"{result.name}: {text}" for result in self.results for text in result.omissions]
-        lines += [f"{name} ({count} {'test' if count == 1 else 'tests'}): {reason}"
-                  for (name, reason), count in self.tests.skip_reasons.items()]
-        return lines + [f"{name}: {reason}" for name, reason in self.left_out.items()]
+        return lines + [f"{name} ({count} {'test' if count == 1 else 'tests'}): {reason}"
+                        for (name, reason), count in self.tests.skip_reasons.items()]
 
     def failures(self) -> list[str]:
         return [*(f"{result.name}: {line}" for result in self.results for line in result.evidence),
                 *self.tests.details, *self.tests.failures]
 
     def verdict(self) -> str:
-        if not self.passed():
+        if self.failed_stages() or self.tests.failed:
             return f"FAILED: {', '.join(self.failed_stages()) or 'Java tests'}"
-        if self.omissions() or self.tests.skipped:
+        if self.is_complete():
+            return "all checks passed"
+        if self.may_skip:
             return "the checks that ran have passed; those of the list above did not run"
-        return "all checks passed"
+        return "FAILED: a quick test was skipped; it needs the tag slow or lab"
 
     def slowest_classes(self) -> Iterator[str]:
         times = sorted(self.tests.seconds.items(), key=lambda each: -each[1])
@@ -53,12 +57,13 @@ class Report:
         yield "\nstages, with their time and their processor time:"
         for result in self.results:
             yield (f"  {clock(result.seconds):>6} {clock(result.processor_seconds):>6}"
-                   f"  {result.name:14} {result.status.value}")
-        for title, items in (("skipped or sampled", self.omissions()),
+                   f"  {result.name:18} {result.status.value}")
+        for title, items in (("skipped", self.omissions()),
                              ("failures", self.failures())):
             if items:
                 yield f"\n{title}:"
             yield from (f"  {item}" for item in items)
-        yield f"\n{self.verdict()} ({clock(self.seconds)}, SYSTOLE_SEED={self.seed})"
+        work = clock(sum(result.processor_seconds for result in self.results))
+        yield f"\n{self.verdict()} ({clock(self.seconds)}, and {work} of processor time)"
         if self.tests.seconds:
             yield self.tests.figures()

@@ -4,6 +4,7 @@ import re
 import resource
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -19,7 +20,7 @@ DETAIL_LINES = 30
 LAST_LINES = 50
 EVIDENCE_COLUMNS = 400
 FAILURE = re.compile(r"\b(?:FAILS?|FAILED|FAULT|ERROR)\b")
-OMISSION = re.compile(r"^(?:SKIPPED|SAMPLED): (.*)", re.M)
+OMISSION = re.compile(r"^SKIPPED: (.*)", re.M)
 
 
 @dataclass(frozen=True)
@@ -29,12 +30,11 @@ class Stage:
     seconds: float  # on an idle machine with 2 processors
     needs: str = ""  # the stage that has to pass first
     lock: str = ""  # stages with the same lock run in turn
-    optional: bool = False  # it begins only if it can end within the budget
-    sample: str = ""  # describes the part that the command leaves out
+    after: str = ""  # a stage that has to end first, with any result
 
     def limit(self) -> float:
         """After so many seconds the stage counts as hanging."""
-        return 4 * self.seconds + 1200
+        return 10 * self.seconds + 1200
 
 
 class Status(Enum):
@@ -66,6 +66,12 @@ def children_seconds() -> float:
     """The processor time of all child processes that were waited for."""
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
+
+
+def end_stages_on_signals() -> None:
+    """A signal then leaves `Runner.run`, which ends the stages."""
+    for each in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(each, lambda *_: sys.exit(130))
 
 
 class Running:
@@ -104,16 +110,15 @@ class Running:
             return Result(self.stage.name, Status.SKIPPED, seconds,
                           omissions or ["it cannot run on this machine"])
         status = Status.PASSED if code == 0 and not hangs else Status.FAILED
-        return Result(self.stage.name, status, seconds,
-                      omissions + ([self.stage.sample] if self.stage.sample else []),
+        return Result(self.stage.name, status, seconds, omissions,
                       evidence(log) if status == Status.FAILED else (), children_seconds() - before)
 
 
 class Runner:
     """Begins each stage as soon as it can, in the order of the list."""
 
-    def __init__(self, logs: Path, jobs: int, budget: float = float("inf")) -> None:
-        self.logs, self.jobs, self.end = logs, jobs, time.monotonic() + budget
+    def __init__(self, logs: Path, jobs: int) -> None:
+        self.logs, self.jobs = logs, jobs
         self.running: list[Running] = []
         self.results: dict[str, Result] = {}
 
@@ -121,8 +126,8 @@ class Runner:
         waiting = list(stages)
         names = [stage.name for stage in waiting]
         for place, stage in enumerate(waiting):
-            if stage.needs and stage.needs not in names[:place]:
-                raise ValueError(f"{stage.name} needs {stage.needs}, which does not precede it")
+            if missing := {stage.needs, stage.after} - {"", *names[:place]}:
+                raise ValueError(f"{stage.name} needs {min(missing)}, which does not precede it")
         try:
             while waiting or self.running:
                 waiting = [stage for stage in waiting if not self.dispatch(stage)]
@@ -135,12 +140,10 @@ class Runner:
 
     def dispatch(self, stage: Stage) -> bool:
         """Begins or skips a stage. False if it has to wait."""
-        if stage.needs and stage.needs not in self.results:
+        if {stage.needs, stage.after} - {"", *self.results}:
             return False
         if stage.needs and self.results[stage.needs].status != Status.PASSED:
             return self.skip(stage, f"the stage {stage.needs} has not passed")
-        if stage.optional and time.monotonic() + stage.seconds > self.end:
-            return self.skip(stage, "the time was used up")
         if len(self.running) == self.jobs or stage.lock and any(
                 each.stage.lock == stage.lock for each in self.running):
             return False

@@ -1,20 +1,20 @@
-"""Tests of the stages, the selection and the report of ci/test, with shell lines as stages."""
+"""Tests of the stages, the commands and the report of ci/test, with shell lines as stages."""
 import contextlib
 import io
 import os
 import re
-import subprocess
 import tempfile
 import unittest
 from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
-from runner import history, junit, selection, turns
-from runner.__main__ import fast, whole
-from runner.catalogue import CONCERNS, IMAGE, UNIT_TESTS, Catalogue
+from runner import junit
+from runner.__main__ import plan
+from runner.catalogue import QUICK, SHORT_LAB, SLOW, SOME_CLUSTER_CASES, Catalogue
 from runner.report import Report
 from runner.stages import Result, Runner, Stage, Status
+from runner.trials import LAB
 
 TOP = Path(__file__).resolve().parents[2]
 REPORT = """<testsuite name="io.systole.SlowTest" time="1,075.2" tests="5" failures="{failures}"
@@ -43,8 +43,8 @@ class InFolder(unittest.TestCase):
 
 
 class StagesTest(InFolder):
-    def statuses(self, *stages: Stage, jobs: int = 2, budget: float = 1e6) -> list[str]:
-        self.results = Runner(self.folder, jobs, budget).run(stages)
+    def statuses(self, *stages: Stage, jobs: int = 2) -> list[str]:
+        self.results = Runner(self.folder, jobs).run(stages)
         return [result.status.value for result in self.results]
 
     def test_a_failure_stops_only_the_stages_that_need_it(self) -> None:
@@ -69,8 +69,8 @@ class StagesTest(InFolder):
     def test_a_stage_reports_what_it_left_out(self) -> None:
         self.assertEqual(["skipped", "passed"], self.statuses(
             shell("lab", "echo 'SKIPPED: no root' >&2; exit 77"),
-            replace(shell("cases", "echo 'SAMPLED: 8 of 80'"), sample="one list")))
-        self.assertEqual([["no root"], ["8 of 80", "one list"]],
+            shell("cases", "echo 'SKIPPED: 8 of 80'")))
+        self.assertEqual([["no root"], ["8 of 80"]],
                          [result.omissions for result in self.results])
 
     def test_a_failed_stage_keeps_the_lines_that_report_the_failure(self) -> None:
@@ -94,9 +94,10 @@ class StagesTest(InFolder):
             replace(shell("first", f"{await_file('free')} && touch first"), lock="lab"),
             replace(shell("second", "test -e first"), lock="lab"), shell("free", "touch free")))
 
-    def test_only_optional_stages_give_way_to_the_budget(self) -> None:
-        self.assertEqual(["passed", "skipped"], self.statuses(
-            shell("a", "true"), replace(shell("b", "true"), optional=True), budget=5))
+    def test_a_stage_follows_another_whatever_its_result(self) -> None:
+        self.assertEqual(["FAILED", "passed", "passed"], self.statuses(
+            shell("first", f"{await_file('free')}; touch first; false"),
+            replace(shell("second", "test -e first"), after="first"), shell("free", "touch free")))
 
     def test_a_stage_that_hangs_fails_whatever_its_status(self) -> None:
         stage = shell("a", "trap 'touch clean; exit 0' TERM; touch ready; sleep 600 & wait")
@@ -109,16 +110,22 @@ class StagesTest(InFolder):
 
 
 class ReportTest(InFolder):
-    def report(self, *results: Result, **left_out: str) -> Report:
-        return Report(results, junit.read_reports(self.folder), left_out, 125, 7)
+    def report(self, *results: Result, may_skip: bool = True) -> Report:
+        return Report(results, junit.read_reports(self.folder), 125, may_skip)
 
     def test_only_a_run_without_omissions_claims_all(self) -> None:
         passed = Result("java", Status.PASSED, 61)
         self.assertEqual("all checks passed", self.report(passed).verdict())
-        for report in (self.report(passed, lab="not chosen"),
-                       self.report(replace(passed, omissions=["2 of 9"]))):
-            self.assertTrue(report.passed())
-            self.assertNotIn("all", report.verdict())
+        report = self.report(replace(passed, omissions=["2 of 9"]))
+        self.assertTrue(report.passed())
+        self.assertNotIn("all", report.verdict())
+
+    def test_a_skip_fails_the_quick_tests(self) -> None:
+        passed = Result("java", Status.PASSED, 61)
+        self.assertTrue(self.report(passed, may_skip=False).passed())
+        self.assertFalse(self.report(replace(passed, omissions=["x"]), may_skip=False).passed())
+        Path("TEST-a.xml").write_text(REPORT.format(failures=0, failure=""))
+        self.assertFalse(self.report(passed, may_skip=False).passed())
 
     def test_java_tests_are_counted_timed_and_listed(self) -> None:
         Path("cib").mkdir()
@@ -131,7 +138,7 @@ class ReportTest(InFolder):
         self.assertEqual("2 passed, 0 failed, 3 skipped", last)
         self.assertEqual([" 17:55  SlowTest"], list(report.slowest_classes()))
         self.assertIn(f"   17:55  cib                  {last}", lines)
-        self.assertIn("    1:01   1:35  java           passed", lines)
+        self.assertIn("    1:01   1:35  java               passed", lines)
 
     def test_a_failed_test_or_a_broken_report_fails_the_run(self) -> None:
         for text in (REPORT.format(failures=1, failure="<failure/>"), "<testsuite"):
@@ -154,117 +161,78 @@ class ReportTest(InFolder):
                          self.report().failures()[:-1])
 
     def test_a_failed_stage_fails_the_run(self) -> None:
-        report = self.report(Result("lint", Status.FAILED, evidence=["line 3"]), lab="not chosen")
-        self.assertEqual(["\nfailures:", "  lint: line 3", "\nFAILED: lint (2:05, SYSTOLE_SEED=7)"],
+        report = self.report(Result("lint", Status.FAILED, evidence=["line"], processor_seconds=7))
+        self.assertEqual(["\nfailures:", "  lint: line",
+                          "\nFAILED: lint (2:05, and 0:07 of processor time)"],
                          list(report.lines())[-3:])
 
 
-class HistoryTest(InFolder):
-    def git(self, *words: str) -> None:
-        subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@example.org", *words],
-                       check=True, capture_output=True)
-
-    def commit(self, name: str) -> None:
-        Path(name).touch()
-        self.git("add", name)
-        self.git("commit", "-m", name)
-
-    def test_changes_count_since_main_or_for_the_last_commits(self) -> None:
-        self.git("init", "--initial-branch=main")
-        self.commit("0")
-        self.assertIsNone(history.changed_files())
-        for number in range(1, 12):
-            self.commit(str(number))
-        self.assertEqual({str(number) for number in range(2, 12)}, history.changed_files())
-        self.git("switch", "-c", "work")
-        self.commit("committed")
-        Path("new").touch()
-        self.assertEqual({"committed", "new"}, history.changed_files())
-
-    def test_the_seed_follows_the_files_and_not_the_message(self) -> None:
-        self.git("init")
-        self.commit("a")
-        seed = history.tree_seed()
-        self.git("commit", "--amend", "-m", "another message")
-        self.assertEqual(seed, history.tree_seed())
-        self.commit("b")
-        self.assertNotEqual(seed, history.tree_seed())
-
-
-class SelectionTest(unittest.TestCase):
+class CommandsTest(unittest.TestCase):
     """With the real stages."""
 
     def setUp(self) -> None:
         self.enterContext(contextlib.chdir(TOP))
-        self.catalogue = Catalogue(0, False, Path("out"))
-        self.fixed = [self.catalogue.java_in_lab(), *self.catalogue.in_every_lab_run()]
-        self.trials = self.catalogue.trials()
+        self.enterContext(mock.patch.dict(os.environ, SYSTOLE_IMAGE=""))
+        self.catalogue = Catalogue(Path("out"))
 
-    def choose(self, wanted: set[str], seed: int) -> tuple[list[Stage], dict[str, str]]:
-        return selection.choose(self.fixed, self.trials, wanted, seed)
+    def stages(self, *words: str) -> dict[str, Stage]:
+        return {stage.name: stage for stage in plan(words, self.catalogue)}
 
-    def test_each_trial_has_its_turn(self) -> None:
-        for seed, trial in enumerate(self.trials):
-            self.assertCountEqual([*self.fixed, trial], self.choose(set(), seed)[0])
+    def test_each_command_has_its_fixed_list(self) -> None:
+        for words, names in (([], QUICK), (["slow"], SLOW), (["lab"], SHORT_LAB)):
+            self.assertEqual(["build", "image", *names], list(self.stages(*words)))
 
-    def test_a_change_chooses_the_trials_that_it_concerns(self) -> None:
-        wanted = selection.concerned(CONCERNS, ["README.md", "impl/client/src/main/java/A.java"])
-        self.assertEqual({"store"}, wanted)
-        self.assertEqual(["store"], [each.name for each in self.choose(wanted, 0)[0]
-                                     if each.optional])
-
-    def test_a_change_of_everything_keeps_the_budget_and_lists_the_rest(self) -> None:
-        for seed in range(len(self.trials)):
-            stages, left_out = self.choose(set(CONCERNS), seed)
-            self.assertLessEqual(sum(each.seconds for each in stages), selection.MAX_TOTAL_SECONDS)
-            self.assertCountEqual([*CONCERNS, *(stage.name for stage in self.fixed)],
-                                  [*left_out, *(stage.name for stage in stages)])
-
-    def test_the_folders_and_commands_exist(self) -> None:
-        for folder in {folder for folders in CONCERNS.values() for folder in folders}:
-            self.assertTrue(any(TOP.glob(f"{folder}*")), folder)
-        for stage in [*self.catalogue.sources(), *self.catalogue.surroundings(), *self.fixed,
-                      *self.catalogue.comparisons(), *self.trials]:
-            program = next(word for word in stage.command if word != "env" and IMAGE not in word)
-            self.assertTrue(os.access(program, os.X_OK), program)
-
-    def test_each_slow_java_test_has_its_turn_and_is_listed_otherwise(self) -> None:
-        stages = [replace(self.catalogue, seed=seed).java_in_lab() for seed in range(6)]
-        for tag in turns.TAGS:
-            self.assertEqual(1, sum(tag not in " ".join(stage.command) for stage in stages))
-        self.assertEqual(5, sum("ConsoleBrowserTest" in stage.sample for stage in stages))
-        self.assertIn("CorosyncEngineTest", stages[0].command[-1])
-
-    def test_the_stage_commands_has_one_turn_and_is_listed_otherwise(self) -> None:
-        plans = [fast(replace(self.catalogue, seed=seed)) for seed in range(6)]
-        self.assertEqual([(True, False), *[(False, True)] * 5],
-                         [(any(stage.name == "commands" for stage in stages), "commands" in left)
-                          for stages, left in plans])
+    def test_the_three_commands_run_each_java_test_once(self) -> None:
+        modules = re.findall("<module>(.*)</module>", Path("pom.xml").read_text())
+        stages = self.stages() | self.stages("slow") | self.stages("lab")
+        runs = [stage.command[2:4] for stage in stages.values()
+                if stage.command[0] == "tests/runner/java"]
+        for module in modules:
+            self.assertCountEqual(["quick", "slow", "lab"],
+                                  [kind for pattern, kind in runs if re.search(pattern, module)])
 
     def test_no_java_test_has_an_unknown_tag(self) -> None:
-        tags = {tag for lab in (True, False)
-                for _, source in turns.classes(turns.ALL_MODULES, lab)
-                for tag in re.findall(r'@Tag\("(.*)"\)', source)}
-        self.assertEqual({"lab", *turns.TAGS}, tags)
+        tags = {tag for pattern in ("*", "impl/*", "impl/*/*")
+                for file in Path().glob(f"{pattern}/src/test/**/*.java")
+                for tag in re.findall(r'@(?:[\w.]+\.)?Tag\("(.*)"\)', file.read_text("utf-8"))}
+        self.assertEqual({"lab", "slow"}, tags)
 
-    def test_a_whole_run_takes_no_sample(self) -> None:
-        full = replace(self.catalogue, whole=True)
-        for stage in full.everything():
-            self.assertEqual("", stage.sample)
-            self.assertNotIn("--sample", stage.command)
+    def test_the_programs_and_cases_exist(self) -> None:
+        for stage in self.catalogue.everything():
+            program = next(word for word in stage.command if word != "env" and "=" not in word)
+            self.assertTrue(os.access(program, os.X_OK) or program == "python3"
+                            or program.startswith("target/"), program)
+        cases = [file.stem for file in Path("tests/acceptance").rglob("*.json")]
+        for name in SOME_CLUSTER_CASES:
+            self.assertEqual([name], [case for case in cases if name in case])
+
+    def test_the_manual_lists_each_stage(self) -> None:
+        pages = "".join(Path(page).read_text("utf-8")
+                        for page in ("lab/README.md", "docs/develop/build-and-test.md"))
+        self.assertEqual([], [stage.name for stage in self.catalogue.everything()
+                              if f"`{stage.name}`" not in pages])
+
+    def test_a_whole_run_has_each_stage_in_its_whole_length(self) -> None:
+        stages = self.stages("all")
+        self.assertEqual({stage.name for stage in self.catalogue.everything()}
+                         - {stage.name for stage in self.catalogue.short_forms()}, set(stages))
+        for name in ("java", "java-slow", "java-lab", "refinement", "refinement-slow"):
+            self.assertIn("-Dsystole.all=true", stages[name].command)
+        self.assertEqual(["--processes", "node"], stages["cluster-cases"].command[-2:])
 
     def test_a_whole_run_gives_each_trial_its_own_lab_or_the_shared_packages(self) -> None:
-        stages = {stage.name: stage for stage in whole(self.catalogue, [])[0]}
-        self.assertEqual({"", UNIT_TESTS}, {stage.lock for stage in stages.values()})
+        stages = self.stages("all")
+        self.assertEqual({""}, {stage.lock for stage in stages.values()})
         self.assertEqual("lab/nodes/own-lab", stages["faults"].command[0])
         self.assertEqual("packages", stages["week"].needs)
-        self.assertLessEqual({"java", "refinement", "lint", "format", "future", "unprivileged",
-                              "packages", "image-graphs", *CONCERNS}, set(stages))
+        self.assertEqual(LAB, self.stages("lab")["faults"].lock)
 
-    def test_named_stages_of_a_whole_run_bring_only_what_they_need(self) -> None:
-        for names in (["image", "faults"], ["image", "packages", "week"], ["build", "future"],
-                      ["lint"]):
-            self.assertEqual(names, [stage.name for stage in whole(self.catalogue, names[-1:])[0]])
+    def test_named_stages_bring_only_what_they_need(self) -> None:
+        for names in (["build", "image", "faults"], ["build", "image", "packages", "week"],
+                      ["build", "future"], ["lint"]):
+            self.assertEqual(names, list(self.stages("all", names[-1])))
+        os.environ["SYSTOLE_IMAGE"] = "other"
+        self.assertEqual(["image", "week"], list(self.stages("lab", "week")))
 
 
 if __name__ == "__main__":

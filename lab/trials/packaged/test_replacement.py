@@ -150,7 +150,7 @@ def test_crmsh(cluster: WebCluster) -> None:
     cluster.each("systemctl disable --now pacemaker corosync; rm /etc/corosync/corosync.conf;"
                  "rm -f /etc/systole/systole.xml /etc/corosync/authkey")
     if DEBIAN == "12":
-        say("\nSAMPLED: no `crm cluster join`; that of Debian 12 does not work with its own scp")
+        say("\nSKIPPED: no `crm cluster join`; that of Debian 12 does not work with its own scp")
         cluster.nodes = [first]
         first.run("crm cluster init -y -n lab -i eth0")
     else:  # with the manual's remedies for the faults of this crmsh

@@ -91,7 +91,7 @@ final class ConversationFuzzTest {
   @Test
   void whateverIsInAFrameIsAnswered() {
     Fuzz.run(
-        "message",
+        1_000,
         10_000,
         random -> {
           Mutator mutator = new Mutator(random);
@@ -114,7 +114,7 @@ final class ConversationFuzzTest {
   @Test
   void whoeverSpeaksNoFramesIsClosed() {
     Fuzz.run(
-        "frames",
+        1_000,
         10_000,
         random -> {
           byte[] said = conversation(random);

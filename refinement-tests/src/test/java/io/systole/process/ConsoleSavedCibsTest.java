@@ -2,6 +2,7 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.testing.seeds.Seeds;
 import com.google.common.base.Splitter;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
@@ -47,7 +48,7 @@ class ConsoleSavedCibsTest {
   private static final int LARGEST = 10;
 
   /** Of the links of each kind that a page has, so many are followed. */
-  private static final int PER_KIND = Boolean.getBoolean("systole.all") ? 1000 : 2;
+  private static final int PER_KIND = Seeds.count(2, 1000);
 
   private static final String TOO_WIDE =
       """

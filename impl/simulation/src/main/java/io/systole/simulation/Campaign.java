@@ -21,7 +21,7 @@ public final class Campaign {
   private static final int MAX_BROKEN = 10;
 
   /** Their number shares no factor with 10, so each theme meets each size and both parities. */
-  private static final ImmutableList<Theme> THEMES =
+  static final ImmutableList<Theme> THEMES =
       ImmutableList.of(
           Theme.STORM,
           Theme.SICK_NODE,
@@ -127,7 +127,7 @@ public final class Campaign {
    * Of ten schedules one has two nodes, and one five. The themes take turns. Watchdogs can't fence
    * one of two nodes, so these get a rich storm instead.
    */
-  private static SimulationOptions options(long seed) {
+  static SimulationOptions options(long seed) {
     int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
     Theme theme = THEMES.get(Math.floorMod(seed, THEMES.size()));
     return SimulationOptions.of(seed, nodes)

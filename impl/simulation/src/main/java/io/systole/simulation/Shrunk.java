@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import io.systole.testing.seeds.Shrinker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import java.util.Optional;

@@ -205,7 +205,8 @@ public final class Simulation {
         message
             + "\nseed "
             + options.seed()
-            + "; again: ci/test-one ClusterSimulationTest -Dsimulation.seed="
+            + "; again: ci/test-one ClusterSimulationTest#everyScheduleKeepsAllPromises"
+            + " -Dsimulation.seed="
             + options.seed()
             + " -Dsimulation.nodes="
             + options.nodes()

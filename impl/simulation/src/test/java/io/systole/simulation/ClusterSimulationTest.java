@@ -3,6 +3,8 @@ package io.systole.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
+import io.systole.testing.seeds.Seeds;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.hash.Hasher;
@@ -43,29 +45,35 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ClusterSimulationTest {
 
-  private static final long SCALE =
-      Boolean.getBoolean("systole.nightly") ? 50 : Boolean.getBoolean("systole.all") ? 5 : 1;
+  private static final long SCALE = Seeds.count(1, 5);
   private static final long SCHEDULES = Long.getLong("simulation.schedules", 30 * SCALE);
   private static final long OF_TWO = Long.getLong("simulation.pairs", 20 * SCALE);
   private static final long OF_FIVE = Long.getLong("simulation.fives", 4 * SCALE);
   private static final long PER_THEME = Long.getLong("simulation.themed", 6 * SCALE);
   private static final long TWICE = Long.getLong("simulation.twice", 10);
 
-  @BeforeAll
-  static void reportSample() {
-    if (SCALE == 1) {
-      System.out.println("SAMPLED: the simulator runs a fifth of its schedules");
-    }
+  /** One schedule of each theme, on two, three and five nodes. {@code ci/fuzz} gives new seeds. */
+  @Test
+  void schedulesOfEachThemeKeepAllPromises() {
+    int count = Campaign.THEMES.size();
+    List<SimulationOptions> schedules =
+        Seeds.range(count, count)
+            .mapToObj(seed -> Campaign.options(seed).withStorm(SimulationOptions.USUAL_STORM))
+            .toList();
+    SimulationResult.Activity sum = runAll(schedules);
+    assertTrue(sum.faults() > count && sum.starts() > count, () -> "too little happened: " + sum);
   }
 
   /** In this schedule a round begins during a migration, and its plan prefers a third node. */
   @Test
+  @Tag("slow")
   void aMigrationOutlastsItsRound() {
     SimulationOptions options = SimulationOptions.of(1427).withStorm(Duration.ofMinutes(4));
     assertTrue(run(options.with(Theme.SICK_NODE)).activity().starts() > 0);
   }
 
   @Test
+  @Tag("slow")
   void everyScheduleKeepsAllPromises() {
     Long only = Long.getLong("simulation.seed");
     if (only != null) {
@@ -83,6 +91,7 @@ class ClusterSimulationTest {
 
   /** Of two nodes that are parted each has the other fenced, and whoever wins acts for both. */
   @Test
+  @Tag("slow")
   void everyScheduleOfTwoNodesKeepsAllPromises() {
     SimulationResult.Activity sum = runAll(OF_TWO, 2);
     assertTrue(
@@ -92,6 +101,7 @@ class ClusterSimulationTest {
 
   /** Of five nodes two may be lost, and more roles move at once. */
   @Test
+  @Tag("slow")
   void everyScheduleOfFiveNodesKeepsAllPromises() {
     SimulationResult.Activity sum = runAll(OF_FIVE, 5);
     assertTrue(
@@ -111,6 +121,7 @@ class ClusterSimulationTest {
     "ROUTINE, 3",
     "ROUTINE, 2"
   })
+  @Tag("slow")
   void everyScheduleOfAThemeKeepsAllPromises(Theme theme, int nodes) {
     long count = theme == Theme.ROUTINE ? PER_THEME / 3 : PER_THEME;
     SimulationResult.Activity sum = runAll(count, nodes, theme);
@@ -152,10 +163,13 @@ class ClusterSimulationTest {
   }
 
   private static SimulationResult.Activity runAll(long count, int nodes, Theme theme) {
-    List<SimulationOptions> schedules =
+    return runAll(
         LongStream.range(0, count)
             .mapToObj(seed -> SimulationOptions.of(seed, nodes).with(theme))
-            .toList();
+            .toList());
+  }
+
+  private static SimulationResult.Activity runAll(List<SimulationOptions> schedules) {
     Map<SimulationOptions, BrokenPromise> broken = new ConcurrentHashMap<>();
     long begun = System.nanoTime();
     List<SimulationResult> results =

@@ -3,6 +3,7 @@ package io.systole.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.testing.seeds.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -17,8 +18,8 @@ class OutagesTest {
   private static final long EARLY_RETURN = 19;
 
   static LongStream seeds() {
-    long count = Site.Quorum.values().length * (Boolean.getBoolean("systole.all") ? 20L : 1L);
-    return LongStream.concat(LongStream.range(0, count), LongStream.of(EARLY_RETURN)).distinct();
+    int kinds = Site.Quorum.values().length;
+    return LongStream.concat(Seeds.range(kinds, 20 * kinds), LongStream.of(EARLY_RETURN)).distinct();
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.systole.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.testing.seeds.Seeds;
 import com.google.common.collect.ImmutableSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -10,28 +11,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The sweep and slow storms. Without {@code -Dsystole.all=true} a sample of the sweep runs. */
+/** The sweep and slow storms. {@code ci/test all} runs each play of the sweep. */
 @Tag("slow")
 class SweepTest {
 
-  private static final boolean ALL = Boolean.getBoolean("systole.all");
-  private static final long SEED = Long.getLong("systole.seed", 0);
   private static final int PLAYS_PER_SCENARIO = 4;
 
   @Test
   void noPlayHasAFinding() {
-    List<Play> plays = Sweep.sample(ALL ? Integer.MAX_VALUE : PLAYS_PER_SCENARIO, SEED);
-    if (!ALL) {
-      System.out.println(
-          "SAMPLED: " + plays.size() + " plays of the sweep (systole.seed=" + SEED + ")");
-    }
+    List<Play> plays = Sweep.sample(Seeds.count(PLAYS_PER_SCENARIO, Integer.MAX_VALUE), Seeds.FIRST);
     expectNoFindings(plays.stream().map(play -> () -> play.run(ImmutableSet.of())));
   }
 
   @Test
   void noSlowStormHasAFinding() {
     expectNoFindings(
-        LongStream.range(0, ALL ? 2L * Sweep.SCENARIOS : 3)
+        Seeds.range(3, 2 * Sweep.SCENARIOS)
             .mapToObj(seed -> () -> new SlowStorm(seed).run(ImmutableSet.of())));
   }
 

@@ -1,5 +1,6 @@
 package io.systole.refinement.cib;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.protocol.cib.CibReplica;
 import io.systole.refinement.graph.Memo;
 import io.systole.refinement.spec.GraphCheck;
@@ -8,15 +9,15 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Replicas have the states and the edges of the models of {@code spec/cib}, and no others. */
-class CibGraphTest {
+class CibGraphTest implements GraphTests {
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs(
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of(
         "cib",
         bounds ->
             new CibComposition(
                 CibBounds.of(bounds),
-                Memo.ofMachine(new CibReplica(bounds.number("MaxProposals")))));
+                Memo.ofMachine(new CibReplica(bounds.number("MaxProposals"))))));
   }
 }

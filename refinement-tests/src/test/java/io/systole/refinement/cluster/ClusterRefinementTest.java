@@ -9,7 +9,7 @@ import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.refinement.spec.Sampling;
+import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.BrokenPromise;
 import io.systole.simulation.ClusterStep;
@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClusterRefinementTest {
 
-  private static final int SEEDS = Integer.getInteger("systole.cluster.seeds", 40);
+  private static final int LEAST_RUNS = Integer.getInteger("systole.cluster.seeds", Seeds.count(7, 40));
+
+  /** Further runs are made until each kind of step has come up, but no more than so many. */
+  private static final int MAX_RUNS = Math.max(LEAST_RUNS, 40);
 
   /** A step of the cluster, and what the nodes really held before it. */
   private record Observed(ClusterStep happening, ImmutableList<List<String>> holdings) {}
@@ -39,19 +42,15 @@ class ClusterRefinementTest {
   void everyStepOfASimulatedClusterIsAStepOfTheSpecification() throws TlcException {
     EnumSet<ClusterStep.Kind> kinds = EnumSet.noneOf(ClusterStep.Kind.class);
     try (TlcSpec.Evaluator spec = spec()) {
-      int done = 0;
-      for (int seed : Sampling.rotated(SEEDS)) {
-        if (done >= Sampling.atLeast(SEEDS, "systole.cluster.seeds")
-            && EnumSet.complementOf(kinds).isEmpty()) {
+      for (int seed = 0; seed < MAX_RUNS; seed++) {
+        if (seed >= LEAST_RUNS && EnumSet.complementOf(kinds).isEmpty()) {
           break;
         }
-        done++;
         List<Observed> steps = new ArrayList<>();
         var _ = observed(SimulationOptions.of(seed, seed % 4 == 3 ? 2 : 3), steps).run();
         steps.forEach(step -> kinds.add(step.happening().kind()));
         assertEquals("Taken", firstRefusal(spec, steps), "seed " + seed);
       }
-      Sampling.report(done, SEEDS, "simulated clusters of ClusterRefinementTest");
     }
     assertEquals(EnumSet.allOf(ClusterStep.Kind.class), kinds);
   }

@@ -1,5 +1,6 @@
 package io.systole.refinement.controller;
 
+import io.systole.refinement.spec.GraphTests;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.conformance.binding.Names;
@@ -33,7 +34,7 @@ import io.systole.protocol.status.ProposalsEvent;
 import io.systole.refinement.alphabet.AlphabetComposition;
 import io.systole.refinement.alphabet.AlphabetComposition.Subject;
 import io.systole.refinement.graph.Bounds;
-import io.systole.refinement.spec.AlphabetCheck;
+import io.systole.refinement.spec.GraphCheck;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,22 +42,25 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each machine of the controller has the graphs of its specification. */
-class ControllerGraphTest {
+class ControllerGraphTest implements GraphTests {
 
   private static final NodeName SELF = AlphabetComposition.NAMES.nodes().getFirst();
 
-  @TestFactory
-  Stream<DynamicTest> nodes() {
-    return AlphabetCheck.sameGraphs(
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(nodes(), participation(), orders(), planning(), proposals(), terms());
+  }
+
+  private static GraphCheck nodes() {
+    return GraphCheck.onAlphabets(
         "nodes",
         _ -> new Subject<>(new Nodes(SELF), NodesState.INITIAL, NodesEvent.class),
         NodesEvent.class,
         NodesEffect.class);
   }
 
-  @TestFactory
-  Stream<DynamicTest> participation() {
-    return AlphabetCheck.sameGraphs(
+  private static GraphCheck participation() {
+    return GraphCheck.onAlphabets(
         "participation",
         _ ->
             new Subject<>(
@@ -65,36 +69,32 @@ class ControllerGraphTest {
         ParticipationEffect.class);
   }
 
-  @TestFactory
-  Stream<DynamicTest> orders() {
-    return AlphabetCheck.sameGraphs(
+  private static GraphCheck orders() {
+    return GraphCheck.onAlphabets(
         "orders",
         _ -> new Subject<>(new Orders(SELF, 1), OrdersState.INITIAL, OrdersEvent.class),
         OrdersEvent.class,
         OrdersEffect.class);
   }
 
-  @TestFactory
-  Stream<DynamicTest> planning() {
-    return AlphabetCheck.sameGraphs(
+  private static GraphCheck planning() {
+    return GraphCheck.onAlphabets(
         "planning",
         _ -> new Subject<>(new Planner(), PlannerState.INITIAL, PlannerEvent.class),
         PlannerEvent.class,
         PlannerEffect.class);
   }
 
-  @TestFactory
-  Stream<DynamicTest> proposals() {
-    return AlphabetCheck.sameGraphs(
+  private static GraphCheck proposals() {
+    return GraphCheck.onAlphabets(
         "proposals",
         _ -> new Subject<>(new Proposals(2), ProposalQueue.NONE, ProposalsEvent.class),
         ProposalsEvent.class,
         ProposalsEffect.class);
   }
 
-  @TestFactory
-  Stream<DynamicTest> terms() {
-    return AlphabetCheck.sameGraphs(
+  private static GraphCheck terms() {
+    return GraphCheck.onAlphabets(
         "terms", ControllerGraphTest::leadership, LeadershipEvent.class, LeadershipEffect.class);
   }
 

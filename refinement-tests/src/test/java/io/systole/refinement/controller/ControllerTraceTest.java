@@ -6,7 +6,7 @@ import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.refinement.spec.Sampling;
+import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ControllerTraceTest {
 
-  private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("systole.controller.seeds", Seeds.count(7, 40));
 
   /** Some decisions are rare. Further runs are made until each has come up, but no more than so. */
   private static final int MAX_SEEDS = SEEDS + 200;
@@ -55,11 +55,8 @@ class ControllerTraceTest {
     Set<String> kinds = new TreeSet<>();
     try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
       Set<Integer> order = new LinkedHashSet<>(RARE_SEEDS);
-      order.addAll(Sampling.rotated(SEEDS));
-      int least =
-          Math.min(
-              order.size(),
-              RARE_SEEDS.size() + Sampling.atLeast(SEEDS, "systole.controller.seeds"));
+      IntStream.range(0, SEEDS).forEach(order::add);
+      int least = order.size();
       IntStream.range(SEEDS, MAX_SEEDS).forEach(order::add);
       int done = 0;
       for (int seed : order) {
@@ -89,7 +86,6 @@ class ControllerTraceTest {
           System.out.println("after seed " + seed + " the runs lack " + missing(kinds));
         }
       }
-      Sampling.report(done, SEEDS, "simulated clusters of ControllerTraceTest");
     }
     assertEquals(List.of(), missing(kinds), () -> "the runs had only " + kinds);
   }

@@ -1,16 +1,17 @@
 package io.systole.refinement.election;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The election's machine and its specification have one graph. */
-class ElectionGraphTest {
+class ElectionGraphTest implements GraphTests {
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs(
-        "election", bounds -> new ElectionComposition(ElectionBounds.of(bounds)));
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of(
+        "election", bounds -> new ElectionComposition(ElectionBounds.of(bounds))));
   }
 }

@@ -1,15 +1,16 @@
 package io.systole.refinement.join;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The join's machine and its specification have the same graphs. */
-class JoinGraphTest {
+class JoinGraphTest implements GraphTests {
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs("join", bounds -> new JoinComposition(JoinBounds.of(bounds)));
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of("join", bounds -> new JoinComposition(JoinBounds.of(bounds))));
   }
 }

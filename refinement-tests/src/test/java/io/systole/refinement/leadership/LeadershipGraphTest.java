@@ -1,5 +1,6 @@
 package io.systole.refinement.leadership;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.spec.GraphCheck;
@@ -8,11 +9,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The controllers' leadership state and its specification have the same graph. */
-class LeadershipGraphTest {
+class LeadershipGraphTest implements GraphTests {
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs("leadership", LeadershipGraphTest::composition);
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of("leadership", LeadershipGraphTest::composition));
   }
 
   private static Composition<?> composition(String model, Bounds bounds) {

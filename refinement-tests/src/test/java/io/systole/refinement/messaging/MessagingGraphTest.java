@@ -1,16 +1,17 @@
 package io.systole.refinement.messaging;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The process groups and their specification have one graph. */
-class MessagingGraphTest {
+class MessagingGraphTest implements GraphTests {
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs(
-        "messaging", bounds -> new MessagingComposition(MessagingBounds.of(bounds)));
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of(
+        "messaging", bounds -> new MessagingComposition(MessagingBounds.of(bounds))));
   }
 }

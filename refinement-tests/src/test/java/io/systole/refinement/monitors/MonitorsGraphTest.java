@@ -1,14 +1,15 @@
 package io.systole.refinement.monitors;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The monitors and their specification have one graph. */
-class MonitorsGraphTest {
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs("monitors", MonitorsComposition::new);
+class MonitorsGraphTest implements GraphTests {
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of("monitors", MonitorsComposition::new));
   }
 }

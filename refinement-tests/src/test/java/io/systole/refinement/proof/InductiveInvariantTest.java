@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Z3 checks each proof, and finds a counterexample without any one of its premises. */
-@Tag("slow")
 class InductiveInvariantTest {
 
   private static final String RECOVERY = "recovery/Recovery.smt2";

@@ -13,7 +13,7 @@ import io.systole.conformance.tlc.TlcException;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Mutant;
 import io.systole.refinement.manifest.Mutants;
-import io.systole.refinement.spec.Sampling;
+import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,9 +35,9 @@ class ProofTieTest {
    * A proof and its models.
    *
    * @param view the module that maps the states
-   * @param smallest the model of every run
-   * @param sampled the models from which the seed may choose
-   * @param large the models that only a complete run has
+   * @param smallest the model that has to break the stricter definitions
+   * @param small further models
+   * @param large the models that only {@code ci/test all} has
    * @param stricter other bodies for definitions of the proof; the smallest model breaks each
    * @param mutant of the manifest, which the tie must find
    */
@@ -47,16 +47,10 @@ class ProofTieTest {
       String view,
       Tie.Mapping mapping,
       String smallest,
-      ImmutableList<String> sampled,
+      ImmutableList<String> small,
       ImmutableList<String> large,
       ImmutableMap<String, String> stricter,
-      String mutant) {
-
-    /** The seed chooses the mutant or a sampled model. */
-    int choices() {
-      return 1 + sampled.size();
-    }
-  }
+      String mutant) {}
 
   private static final Subject RECOVERY =
       new Subject(
@@ -97,38 +91,29 @@ class ProofTieTest {
               "guard.awaitsQuorum", "(not (quorumHasReported now))"),
           "Sick.OverduePromises");
 
-  private static final int CHOICES = RECOVERY.choices() + REPLICATION.choices();
-
   @TestFactory
   Stream<DynamicTest> recovery() throws IOException {
-    return tests(RECOVERY, Sampling.oneOf(CHOICES));
+    return tests(RECOVERY);
   }
 
   @TestFactory
   Stream<DynamicTest> replication() throws IOException {
-    return tests(REPLICATION, Sampling.oneOf(CHOICES) - RECOVERY.choices());
+    return tests(REPLICATION);
   }
 
-  /** An ordinary run has the smallest model, and the choice {@code chosen} if there is one. */
-  private static Stream<DynamicTest> tests(Subject subject, int chosen) throws IOException {
+  private static Stream<DynamicTest> tests(Subject subject) throws IOException {
     Proof proof = Proof.read(subject.protocol() + "/" + subject.proof());
     Tie tie = new Tie(proof, subject.mapping());
     List<DynamicTest> tests = new ArrayList<>();
     tests.add(dynamicTest(subject.smallest(), () -> smallest(subject, proof, tie)));
     tests.add(dynamicTest("mutant " + subject.mutant(), () -> findsMutant(subject, proof)));
-    for (String model : Iterables.concat(subject.sampled(), subject.large())) {
+    for (String model : Iterables.concat(subject.small(), Seeds.ALL ? subject.large() : List.of())) {
       tests.add(dynamicTest(model, () -> tied(subject, model, tie)));
     }
-    tests.add(dynamicTest("takes each step", () -> assertEquals(Set.of(), tie.untaken())));
-    if (Sampling.ALL) {
-      return tests.stream();
+    if (Seeds.ALL) {
+      tests.add(dynamicTest("takes each step", () -> assertEquals(Set.of(), tie.untaken())));
     }
-    List<DynamicTest> sample =
-        chosen >= 0 && chosen < subject.choices()
-            ? List.of(tests.getFirst(), tests.get(1 + chosen))
-            : List.of(tests.getFirst());
-    Sampling.report(sample.size(), tests.size(), "checks of the tie of " + subject.proof());
-    return sample.stream();
+    return tests.stream();
   }
 
   private static void smallest(Subject subject, Proof proof, Tie tie) throws Exception {

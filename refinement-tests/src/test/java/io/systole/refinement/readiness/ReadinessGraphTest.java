@@ -1,14 +1,15 @@
 package io.systole.refinement.readiness;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The machines beside a replica's log have the graphs of their specification. */
-class ReadinessGraphTest {
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs("readiness", ReadinessComposition::new);
+class ReadinessGraphTest implements GraphTests {
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of("readiness", ReadinessComposition::new));
   }
 }

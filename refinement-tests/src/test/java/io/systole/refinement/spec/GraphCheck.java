@@ -2,6 +2,10 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.refinement.alphabet.AlphabetComposition.Subject;
+import io.systole.refinement.alphabet.AlphabetComposition;
+import org.junit.jupiter.api.function.Executable;
+import java.util.Comparator;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
@@ -37,8 +41,7 @@ import org.junit.jupiter.api.DynamicTest;
 /**
  * Compares the code's graphs with those of a specification, one test per model. Further tests check
  * the coverage of their edges, and that the comparison finds a dropped guard. The code is always
- * explored, except in a sample of the large graphs. TLC walks a model only if its result is
- * repeated, or if the digests differ.
+ * explored. TLC walks a model only if the stored results are unused, or if the digests differ.
  */
 public final class GraphCheck implements Check.Graphs {
 
@@ -56,20 +59,21 @@ public final class GraphCheck implements Check.Graphs {
   private final Map<String, StateGraph> graphs = new TreeMap<>();
   private final Map<String, TlcSpec.Walk> walks = new TreeMap<>();
 
+  /** These tests read the compositions that the tests of all graphs have made. */
+  private final List<DynamicTest> further = new ArrayList<>();
+
   private GraphCheck(Manifest manifest, BiFunction<String, Bounds, Composition<?>> code) {
     this.manifest = manifest;
     this.code = code;
   }
 
   /**
-   * Tests that the code has the graphs of the specification, and that together they take every
-   * action and every guard.
+   * The check of a protocol.
    *
    * @param code the machines within the bounds of a model
    */
-  public static Stream<DynamicTest> sameGraphs(
-      String protocol, Function<Bounds, Composition<?>> code) {
-    return sameGraphs(protocol, (model, bounds) -> code.apply(bounds));
+  public static GraphCheck of(String protocol, Function<Bounds, Composition<?>> code) {
+    return of(protocol, (_, bounds) -> code.apply(bounds));
   }
 
   /**
@@ -77,35 +81,78 @@ public final class GraphCheck implements Check.Graphs {
    *
    * @param code the machines of a model by its name, within its bounds
    */
-  public static Stream<DynamicTest> sameGraphs(
-      String protocol, BiFunction<String, Bounds, Composition<?>> code) {
-    GraphCheck check = new GraphCheck(Specs.manifest(protocol), code);
-    List<Check.OfGraph> models = Specs.checks(check.manifest, Check.OfGraph.class);
+  public static GraphCheck of(String protocol, BiFunction<String, Bounds, Composition<?>> code) {
+    return new GraphCheck(Specs.manifest(protocol), code);
+  }
+
+  /**
+   * The same for one machine on the alphabets of its models.
+   *
+   * @param kinds sealed types of events and effects; each of their records has to occur
+   */
+  public static GraphCheck onAlphabets(
+      String protocol, Function<Bounds, Subject<?, ?, ?>> code, Class<?>... kinds) {
+    List<AlphabetComposition> models = new ArrayList<>();
+    GraphCheck check =
+        of(
+            protocol,
+            (model, bounds) -> {
+              models.add(
+                  SpecValues.read(
+                      protocol, model, spec -> new AlphabetComposition(code.apply(bounds), spec)));
+              return models.getLast();
+            });
+    check.further.add(
+        check.test(
+            "each event and effect occurs",
+            () -> {
+              for (Class<?> sealed : kinds) {
+                assertEquals(List.of(), AlphabetComposition.unused(sealed, models));
+              }
+            }));
+    return check;
+  }
+
+  /** Tests that the code has the graph with the fewest edges. */
+  Stream<DynamicTest> smallestGraph() {
+    return Specs.checks(manifest, Check.OfGraph.class).stream()
+        .min(Comparator.comparing(this::edges))
+        .map(this::graphTest)
+        .stream();
+  }
+
+  /**
+   * Tests that the code has all graphs, and that together they take every action and every guard. A
+   * test of changed code leaves out the large graphs and the coverage.
+   */
+  Stream<DynamicTest> allGraphs() {
     List<DynamicTest> tests = new ArrayList<>();
-    Deque<Check.OfGraph> leftOut = new ArrayDeque<>();
-    for (Check.OfGraph model : models) {
-      if (isExplored(model)) {
-        tests.add(DynamicTest.dynamicTest(model.model().name(), () -> check.same(model)));
-      } else {
-        leftOut.add(model);
+    for (Check.OfGraph model : Specs.checks(manifest, Check.OfGraph.class)) {
+      if (KEPT.isEmpty() || edges(model) <= MANY_EDGES) {
+        tests.add(graphTest(model));
       }
     }
     if (Specs.wantsAll() && KEPT.isEmpty()) {
-      tests.add(DynamicTest.dynamicTest("coverage", () -> check.coverage(leftOut)));
-      for (Check guard : Specs.checks(check.manifest, Check.OfGuard.class)) {
-        tests.add(DynamicTest.dynamicTest(guard.name(), () -> StoredResults.of(guard, check)));
+      tests.add(
+          test("coverage", () -> Specs.covers(manifest, Coverage.ofGraphs(manifest, graphs.values()))));
+      for (Check guard : Specs.checks(manifest, Check.OfGuard.class)) {
+        tests.add(test(guard.name(), () -> StoredResults.of(guard, this)));
       }
+      tests.addAll(further);
     }
     return tests.stream();
   }
 
-  /** A build explores a large graph for one seed in five, and a test of changed code never. */
-  private static boolean isExplored(Check.OfGraph check) {
-    String model = check.model().name();
-    boolean drawn = KEPT.isEmpty() && Sampling.oneOf(5) == Math.floorMod(model.hashCode(), 5);
-    return check.manifest().graphs().getOrDefault(model, 0L) <= MANY_EDGES
-        || StoredResults.UNUSED
-        || drawn;
+  private long edges(Check.OfGraph check) {
+    return manifest.graphs().getOrDefault(check.model().name(), 0L);
+  }
+
+  private DynamicTest graphTest(Check.OfGraph check) {
+    return test(check.model().name(), () -> same(check));
+  }
+
+  private DynamicTest test(String name, Executable body) {
+    return DynamicTest.dynamicTest(manifest.protocol() + ", " + name, body);
   }
 
   private void same(Check.OfGraph check) throws IOException, TlcException, CheckFailedException {
@@ -160,19 +207,5 @@ public final class GraphCheck implements Check.Graphs {
       KNOWN.put(file, known);
     }
     return known;
-  }
-
-  /** Large graphs are added until the coverage is complete. */
-  private void coverage(Deque<Check.OfGraph> leftOut)
-      throws IOException, TlcException, CheckFailedException {
-    while (!leftOut.isEmpty()
-        && !Coverage.ofGraphs(manifest, graphs.values()).faults(manifest).isEmpty()) {
-      same(leftOut.remove());
-    }
-    for (Check.OfGraph check : leftOut) {
-      StoredResults.of(check, this);
-      Sampling.report("the code was not compared with " + Repetitions.id(check));
-    }
-    Specs.covers(manifest, Coverage.ofGraphs(manifest, graphs.values()));
   }
 }

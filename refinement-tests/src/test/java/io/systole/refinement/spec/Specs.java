@@ -102,7 +102,7 @@ public final class Specs {
     for (Check check : checks) {
       Future<Result> result =
           threads.submit(() -> StoredResults.of(check, new TlcGraphs(check.manifest())));
-      tests.add(DynamicTest.dynamicTest(Repetitions.id(check), () -> await(result)));
+      tests.add(DynamicTest.dynamicTest(StoredResults.id(check), () -> await(result)));
     }
     threads.shutdown();
     return tests.stream();

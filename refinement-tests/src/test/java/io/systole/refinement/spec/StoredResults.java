@@ -2,6 +2,7 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.testing.seeds.Seeds;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -20,10 +21,7 @@ import java.util.function.Supplier;
 final class StoredResults {
 
   /** Whether TLC runs every check. It does so for a single model or mutant, too. */
-  static final boolean UNUSED = Sampling.ALL || !Specs.wantsAll() || !Specs.MUTANT.isEmpty();
-
-  private static final Supplier<ImmutableMap<String, String>> REPEATED =
-      Suppliers.memoize(StoredResults::select);
+  static final boolean UNUSED = Seeds.ALL || !Specs.wantsAll() || !Specs.MUTANT.isEmpty();
 
   private StoredResults() {}
 
@@ -34,44 +32,38 @@ final class StoredResults {
    */
   static Result of(Check check, Check.Graphs graphs)
       throws IOException, TlcException, CheckFailedException {
-    Optional<Result> stored = CheckedFile.read(check.manifest()).result(check);
-    if (!UNUSED) {
-      Result result = stored.orElseThrow(() -> new AssertionError(stale(check)));
-      // A test of changed code needs no repetition: the specification is the same.
-      if (!GraphCheck.KEPT.isEmpty() || !repeated().containsKey(Repetitions.id(check))) {
-        return result;
-      }
-    }
+    return UNUSED
+        ? repeated(check, graphs)
+        : stored(check).orElseThrow(() -> new AssertionError(stale(check)));
+  }
+
+  /** Runs TLC, and compares its result with the stored one. */
+  static Result repeated(Check check, Check.Graphs graphs)
+      throws IOException, TlcException, CheckFailedException {
     Result found = check.run(graphs);
-    stored.ifPresent(result -> assertEquals(result, found, () -> wrong(check)));
+    stored(check).ifPresent(result -> assertEquals(result, found, () -> wrong(check)));
     return found;
   }
 
-  /** The checks that TLC repeats in this build, with the reasons. */
-  static ImmutableMap<String, String> repeated() {
-    return REPEATED.get();
+  static String id(Check check) {
+    return check.manifest().protocol() + ", " + check.name();
   }
 
   static String stale(Check check) {
     String protocol = check.manifest().protocol();
-    return Repetitions.id(check)
+    return id(check)
         + " is not checked with its present inputs: run ci/models "
         + protocol;
   }
 
   static String wrong(Check check) {
     return "TLC contradicts the stored result of "
-        + Repetitions.id(check)
+        + id(check)
         + ": delete its line in checked.json, and run ci/models "
         + check.manifest().protocol();
   }
 
-  private static ImmutableMap<String, String> select() {
-    try {
-      return Repetitions.select(
-          Manifest.all(Specs.FOLDER), ChangedFiles.below(Specs.FOLDER).orElse(ImmutableSet.of()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not read the specifications", e);
-    }
+  private static Optional<Result> stored(Check check) throws IOException {
+    return CheckedFile.read(check.manifest()).result(check);
   }
 }

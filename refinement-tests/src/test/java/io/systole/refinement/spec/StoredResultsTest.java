@@ -4,6 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.systole.refinement.checked.TlcGraphs;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
@@ -20,12 +29,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The stored results of TLC are current, and each build repeats some of them. */
+/** The stored results of TLC are current, and TLC confirms one of each protocol. */
 class StoredResultsTest {
 
   @Test
   void eachCheckHasACurrentResultAndEachResultACheck() throws IOException {
-    int count = 0;
     for (Manifest manifest : Manifest.all(Specs.FOLDER)) {
       CheckedFile file = CheckedFile.read(manifest);
       List<Check> checks = Checks.of(manifest);
@@ -36,88 +44,31 @@ class StoredResultsTest {
           checks.stream().map(Check::name).sorted().toList(),
           file.names().asList(),
           () -> "run ci/models " + manifest.protocol());
-      count += checks.size();
-    }
-    if (!StoredResults.UNUSED) {
-      report(count);
     }
   }
 
-  private static void report(int count) {
-    ImmutableMap<String, String> repeated = StoredResults.repeated();
-    repeated.forEach((check, reason) -> System.out.println("TLC repeats " + check + ": " + reason));
-    Sampling.report(
-        (count - repeated.size())
-            + " of "
-            + count
-            + " results of TLC come from checked.json"
-            + (ChangedFiles.below(Specs.FOLDER).isEmpty()
-                ? "; without Git's history, changed specifications are not repeated"
-                : ""));
+  @TestFactory
+  @Tag("slow")
+  Stream<DynamicTest> tlcConfirmsTheSmallestModelOfEachProtocol() throws IOException {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Manifest manifest : Specs.manifests()) {
+      Check check = smallestModel(manifest);
+      tests.add(
+          DynamicTest.dynamicTest(
+              StoredResults.id(check),
+              () -> StoredResults.repeated(check, new TlcGraphs(manifest))));
+    }
+    return tests.stream();
   }
 
-  @Test
-  void theSmallestModelOfEachProtocolAndOneMoreResultAreRepeated() throws IOException {
-    List<Manifest> all = Manifest.all(Specs.FOLDER);
-    ImmutableMap<String, String> reasons =
-        Repetitions.select(all, Set.of(Specs.FOLDER.resolve("join/" + CheckedFile.NAME)));
-
-    assertEquals(all.size(), Maps.filterValues(reasons, Repetitions.SMALLEST::equals).size());
-    assertEquals(1, Maps.filterValues(reasons, Repetitions.DRAWN::equals).size());
-    assertEquals(all.size() + 1, reasons.size());
-  }
-
-  @Test
-  void aChangedModuleRepeatsTheModelsThatUseIt() throws IOException {
-    Manifest election = Specs.manifest("election");
-    ImmutableMap<String, String> reasons =
-        Repetitions.select(
-            List.of(election, Specs.manifest("transition")),
-            Set.of(Specs.FOLDER.resolve("lib/Bus.tla")));
-
-    assertEquals(
-        Checks.of(election).stream()
-            .filter(check -> check instanceof Check.OfModel || check instanceof Check.OfGraph)
-            .map(Repetitions::id)
-            .collect(ImmutableSet.toImmutableSet()),
-        Maps.filterValues(reasons, Repetitions.CHANGED::equals).keySet());
-  }
-
-  @Test
-  void aLargeModelIsNotRepeated() throws IOException {
-    ImmutableMap<String, String> reasons =
-        Repetitions.select(
-            List.of(Specs.manifest("cib")), Set.of(Specs.FOLDER.resolve("cib/CibNode.tla")));
-
-    assertTrue(reasons.containsKey("cib, graph MCCibRefused"));
-    assertFalse(reasons.containsKey("cib, model CibPartitionCrash"));
-  }
-
-  @Test
-  void aBranchIsComparedWithMainAndMainWithItsParent(@TempDir Path top) throws IOException {
-    Path spec = Files.createDirectory(top.resolve("spec"));
-    git(top, "init", "--initial-branch=main");
-    commit(spec, "A.tla");
-    assertEquals(Optional.empty(), ChangedFiles.below(spec));
-    commit(spec, "B.tla");
-    assertEquals(Optional.of(ImmutableSet.of(spec.resolve("B.tla"))), ChangedFiles.below(spec));
-
-    git(top, "checkout", "-b", "work");
-    commit(spec, "C.tla");
-    commit(top, "README");
-    Files.writeString(spec.resolve("D.tla"), "");
-    assertEquals(
-        Optional.of(ImmutableSet.of(spec.resolve("C.tla"), spec.resolve("D.tla"))),
-        ChangedFiles.below(spec));
-  }
-
-  private static void commit(Path folder, String file) throws IOException {
-    Files.writeString(folder.resolve(file), file);
-    git(folder, "add", file);
-    git(folder, "-c", "user.name=t", "-c", "user.email=t@t", "commit", "--no-gpg-sign", "-m", file);
-  }
-
-  private static void git(Path folder, String... arguments) {
-    assertTrue(ChangedFiles.git(folder, arguments).isPresent(), () -> "git " + List.of(arguments));
+  private static Check smallestModel(Manifest manifest) throws IOException {
+    CheckedFile file = CheckedFile.read(manifest);
+    Map<Check, Long> steps = new LinkedHashMap<>();
+    for (Check check : Checks.of(manifest)) {
+      if (check instanceof Check.OfModel || check instanceof Check.OfGraph) {
+        file.result(check).ifPresent(result -> steps.put(check, result.steps()));
+      }
+    }
+    return Collections.min(steps.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 }

@@ -2,6 +2,8 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.stream.IntStream;
+import io.systole.testing.seeds.Seeds;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
@@ -73,8 +75,8 @@ public record WalkCheck<S, E, F>(
       throws TlcException, IOException {
     int count = Integer.getInteger("systole.trace.walks", walks.count());
     Set<Integer> order = new LinkedHashSet<>(rare);
-    int least = Math.max(Sampling.atLeast(count, "systole.trace.walks"), rare.size() + 1);
-    order.addAll(Sampling.rotated(count));
+    int least = Math.max(least(count), rare.size() + 1);
+    IntStream.range(0, count).forEach(order::add);
     Manifest manifest = Specs.manifest(walks.protocol());
     TlcSpec spec =
         new TlcSpec(manifest.folder(), walks.module(), walks.model(), manifest.libraries());
@@ -96,9 +98,15 @@ public record WalkCheck<S, E, F>(
           System.out.println("walk " + i + " of " + walks.protocol() + " adds coverage");
         }
       }
-      Sampling.report(done, count, "random walks of " + walks.protocol());
       Specs.traced(walks.protocol(), validator.kinds());
     }
+  }
+
+  /** A sixth of the walks. A run that asks for a count makes all, as does a mutation test. */
+  private static int least(int count) {
+    boolean all =
+        Seeds.ALL || !GraphCheck.KEPT.isEmpty() || System.getProperty("systole.trace.walks") != null;
+    return all ? count : Math.ceilDiv(count, 6);
   }
 
   private List<Trace.TracedStep> steps(

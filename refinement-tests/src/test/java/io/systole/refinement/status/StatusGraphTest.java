@@ -1,5 +1,6 @@
 package io.systole.refinement.status;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.conformance.tla.Tla;
 import io.systole.refinement.spec.GraphCheck;
 import io.systole.refinement.spec.SpecValues;
@@ -8,16 +9,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The code answers each case of the specification's tables as the specification does. */
-class StatusGraphTest {
+class StatusGraphTest implements GraphTests {
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs(
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of(
         "status",
         (model, _) ->
             SpecValues.read(
                 "status",
                 model,
-                values -> new StatusComposition((Tla.Elements) values.evaluate("Table"))));
+                values -> new StatusComposition((Tla.Elements) values.evaluate("Table")))));
   }
 }

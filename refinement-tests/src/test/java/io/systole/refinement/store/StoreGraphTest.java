@@ -1,5 +1,6 @@
 package io.systole.refinement.store;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -7,10 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** The replicas of the store and their specification have one graph. */
-@Tag("slow")
-class StoreGraphTest {
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs("store", StoreComposition::new);
+class StoreGraphTest implements GraphTests {
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of("store", StoreComposition::new));
   }
 }

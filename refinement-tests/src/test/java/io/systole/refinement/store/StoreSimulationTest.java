@@ -19,7 +19,7 @@ import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.refinement.spec.Sampling;
+import io.systole.testing.seeds.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,15 +97,10 @@ class StoreSimulationTest {
   @ParameterizedTest(name = "members change: {0}")
   @ValueSource(booleans = {false, true})
   void historiesAreLinearizable(boolean changing) throws StoreException {
-    int seeds =
-        Integer.getInteger(
-            "systole.store.seeds", Boolean.getBoolean("systole.nightly") ? 1000 : 150);
+    int runs = Integer.getInteger("systole.store.seeds", Seeds.count(25, 150));
     long revisions = 0;
     long changes = 0;
-    int runs = Sampling.atLeast(seeds, "systole.store.seeds");
-    Sampling.report(runs, seeds, "histories of StoreSimulationTest");
-    for (int number : Sampling.rotated(seeds).subList(0, runs)) {
-      int seed = number + 1;
+    for (int seed = 1; seed <= runs; seed++) {
       Observations seen = run(seed, changing);
       changes += seen.changes.size();
       assertEquals(List.of(), seen.faults, "seed " + seed);

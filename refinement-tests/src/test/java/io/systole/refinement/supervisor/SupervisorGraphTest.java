@@ -1,14 +1,15 @@
 package io.systole.refinement.supervisor;
 
+import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The supervisor's machine and its specification have the same graphs. */
-class SupervisorGraphTest {
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs("supervisor", SupervisorComposition::new);
+class SupervisorGraphTest implements GraphTests {
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of("supervisor", SupervisorComposition::new));
   }
 }

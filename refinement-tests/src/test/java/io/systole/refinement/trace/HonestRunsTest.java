@@ -9,7 +9,7 @@ import io.systole.conformance.run.RunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
 import io.systole.protocol.controller.ControllerEffect;
-import io.systole.refinement.spec.Sampling;
+import io.systole.testing.seeds.Seeds;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.SimulationOptions;
@@ -78,7 +78,6 @@ class HonestRunsTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void noSlowOperationSeemsToRunTwice(long seed) throws JsonException {
-    assumeTrue(Sampling.ALL, "a storm with slow operations is long; -Dsystole.all=true runs it");
     assertRunsOnce(
         seed, SimulatedTraces.ordersAndResults(trace -> SlowOperations.traceStorm(seed, trace)));
   }

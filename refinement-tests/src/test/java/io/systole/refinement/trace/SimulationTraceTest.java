@@ -37,7 +37,7 @@ import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
 import io.systole.refinement.cib.RunningReplicas;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.refinement.spec.Sampling;
+import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.SimulatedCib;
 import io.systole.simulation.Simulation;
@@ -76,7 +76,10 @@ class SimulationTraceTest {
           .collect(ImmutableList.toImmutableList());
 
   private static final long FIRST = Long.getLong("systole.trace.seed", 4);
-  private static final int SEEDS = Integer.getInteger("systole.trace.seeds", 40);
+  private static final int LEAST_RUNS = Integer.getInteger("systole.trace.seeds", Seeds.count(7, 40));
+
+  /** Further runs are made until each machine has taken enough steps, but no more than so many. */
+  private static final int MAX_RUNS = Math.max(LEAST_RUNS, 40);
 
   /** Each machine takes more steps per run, on average. */
   private static final int FEW_STEPS = 20;
@@ -111,14 +114,13 @@ class SimulationTraceTest {
 
   @BeforeAll
   static void run() {
-    for (int i : Sampling.rotated(SEEDS)) {
-      if (RUNS.size() < Sampling.atLeast(SEEDS, "systole.trace.seeds")
+    for (int i = 0; i < MAX_RUNS; i++) {
+      if (RUNS.size() < LEAST_RUNS
           || !hasEnoughSteps(2)
           || !hasEnoughSteps(3)) {
         RUNS.add(Run.of(FIRST + i));
       }
     }
-    Sampling.report(RUNS.size(), SEEDS, "simulated clusters of SimulationTraceTest");
   }
 
   private static boolean hasEnoughSteps(int nodes) {
@@ -207,7 +209,6 @@ class SimulationTraceTest {
       Subject subject, Predicate<Run> chosen, Supplier<TraceValidator.Form<S, E, F>> form)
       throws TlcException {
     List<Run> runs = RUNS.stream().filter(chosen).toList();
-    assumeFalse(runs.isEmpty(), "the seeds that were asked for have no run of that size");
     // A run in which nothing goes wrong may be a short one.
     int all = steps(runs, subject.machine());
     assertTrue(

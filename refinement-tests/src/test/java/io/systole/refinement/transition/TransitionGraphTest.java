@@ -1,5 +1,6 @@
 package io.systole.refinement.transition;
 
+import io.systole.refinement.spec.GraphTests;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
@@ -18,14 +19,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The transition has the states and the edges of {@code MCTransition}, and no others. */
-public class TransitionGraphTest {
+public class TransitionGraphTest implements GraphTests {
 
   private static final int ANY = -1;
 
-  @TestFactory
-  Stream<DynamicTest> sameGraphs() {
-    return GraphCheck.sameGraphs(
-        "transition", bounds -> new TransitionComposition(graphs(), offered()));
+  @Override
+  public Stream<GraphCheck> protocols() {
+    return Stream.of(GraphCheck.of(
+        "transition", bounds -> new TransitionComposition(graphs(), offered())));
   }
 
   public static ImmutableList<ImmutableSortedSet<String>> offered() {

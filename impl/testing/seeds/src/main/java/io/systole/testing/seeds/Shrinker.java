@@ -1,4 +1,4 @@
-package io.systole.simulation;
+package io.systole.testing.seeds;
 
 import com.google.common.collect.ImmutableList;
 import java.util.function.Predicate;
@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param <T> items
  */
-final class Shrinker<T> {
+public final class Shrinker<T> {
 
   private final Predicate<ImmutableList<T>> fails;
   private int attempts;
@@ -19,13 +19,13 @@ final class Shrinker<T> {
    * @param fails whether these alone fail
    * @param attempts how often that may be tried
    */
-  Shrinker(Predicate<ImmutableList<T>> fails, int attempts) {
+  public Shrinker(Predicate<ImmutableList<T>> fails, int attempts) {
     this.fails = fails;
     this.attempts = attempts;
   }
 
   /** Reduces a failing list of items to a smaller list that still fails. */
-  ImmutableList<T> shrink(ImmutableList<T> all) {
+  public ImmutableList<T> shrink(ImmutableList<T> all) {
     ImmutableList<T> left = stillFails(ImmutableList.of()) ? ImmutableList.of() : all;
     int parts = 2;
     while (left.size() > 1 && attempts > 0) {
