@@ -1,6 +1,7 @@
 package io.systole.agents;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A command that is running or has ended. Safe to use from any thread. */
@@ -8,12 +9,13 @@ public final class CommandRun {
 
   private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
   private final ProcessGroups groups;
-  private final Pauses pauses = new Pauses(System::nanoTime);
+  private final Pauses pauses;
   private boolean cancelled;
   private @Nullable Process process;
 
-  CommandRun(ProcessGroups groups) {
+  CommandRun(ProcessGroups groups, LongSupplier nanos) {
     this.groups = groups;
+    this.pauses = new Pauses(nanos);
   }
 
   /** Completes when the command has ended; never exceptionally. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Runs programs, each in a session and process group of its own, so that a program and all that it
@@ -53,19 +54,22 @@ public final class CommandRunner {
 
   private final ProcessGroups groups;
   private final boolean direct;
+  private final LongSupplier nanos;
 
   public CommandRunner(ProcessGroups groups) {
-    this(groups, /* direct= */ false);
+    this(groups, /* direct= */ false, System::nanoTime);
   }
 
-  private CommandRunner(ProcessGroups groups, boolean direct) {
+  /** Measures timeouts with {@code nanos}, a monotonic clock in nanoseconds. */
+  CommandRunner(ProcessGroups groups, boolean direct, LongSupplier nanos) {
     this.groups = groups;
     this.direct = direct;
+    this.nanos = nanos;
   }
 
   /** A runner whose first start takes longer, and each further one much less. */
   public static CommandRunner forManyStarts(ProcessGroups groups) {
-    return new CommandRunner(groups, /* direct= */ true);
+    return new CommandRunner(groups, /* direct= */ true, System::nanoTime);
   }
 
   /** A command that can be started any number of times. */
@@ -93,11 +97,11 @@ public final class CommandRunner {
   }
 
   CommandRun start(Launch launch) {
-    CommandRun run = new CommandRun(groups);
+    CommandRun run = new CommandRun(groups, nanos);
     try {
       WATCHERS.execute(() -> run.ended(carryOut(launch, run)));
     } catch (RejectedExecutionException e) {
-      run.ended(notStarted(e, System.nanoTime()));
+      run.ended(notStarted(e, nanos.getAsLong()));
     }
     return run;
   }
@@ -108,7 +112,7 @@ public final class CommandRunner {
   }
 
   private CommandResult carryOut(Launch launch, CommandRun run) {
-    long started = System.nanoTime();
+    long started = nanos.getAsLong();
     try {
       Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
       // The way through setsid also runs a script without #!, and names the cause of a failure.
@@ -177,7 +181,7 @@ public final class CommandRunner {
     }
   }
 
-  private static CommandResult notStarted(Exception reason, long started) {
+  private CommandResult notStarted(Exception reason, long started) {
     return new CommandResult(
         Ending.NOT_STARTED,
         -1,
@@ -186,8 +190,8 @@ public final class CommandRunner {
         since(started));
   }
 
-  private static Duration since(long started) {
-    return Duration.ofNanos(System.nanoTime() - started);
+  private Duration since(long started) {
+    return Duration.ofNanos(nanos.getAsLong() - started);
   }
 
   /** Waits for one process while keeping its pipes empty, without ever blocking on them. */
@@ -214,7 +218,7 @@ public final class CommandRunner {
       while (!process.waitFor(look, TimeUnit.NANOSECONDS)) {
         look = drain() ? SHORTEST_LOOK_NANOS : Math.min(2 * look, LONGEST_LOOK_NANOS);
         paused = timedOut ? paused : run.pauses().totalNanos();
-        long left = deadline + paused - System.nanoTime();
+        long left = deadline + paused - nanos.getAsLong();
         if (!timedOut && left <= 0) {
           timedOut = true;
           groups.kill(process);

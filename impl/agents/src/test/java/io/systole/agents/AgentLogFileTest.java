@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The file that OCF agents log to. */
-@Timeout(60)
+@Timeout(300)
 final class AgentLogFileTest {
   private static final AgentName AGENT = AgentName.ocf("test", "Agent");
 

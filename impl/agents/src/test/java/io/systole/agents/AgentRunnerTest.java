@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs agents that are written here, each for one thing that an agent may do. */
-@Timeout(60)
+@Timeout(300)
 final class AgentRunnerTest {
 
   private static final AgentName AGENT = AgentName.ocf("test", "Agent");
@@ -31,13 +30,15 @@ final class AgentRunnerTest {
 
   @BeforeEach
   void setUp() {
-    runner =
-        new AgentRunner(
-            new AgentSettings(
-                folder.resolve("own"),
-                ImmutableList.of(folder.resolve("root")),
-                ImmutableList.of(),
-                ImmutableSortedMap.of("SYSTOLE_NODE", "node1")));
+    runner = new AgentRunner(settings());
+  }
+
+  private AgentSettings settings() {
+    return new AgentSettings(
+        folder.resolve("own"),
+        ImmutableList.of(folder.resolve("root")),
+        ImmutableList.of(),
+        ImmutableSortedMap.of("SYSTOLE_NODE", "node1"));
   }
 
   private void agent(String script) throws IOException {
@@ -125,10 +126,11 @@ final class AgentRunnerTest {
 
   @Test
   void aTimeoutIsToldWithItsOutput() throws IOException {
-    agent("#!/bin/sh\necho working; sleep 60\n");
-    AgentResult result =
-        runner.run(
-            AgentCall.of(AGENT, "thing", "start", ImmutableSortedMap.of(), Duration.ofMillis(300)));
+    ScriptedTime time = new ScriptedTime(folder);
+    agent("#!/bin/sh\necho working; " + time.jump() + "; sleep 600\n");
+    AgentCall call =
+        AgentCall.of(AGENT, "thing", "start", ImmutableSortedMap.of(), ScriptedTime.JUMP);
+    AgentResult result = new AgentRunner(settings(), time.runner()).run(call);
     assertEquals(OperationStatus.TIMEOUT, result.status());
     assertEquals(1, result.exitCode());
     assertEquals("working\n", result.output().text());

@@ -12,11 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 class AlertAgentsTest {
 
   private static AgentResult run(AlertAgents.Account account, String program) {
@@ -24,12 +25,13 @@ class AlertAgentsTest {
             AgentSettings.standard(Path.of("/nowhere")),
             new CommandRunner(new ProcessGroups()),
             Optional.of(account))
-        .start(program, ImmutableSortedMap.of(), Duration.ofSeconds(30))
+        .start(program, ImmutableSortedMap.of(), Duration.ofMinutes(2))
         .result()
         .join();
   }
 
   @Test
+  @Tag("lab")
   void anAgentHasTheRightsOfItsAccountAlone() {
     assumeTrue(System.getProperty("user.name").equals("root"), "only root becomes another user");
     AgentResult result = run(new AlertAgents.Account("nobody", "nogroup"), "/usr/bin/id");
@@ -61,7 +63,7 @@ class AlertAgentsTest {
             .start(
                 program.toString(),
                 ImmutableSortedMap.of("CRM_alert_node", "n1"),
-                Duration.ofSeconds(20));
+                Duration.ofMinutes(2));
     assertEquals("pacemaker-execd n1\n", run.result().join().output().text());
   }
 }

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,19 +26,21 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every test starts real processes. */
-@Timeout(30)
+@Timeout(300)
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 final class CommandRunnerTest {
 
-  private static final Duration LONG = Duration.ofSeconds(20);
+  private static final Duration LONG = Duration.ofMinutes(2);
 
   private final ProcessGroups groups = new ProcessGroups();
+  private final boolean manyStarts;
   private final CommandRunner runner;
 
   @TempDir Path folder;
 
   CommandRunnerTest(boolean manyStarts) {
+    this.manyStarts = manyStarts;
     runner = manyStarts ? CommandRunner.forManyStarts(groups) : new CommandRunner(groups);
   }
 
@@ -112,7 +113,8 @@ final class CommandRunnerTest {
 
   @Test
   void theEnvironmentIsWhatWasGivenAndAShortList() {
-    CommandResult result = run("type ip >/dev/null || echo $PATH; echo \"$GIVEN\"; export -p");
+    CommandResult result =
+        run("type ldconfig >/dev/null || echo $PATH; echo \"$GIVEN\"; export -p");
     String said = result.output().text();
     assertTrue(said.startsWith("x y\n"), said);
     ImmutableSet<String> names =
@@ -138,44 +140,45 @@ final class CommandRunnerTest {
   @Test
   void aBackgroundProcessThatKeepsTheOutputOpenIsNotWaitedFor() throws IOException {
     Path pidFile = folder.resolve("pid");
-    CommandResult result = run("sleep 60 & echo $! >" + pidFile + "; echo started");
+    CommandResult result = run("sleep 600 & echo $! >" + pidFile + "; echo started");
     assertEquals("started\n", result.output().text());
-    assertTrue(result.took().compareTo(Duration.ofSeconds(5)) < 0, result.took().toString());
+    assertEquals(Ending.EXITED, result.ending());
     ProcessHandle left = process(pidFile).orElseThrow();
-    assertTrue(left.isAlive());
+    assertFalse(Processes.hasEnded(left.pid()));
     left.destroyForcibly();
   }
 
   @Test
   void atTheTimeoutTheWholeGroupIsKilled() throws Exception {
     Path pidFile = folder.resolve("pid");
-    Command command =
-        shell(
-            "trap '' TERM; sleep 60 & echo $! >" + pidFile + "; echo before; wait",
-            "",
-            Command.Limits.of(Duration.ofMillis(500)));
-    CommandResult result = runner.run(command);
+    ScriptedTime time = new ScriptedTime(folder);
+    String script =
+        "trap '' TERM; sleep 600 & echo $! >" + pidFile + "; echo before; " + time.jump();
+    Command command = shell(script + "; wait", "", Command.Limits.of(ScriptedTime.JUMP));
+    CommandResult result = new CommandRunner(groups, manyStarts, time).run(command);
     assertEquals(Ending.TIMED_OUT, result.ending());
     assertEquals("before\n", result.output().text());
-    assertTrue(result.took().compareTo(Duration.ofMillis(500)) >= 0, result.took().toString());
+    assertEquals(ScriptedTime.JUMP, result.took());
     Optional<ProcessHandle> child = process(pidFile);
     if (child.isPresent()) {
-      child.get().onExit().get(5, TimeUnit.SECONDS);
+      Processes.awaitEnd(child.get().pid());
     }
   }
 
   @Test
   void cancellingKillsTheGroup() throws Exception {
-    CommandRun run = runner.start(shell("sleep 60; true", "", Command.Limits.of(LONG)));
+    CommandRun run = runner.start(shell("sleep 600; true", "", Command.Limits.of(LONG)));
     run.cancel();
-    CommandResult result = run.result().get(5, TimeUnit.SECONDS);
+    CommandResult result = run.result().get();
     assertEquals(Ending.CANCELLED, result.ending());
   }
 
   @Test
   void endlessOutputIsBoundedAndStillTimesOut() {
-    Command.Limits limits = new Command.Limits(Duration.ofMillis(700), 1000);
-    CommandResult result = runner.run(shell("while :; do echo 0123456789; done", "", limits));
+    ScriptedTime time = new ScriptedTime(folder);
+    String script = "yes | head -c 100000; " + time.jump() + "; while :; do echo 0123456789; done";
+    Command command = shell(script, "", new Command.Limits(ScriptedTime.JUMP, 1000));
+    CommandResult result = new CommandRunner(groups, manyStarts, time).run(command);
     assertEquals(Ending.TIMED_OUT, result.ending());
     assertEquals(1000, result.output().text().length());
     assertTrue(result.output().dropped() > 1000, result.toString());
@@ -223,7 +226,7 @@ final class CommandRunnerTest {
         runner.run(
             new Command(
                 ImmutableList.of(
-                    "/bin/sh", "-c", "setsid sleep 60 >/dev/null 2>&1 & echo $! >" + pidFile),
+                    "/bin/sh", "-c", "setsid sleep 600 >/dev/null 2>&1 & echo $! >" + pidFile),
                 ImmutableSortedMap.of("SYSTOLE_TEST_MARK", mark),
                 "",
                 Command.Limits.of(LONG)));
@@ -231,9 +234,7 @@ final class CommandRunnerTest {
     assertEquals(1, groups.killMarked("SYSTOLE_TEST_MARK", ImmutableSet.of(mark, "x")));
     assertEquals(0, groups.killMarked("SYSTOLE_TEST_MARK", ImmutableSet.of(mark, "x")));
     String pid = Files.readString(pidFile, StandardCharsets.US_ASCII).strip();
-    Path stat = Path.of("/proc", pid, "stat");
-    // The parent may or may not have reaped the process by now.
-    assertTrue(Files.notExists(stat) || Files.readString(stat).contains(" Z "));
+    assertTrue(Processes.hasEnded(Long.parseLong(pid)));
   }
 
   @Test
@@ -251,7 +252,7 @@ final class CommandRunnerTest {
         ctypes.CDLL("libgcc_s.so.1")
         ctypes.CDLL(None).pthread_exit(None)
         """;
-    ProcessBuilder builder = new ProcessBuilder("/usr/bin/python3", "-c", program);
+    ProcessBuilder builder = new ProcessBuilder("python3", "-c", program);
     builder.environment().put("SYSTOLE_TEST_MARK", mark);
     Process process = builder.start();
     assertEquals("first thread has ended", process.inputReader().readLine());

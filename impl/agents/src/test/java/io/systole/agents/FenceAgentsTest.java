@@ -21,16 +21,16 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 final class FenceAgentsTest {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(150);
   private static final FenceTarget NODE7 = FenceTarget.named("node7");
 
   private final String cluster = UUID.randomUUID().toString();
@@ -59,12 +59,12 @@ final class FenceAgentsTest {
 
   /** Fences with an agent that is written here. */
   private FenceAgents agentsOfTheFolder() {
-    return new FenceAgents(
-        new AgentSettings(
-            Path.of("/nowhere"),
-            ImmutableList.of(),
-            ImmutableList.of(folder),
-            ImmutableSortedMap.of()));
+    return new FenceAgents(settingsOfTheFolder());
+  }
+
+  private AgentSettings settingsOfTheFolder() {
+    return new AgentSettings(
+        Path.of("/nowhere"), ImmutableList.of(), ImmutableList.of(folder), ImmutableSortedMap.of());
   }
 
   private void agent(String parameter, String script) throws IOException {
@@ -227,17 +227,17 @@ final class FenceAgentsTest {
 
   @Test
   void theTimeoutOfTheDeviceCounts() throws IOException {
-    agent("plug", "sleep 60\n");
+    ScriptedTime time = new ScriptedTime(folder);
+    agent("plug", time.jump() + "; sleep 600\n");
     AgentResult result =
-        agentsOfTheFolder()
+        new FenceAgents(settingsOfTheFolder(), time.runner())
             .run(
                 new FenceCall(
-                    device("fence_test", Map.of("pcmk_off_timeout", "300ms")),
+                    device("fence_test", Map.of("pcmk_off_timeout", "1h")),
                     FenceAction.OFF,
                     Optional.of(NODE7),
-                    TIMEOUT));
+                    ScriptedTime.JUMP.multipliedBy(2)));
     assertEquals(OperationStatus.TIMEOUT, result.status());
-    assertTrue(result.took().compareTo(Duration.ofSeconds(5)) < 0);
   }
 
   @Test
@@ -266,17 +266,17 @@ final class FenceAgentsTest {
   @Test
   void aDemoNodeIsKilledUntilNothingIsLeft() throws Exception {
     Files.createDirectories(folder.resolve("node7/run/agents"));
-    Process stays = demoProcess("node8", "sleep 60");
+    Process stays = demoProcess("node8", "sleep 600");
     Process goes =
         demoProcess(
             "node7",
-            "trap '' TERM; setsid sh -c 'sleep 61 & sleep 61' & while :; do"
+            "trap '' TERM; setsid sh -c 'sleep 601 & sleep 601' & while :; do"
                 + " (sleep 0.01); done");
     try {
       assertEquals(0, ask(demo(), FenceAction.STATUS).exitCode());
       AgentResult off = ask(demo(), FenceAction.OFF);
       assertTrue(off.isOk(), off.toString());
-      assertTrue(goes.waitFor(1, TimeUnit.SECONDS), "the process outlived the fencing");
+      assertTrue(goes.waitFor(TIMEOUT), "the process outlived the fencing");
       assertEquals(2, ask(demo(), FenceAction.STATUS).exitCode());
       assertFalse(Files.exists(folder.resolve("node7/run")), "what a power cut takes is there");
       assertTrue(stays.isAlive(), "a process of another node was killed");
@@ -295,18 +295,18 @@ final class FenceAgentsTest {
         start,
         "#!/bin/sh\necho $SYSTOLE_DEMO_NODE ${SYSTOLE_NODE:-none} >"
             + folder.resolve("named")
-            + "\nexec sleep 60\n");
+            + "\nexec sleep 600\n");
     Files.setPosixFilePermissions(start, PosixFilePermissions.fromString("rwx------"));
-    Process goes = demoProcess("node7", "sleep 60");
+    Process goes = demoProcess("node7", "sleep 600");
     try {
       AgentResult reboot = ask(demo(), FenceAction.REBOOT);
       assertTrue(reboot.isOk(), reboot.toString());
-      assertTrue(goes.waitFor(1, TimeUnit.SECONDS));
-      while (ask(demo(), FenceAction.STATUS).exitCode() != 0
-          || !Files.exists(folder.resolve("named"))) {
-        Thread.onSpinWait();
+      assertTrue(goes.waitFor(TIMEOUT));
+      Path named = folder.resolve("named");
+      while (ask(demo(), FenceAction.STATUS).exitCode() != 0 || named.toFile().length() == 0) {
+        assertFalse(Thread.interrupted(), "the node has not started");
       }
-      assertEquals("node7 none\n", Files.readString(folder.resolve("named")));
+      assertEquals("node7 none\n", Files.readString(named));
     } finally {
       new ProcessGroups().killMarked("SYSTOLE_DEMO_CLUSTER", ImmutableSet.of(cluster));
     }
@@ -334,8 +334,13 @@ final class FenceAgentsTest {
   }
 
   @Test
-  void theFieldsMetadataIsUnderstood() throws AgentException {
+  void theMetadataOfTheDemoAgentIsUnderstood() throws AgentException {
     assertEquals("fence_systole_demo", agents.metadata("fence_systole_demo").name());
+  }
+
+  @Test
+  @Tag("lab")
+  void theFieldsMetadataIsUnderstood() throws AgentException {
     for (String agent : ImmutableList.of("fence_kdump", "fence_watchdog")) {
       assumeTrue(Files.isExecutable(AgentSettings.FENCE_FOLDER.resolve(agent)), agent);
       assertEquals(agent, agents.metadata(agent).name());

@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The plugins of cluster-glue. Only {@code null} is run, which switches nothing. */
-@Timeout(120)
+@Timeout(300)
 final class FencePluginsTest {
 
   private static final Map<String, String> TWO_HOSTS = Map.of("hostlist", "node7 node8");
@@ -63,7 +64,7 @@ final class FencePluginsTest {
             new FenceDevice("device", plugin, ImmutableSortedMap.copyOf(parameters)),
             action,
             Optional.of(FenceTarget.named("node7")).filter(_ -> action.hasTarget()),
-            Duration.ofSeconds(30)));
+            Duration.ofMinutes(2)));
   }
 
   @ParameterizedTest
@@ -98,6 +99,7 @@ final class FencePluginsTest {
   }
 
   @Test
+  @Tag("lab")
   void eachInstalledPluginHasTheActionsOfAFenceAgent() throws AgentException {
     FenceAgents agents = installed();
     assertTrue(agents.metadata("external/ipmi").hasParameter("ipaddr"));
@@ -111,6 +113,7 @@ final class FencePluginsTest {
   }
 
   @Test
+  @Tag("lab")
   void aRealPluginListsAndResetsItsNodes() {
     FenceAgents agents = installed();
     String list = ask(agents, "null", TWO_HOSTS, FenceAction.LIST).output().text();

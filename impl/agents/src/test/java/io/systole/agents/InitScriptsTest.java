@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs init scripts that are written here as resources of the classes lsb and service. */
-@Timeout(60)
+@Timeout(300)
 final class InitScriptsTest {
 
   private static final AgentName WEB = new AgentName("lsb", "", "web");
@@ -32,15 +31,17 @@ final class InitScriptsTest {
   @BeforeEach
   void setUp() throws IOException {
     Files.createDirectory(folder.resolve("init.d"));
-    runner =
-        new AgentRunner(
-            new AgentSettings(
-                folder.resolve("own"),
-                ImmutableList.of(),
-                ImmutableList.of(),
-                ImmutableSortedMap.of(),
-                new ServiceSettings(
-                    folder.resolve("init.d"), folder.resolve("bus"), folder.resolve("units"))));
+    runner = new AgentRunner(settings());
+  }
+
+  private AgentSettings settings() {
+    return new AgentSettings(
+        folder.resolve("own"),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        ImmutableSortedMap.of(),
+        new ServiceSettings(
+            folder.resolve("init.d"), folder.resolve("bus"), folder.resolve("units")));
   }
 
   private Path script(String text) throws IOException {
@@ -146,10 +147,10 @@ final class InitScriptsTest {
 
   @Test
   void aScriptThatHangsIsEndedAtItsTimeout() throws IOException {
-    script("#!/bin/sh\nsleep 60\n");
-    AgentResult result =
-        runner.run(
-            AgentCall.of(WEB, "thing", "stop", ImmutableSortedMap.of(), Duration.ofMillis(300)));
+    ScriptedTime time = new ScriptedTime(folder);
+    script("#!/bin/sh\n" + time.jump() + "\nsleep 600\n");
+    AgentCall call = AgentCall.of(WEB, "thing", "stop", ImmutableSortedMap.of(), ScriptedTime.JUMP);
+    AgentResult result = new AgentRunner(settings(), time.runner()).run(call);
     assertEquals(OperationStatus.TIMEOUT, result.status());
   }
 

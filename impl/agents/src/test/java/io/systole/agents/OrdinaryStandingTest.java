@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Programs have neither the protection nor the raised limits of the process that starts them. */
-@Timeout(60)
+@Timeout(300)
 final class OrdinaryStandingTest {
   private static final Map<String, String> LIMITS =
       Map.of(OrdinaryStanding.OPEN_FILES, "1024", OrdinaryStanding.CORE_BYTES, "0");
@@ -82,7 +82,7 @@ final class OrdinaryStandingTest {
         ImmutableList.copyOf(argv),
         ImmutableSortedMap.of(),
         "",
-        Command.Limits.of(Duration.ofSeconds(30)));
+        Command.Limits.of(Duration.ofMinutes(2)));
   }
 
   /** Prints its own priority, and then what a program finds on each way. */

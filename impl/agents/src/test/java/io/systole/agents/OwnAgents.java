@@ -12,7 +12,7 @@ record OwnAgents(Path folder) {
 
   static final Path AGENTS = Path.of("../dist/src/agents").toAbsolutePath().normalize();
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   AgentSettings settings() {
     return new AgentSettings(

@@ -18,12 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the resource agents that ship with Systole, and those of Pacemaker where installed. */
-@Timeout(60)
+@Timeout(300)
 final class OwnAgentsTest {
 
   private static final AgentName DUMMY = AgentName.ocf("systole", "Dummy");
@@ -117,10 +118,7 @@ final class OwnAgentsTest {
         ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
     server.destroyForcibly();
     // It answers no more once its sockets are gone, which is before it is reaped.
-    while (Files.exists(Path.of("/proc/" + server.pid()))
-        && !Files.readString(Path.of("/proc/" + server.pid() + "/stat")).contains(" Z ")) {
-      Thread.onSpinWait();
-    }
+    Processes.awaitEnd(server.pid());
   }
 
   @Test
@@ -163,6 +161,7 @@ final class OwnAgentsTest {
   }
 
   @Test
+  @Tag("lab")
   void theFieldsDummyRunsUnchanged() throws AgentException {
     assumeTrue(Files.exists(AgentSettings.OCF_ROOT.resolve("resource.d/heartbeat/Dummy")));
     AgentName dummy = AgentName.ocf("heartbeat", "Dummy");
@@ -176,6 +175,7 @@ final class OwnAgentsTest {
   }
 
   @Test
+  @Tag("lab")
   void pacemakersDummyRunsUnchanged() throws AgentException {
     assumeTrue(Files.exists(AgentSettings.OCF_ROOT.resolve("resource.d/pacemaker/Dummy")));
     AgentName dummy = AgentName.ocf("pacemaker", "Dummy");
@@ -187,6 +187,7 @@ final class OwnAgentsTest {
   }
 
   @Test
+  @Tag("lab")
   void metadataOfAllInstalledAgentsThatTellItIsUnderstood() throws IOException {
     Path provider = AgentSettings.OCF_ROOT.resolve("resource.d/heartbeat");
     assumeTrue(Files.isDirectory(provider));

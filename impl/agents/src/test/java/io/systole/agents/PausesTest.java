@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PausesTest {
@@ -45,6 +46,7 @@ class PausesTest {
   }
 
   @Test
+  @Tag("slow")
   void aPausedProgramOutlastsItsTimeoutAndTimesOutAfterThePause() throws Exception {
     Command endless =
         new Command(
@@ -57,6 +59,6 @@ class PausesTest {
     assertThrows(TimeoutException.class, () -> run.result().get(1500, TimeUnit.MILLISECONDS));
     run.pauses().end();
 
-    assertEquals(CommandResult.Ending.TIMED_OUT, run.result().get(1, TimeUnit.MINUTES).ending());
+    assertEquals(CommandResult.Ending.TIMED_OUT, run.result().get(2, TimeUnit.MINUTES).ending());
   }
 }

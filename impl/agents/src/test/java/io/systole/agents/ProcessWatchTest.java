@@ -165,7 +165,7 @@ final class ProcessWatchTest {
             .formatted(folder, pipe, program, pipe));
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
     AgentCall call =
-        AgentCall.of(AGENT, resource, action, ImmutableSortedMap.of(), Duration.ofMinutes(1));
+        AgentCall.of(AGENT, resource, action, ImmutableSortedMap.of(), Duration.ofMinutes(2));
     AgentResult result = starts().around(call, () -> runner().start(call)).result().join();
     left.add(ProcessHandle.of(Long.parseLong(result.output().text().strip())).orElseThrow());
     return left.getLast();

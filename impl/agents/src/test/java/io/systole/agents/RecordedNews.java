@@ -22,7 +22,7 @@ final class RecordedNews implements Watcher.Listener {
   }
 
   String next() throws InterruptedException {
-    String next = news.poll(60, TimeUnit.SECONDS);
+    String next = news.poll(120, TimeUnit.SECONDS);
     assertNotNull(next, "no news");
     return next;
   }

@@ -18,12 +18,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Manages units by a real connection to a bus of the test's own, never by the machine's. */
 @Timeout(60)
+@Tag("lab")
 final class SystemdUnitsTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

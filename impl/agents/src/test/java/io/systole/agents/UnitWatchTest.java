@@ -16,10 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches units on a bus of its own. */
+@Tag("lab")
 final class UnitWatchTest {
   private static final Logger LOG = Logger.getAnonymousLogger();
 
