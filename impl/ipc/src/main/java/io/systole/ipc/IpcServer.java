@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -37,11 +38,15 @@ public final class IpcServer implements AutoCloseable {
   private final AtomicLong numbers = new AtomicLong();
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  private IpcServer(ServerOptions options, ServerHandler handler, SocketFile file) {
+  private IpcServer(
+      ServerOptions options,
+      ServerHandler handler,
+      SocketFile file,
+      ScheduledThreadPoolExecutor timers) {
     this.options = options;
     this.handler = handler;
     this.file = file;
-    this.timers = Threads.timers("ipc-" + options.role() + "-timers", 1);
+    this.timers = timers;
   }
 
   /**
@@ -50,8 +55,15 @@ public final class IpcServer implements AutoCloseable {
    * @throws IpcException if the socket can't be made, or if another living process has it
    */
   public static IpcServer open(ServerOptions options, ServerHandler handler) throws IpcException {
+    return open(options, handler, () -> Threads.timers("ipc-" + options.role() + "-timers", 1));
+  }
+
+  /** The server makes its timers once it listens, and shuts them down when it closes. */
+  static IpcServer open(
+      ServerOptions options, ServerHandler handler, Supplier<ScheduledThreadPoolExecutor> timers)
+      throws IpcException {
     SocketFile file = SocketFile.listen(options.socket(), options.access().group());
-    IpcServer server = new IpcServer(options, handler, file);
+    IpcServer server = new IpcServer(options, handler, file, timers.get());
     Thread.ofPlatform().daemon().name("ipc-" + options.role() + "-accept").start(server::acceptAll);
     return server;
   }

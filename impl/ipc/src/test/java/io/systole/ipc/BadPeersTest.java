@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A misbehaving client receives the reason why it is cut off, and others are served meanwhile. */
-@Timeout(30)
+@Timeout(300)
 class BadPeersTest {
 
   private static final int MAX_CONNECTIONS = 16;
@@ -40,8 +41,8 @@ class BadPeersTest {
           MAX_CONNECTIONS,
           MAX_IN_FLIGHT,
           MAX_QUEUED,
-          Duration.ofMillis(200),
-          Duration.ofMillis(200),
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(30),
           new XmlLimits(1 << 20, 32, 64, 1_000));
 
   private static final String BOMB =
@@ -92,8 +93,11 @@ class BadPeersTest {
   @MethodSource("badBytes")
   void aGreetedPeerSends(String what, byte[] bytes, String code) throws Exception {
     try (RawPeer peer = RawPeer.greeted(server.socket)) {
-      peer.write(bytes);
+      peer.writeUntilCutOff(bytes);
       assertTrue(server.serves());
+      if (code.equals("too-slow")) {
+        server.timers.expireNext(LIMITS.frameTimeout());
+      }
       assertCutOff(peer, code);
     }
     awaitEndOfRawPeer();
@@ -103,8 +107,11 @@ class BadPeersTest {
   @MethodSource("badBytes")
   void aPeerBeginsWith(String what, byte[] bytes, String code) throws Exception {
     try (RawPeer peer = RawPeer.connect(server.socket)) {
-      peer.write(bytes);
+      peer.writeUntilCutOff(bytes);
       assertTrue(server.serves());
+      if (code.equals("too-slow")) {
+        server.timers.expireNext(LIMITS.helloTimeout());
+      }
       assertCutOff(peer, code.equals("too-slow") ? "no-hello" : code);
     }
   }
@@ -113,6 +120,20 @@ class BadPeersTest {
   void aPeerSaysNothing() throws Exception {
     try (RawPeer peer = RawPeer.connect(server.socket)) {
       assertTrue(server.serves());
+      server.timers.expireNext(LIMITS.helloTimeout());
+      assertCutOff(peer, "no-hello");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void theTimersOfARealServerExpire() throws Exception {
+    Duration brief = Duration.ofMillis(200);
+    ServerOptions options =
+        ServerOptions.of(folder.resolve("real.sock"), "echo", "b")
+            .with(new IpcLimits(1, 1, MAX_QUEUED, brief, brief, LIMITS.message()));
+    try (IpcServer real = IpcServer.open(options, server);
+        RawPeer peer = RawPeer.connect(real.socket())) {
       assertCutOff(peer, "no-hello");
     }
   }
@@ -180,15 +201,21 @@ class BadPeersTest {
     AtomicInteger sent = new AtomicInteger();
     Thread flood;
     try (RawPeer peer = RawPeer.greeted(server.socket)) {
+      while (sent.get() <= MAX_IN_FLIGHT) {
+        peer.say(IpcMessages.request(sent.incrementAndGet(), Element.of("hold")));
+      }
       flood = Thread.ofVirtual().start(() -> flood(peer, sent));
+      List<IpcRequest> held = new ArrayList<>();
       for (int i = 0; i < MAX_IN_FLIGHT; i++) {
-        IpcRequest held = server.held.take();
-        assertEquals("hold", held.body().name());
+        held.add(server.held.take());
+        assertEquals("hold", held.getLast().body().name());
       }
       // None of those is answered, so no more is read, although more was sent.
       assertTrue(server.serves());
       assertTrue(server.held.isEmpty());
-      assertTrue(sent.get() >= MAX_IN_FLIGHT);
+      // One answer makes room for the request that was waiting.
+      held.getFirst().reply(Element.of("done"));
+      assertEquals(Element.of("hold"), server.held.take().body());
     }
     flood.join();
   }
@@ -229,6 +256,8 @@ class BadPeersTest {
         if (published % MAX_QUEUED == 0) {
           assertTrue(server.serves());
         }
+        // The time for reading the last words begins when the peer is cut off.
+        server.timers.expireAll();
       }
       assertTrue(published > MAX_QUEUED, () -> "cut off too early");
       awaitEndOfRawPeer();

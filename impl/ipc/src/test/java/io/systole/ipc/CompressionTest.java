@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages that are compressed, and those that are not. */
-@Timeout(30)
+@Timeout(300)
 final class CompressionTest {
 
   private static final XmlLimits LIMITS = new XmlLimits(100_000, 8, 16, 1000);
@@ -30,8 +30,7 @@ final class CompressionTest {
   @Test
   void bothSidesAgreeAndUnderstand() throws Exception {
     try (EchoServer server = new EchoServer(folder, IpcLimits.DEFAULT);
-        IpcClient client =
-            IpcClient.connect(ClientOptions.of(server.socket, "test", "b").withCompression())) {
+        IpcClient client = IpcClient.connect(EchoServer.patient(server.socket).withCompression())) {
       for (int size : new int[] {0, 3, 30, 3000}) {
         Element body = body(size);
         assertEquals(body, client.request(body));
@@ -54,7 +53,7 @@ final class CompressionTest {
   private long passing(EchoServer server, Element body, boolean compressed) throws Exception {
     Path own = Files.createDirectory(folder.resolve(compressed ? "c" : "p"));
     try (CountingRelay relay = new CountingRelay(own, server.socket)) {
-      ClientOptions options = ClientOptions.of(relay.socket, "test", "b");
+      ClientOptions options = EchoServer.patient(relay.socket);
       try (IpcClient client = IpcClient.connect(compressed ? options.withCompression() : options)) {
         assertEquals(body, client.request(body));
       }

@@ -12,6 +12,7 @@ import io.systole.xml.Element;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients and servers that keep to the protocol, at a socket and within a process. */
-@Timeout(30)
+@Timeout(300)
 @ParameterizedClass(name = "direct: {0}")
 @ValueSource(booleans = {false, true})
 class ConversationTest {
@@ -50,7 +51,7 @@ class ConversationTest {
   }
 
   private IpcClient client(ClientListener listener) throws IpcException {
-    ClientOptions options = ClientOptions.of(server.socket, "test", "build-of-client");
+    ClientOptions options = EchoServer.patient(server.socket);
     return direct
         ? IpcClient.connect(server.server(), options, listener)
         : IpcClient.connect(options, listener);
@@ -111,7 +112,7 @@ class ConversationTest {
       Peer peer = server.subscribed.take();
       assertEquals("test", peer.role());
       assertEquals("build-of-client", peer.build());
-      assertEquals(System.getProperty("user.name"), peer.credentials().user());
+      assertEquals(Files.getOwner(folder).getName(), peer.credentials().user());
     }
   }
 
@@ -177,8 +178,7 @@ class ConversationTest {
   void anAnswerThatDoesNotComeTimesOut() throws Exception {
     try (IpcClient client = client(ClientListener.NONE)) {
       IpcException late =
-          assertThrows(
-              IpcException.class, () -> client.request(Element.of("hold"), Duration.ofMillis(50)));
+          assertThrows(IpcException.class, () -> client.request(Element.of("hold"), Duration.ZERO));
       assertEquals(IpcException.Kind.TIMED_OUT, late.kind());
       assertEquals("echo", client.request(Element.of("echo")).name());
     }
@@ -250,8 +250,7 @@ class ConversationTest {
     Path socket = folder.resolve("mute.sock");
     try (var mute = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       mute.bind(UnixDomainSocketAddress.of(socket));
-      ClientOptions options =
-          ClientOptions.of(socket, "test", "b").withConnectTimeout(Duration.ofMillis(100));
+      ClientOptions options = EchoServer.patient(socket).withConnectTimeout(Duration.ZERO);
       IpcException late = assertThrows(IpcException.class, () -> IpcClient.connect(options));
       assertEquals(IpcException.Kind.TIMED_OUT, late.kind());
     }

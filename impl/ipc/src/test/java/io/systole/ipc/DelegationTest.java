@@ -23,7 +23,7 @@ class DelegationTest {
   void theServerSeesTheOtherUserWithoutAGroup(@TempDir Path folder) throws Exception {
     try (EchoServer server = new EchoServer(folder, IpcLimits.DEFAULT);
         IpcClient client =
-            IpcClient.connect(ClientOptions.of(server.socket, "test", "b").onBehalfOf("alice"))) {
+            IpcClient.connect(EchoServer.patient(server.socket).onBehalfOf("alice"))) {
       Element _ = client.request(Element.of("subscribe"));
       assertEquals(new Credentials("alice", ""), server.subscribed.take().credentials());
     }
@@ -38,13 +38,11 @@ class DelegationTest {
           CompletableFuture.supplyAsync(() ->
               assertThrows(
                   IpcException.class,
-                  () ->
-                      IpcClient.connect(
-                          ClientOptions.of(socket, "test", "b").onBehalfOf("alice"))));
+                  () -> IpcClient.connect(EchoServer.patient(socket).onBehalfOf("alice"))));
       try (SocketChannel client = old.accept()) {
         client.write(
             ByteBuffer.wrap(RawPeer.frame(Xml.write(IpcMessages.welcome("old", Codec.NONE)))));
-        assertEquals("no-delegation", refusal.get(30, TimeUnit.SECONDS).error().code());
+        assertEquals("no-delegation", refusal.get(120, TimeUnit.SECONDS).error().code());
       }
     }
   }

@@ -2,15 +2,21 @@ package io.systole.ipc;
 
 import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * A server for tests: {@code <echo>} comes back, {@code <subscribe/>} makes the peer known, {@code
- * <hold/>} is kept unanswered, all else is refused.
+ * <hold/>} is kept unanswered, all else is refused. Its timers expire only on request.
  */
 final class EchoServer implements ServerHandler, AutoCloseable {
 
+  /** Only a hang takes so long. */
+  static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  final ManualTimers timers = new ManualTimers();
   final BlockingQueue<Peer> subscribed = new LinkedBlockingQueue<>();
   final BlockingQueue<Peer> gone = new LinkedBlockingQueue<>();
   final BlockingQueue<IpcRequest> held = new LinkedBlockingQueue<>();
@@ -23,7 +29,13 @@ final class EchoServer implements ServerHandler, AutoCloseable {
 
   EchoServer(ServerOptions options) throws IpcException {
     this.socket = options.socket();
-    this.server = IpcServer.open(options, this);
+    this.server = IpcServer.open(options, this, () -> timers);
+  }
+
+  /** The options of a client whose timeouts do not expire on a busy machine. */
+  static ClientOptions patient(Path socket) {
+    return new ClientOptions(
+        socket, "test", "build-of-client", PATIENCE, PATIENCE, false, Optional.empty());
   }
 
   @Override
@@ -49,7 +61,7 @@ final class EchoServer implements ServerHandler, AutoCloseable {
   }
 
   IpcClient client(ClientListener listener) throws IpcException {
-    return IpcClient.connect(ClientOptions.of(socket, "test", "build-of-client"), listener);
+    return IpcClient.connect(patient(socket), listener);
   }
 
   /** Whether a well-behaved client gets its answer. */

@@ -58,6 +58,15 @@ final class RawPeer implements AutoCloseable {
     }
   }
 
+  /** The server may refuse the first bytes and close before the others are written. */
+  void writeUntilCutOff(byte[] bytes) {
+    try {
+      write(bytes);
+    } catch (IOException cutOff) {
+      // The reason can still be read.
+    }
+  }
+
   void stopWriting() throws IOException {
     channel.shutdownOutput();
   }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,7 @@ class SocketFileTest {
   }
 
   @Test
+  @Tag("lab")
   void whatAStrangerMadeIsReplaced() throws Exception {
     assumeTrue(System.getProperty("user.name").equals("root"), "only root can be two users");
     Path socket = folder.resolve("cib.sock");
@@ -208,8 +210,7 @@ class SocketFileTest {
   }
 
   private static Process lockInAnotherProcess(Path file) throws IOException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "python3 is needed for the lock");
-    return new ProcessBuilder("/usr/bin/python3", "-c", READ_LOCK, file.toString())
+    return new ProcessBuilder("python3", "-c", READ_LOCK, file.toString())
         .redirectErrorStream(true)
         .start();
   }

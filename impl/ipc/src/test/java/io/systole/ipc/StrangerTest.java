@@ -8,12 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user who may not talk, in a process of its own. Only root can play two users. */
-@Timeout(60)
+@Timeout(300)
+@Tag("lab")
 class StrangerTest {
 
   private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
