@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ final class AccountsTest {
 
   @Test
   @DisplayName("a new member of a hundred groups is recognized by a process that already runs")
+  @Tag("lab")
   void newMember(@TempDir Path folder) throws Exception {
     Path groups = Files.copy(Path.of("/etc/group"), folder.resolve("group"));
     // Only this process and its children see the copy in the place of the system's file.

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ final class FileAccessTest {
 
   @Test
   @DisplayName("a file gets the owner, the group and the mode")
+  @Tag("lab")
   void file() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
     FileAccess access = access("daemon", "adm", "rw-r-----");
@@ -27,6 +29,7 @@ final class FileAccessTest {
 
   @Test
   @DisplayName("numbers of accounts are as good as names")
+  @Tag("lab")
   void numbers() throws Exception {
     access("4321", "1234", "rwx--x---").applyTo(folder);
     assertEquals(

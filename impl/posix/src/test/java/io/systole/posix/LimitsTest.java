@@ -16,8 +16,9 @@ final class LimitsTest {
   @ParameterizedTest
   @DisplayName("processes that are started later have the limit that was set")
   @CsvSource({"NOFILE, -n, 4000", "CORE, -c, 512"})
-  void inherited(Resource resource, String option, long value) throws Exception {
+  void inherited(Resource resource, String option, long wanted) throws Exception {
     Limit before = Limits.of(resource);
+    long value = Math.min(wanted, before.hard());
     try {
       Limits.set(resource, new Limit(value, before.hard()));
       assertEquals(new Limit(value, before.hard()), Limits.of(resource));

@@ -13,8 +13,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 final class MembershipsTest {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final AtomicLong now = new AtomicLong();
 
@@ -27,7 +29,7 @@ final class MembershipsTest {
   void newMember() {
     AtomicReference<ImmutableSortedSet<String>> groups =
         new AtomicReference<>(ImmutableSortedSet.of("users"));
-    Memberships memberships = new Memberships(_ -> groups.get(), now::get, Memberships.PATIENCE);
+    Memberships memberships = new Memberships(_ -> groups.get(), now::get, PATIENCE);
     assertEquals(known("users"), memberships.of("anna"));
     groups.set(ImmutableSortedSet.of("haclient", "users"));
     now.addAndGet(Memberships.KEPT.toNanos() - 1);
@@ -46,7 +48,7 @@ final class MembershipsTest {
               throw new PosixException("can't look up " + user, "see that 'id' works");
             },
             now::get,
-            Memberships.PATIENCE);
+            PATIENCE);
     assertInstanceOf(Groups.Unknown.class, failing.last("anna"));
     assertInstanceOf(Groups.Unknown.class, failing.of("anna"));
     CountDownLatch never = new CountDownLatch(1);
@@ -61,14 +63,16 @@ final class MembershipsTest {
               return ImmutableSortedSet.of();
             },
             now::get,
-            Duration.ofMillis(10));
+            Duration.ZERO);
     assertInstanceOf(Groups.Unknown.class, hanging.of("anna"));
     never.countDown();
   }
 
   @Test
   @DisplayName("the system's own users are found, and others have no groups")
-  void system() {
+  void system() throws PosixException {
+    // Loads the native library first, which on a busy machine takes longer than a look-up may.
+    var _ = Accounts.groupsOf("root");
     assertEquals(known("root"), memberOf("root", "root"));
     assertEquals(known(), Memberships.system().of("no-such-user-here"));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,14 +31,14 @@ final class ProcessIdentityTest {
   @DisplayName("the time of the start is the one that ps works with, whatever the program's name")
   void strangeName(@TempDir Path folder) throws Exception {
     Path program = Files.copy(Path.of("/bin/sleep"), folder.resolve("a) S (b"));
+    double before = uptimeSeconds();
     Process process = new ProcessBuilder(program.toString(), "600").start();
     try {
       long ticksPerSecond = Long.parseLong(Programs.run("getconf", "CLK_TCK").strip());
-      String uptime = Files.readString(Path.of("/proc/uptime"));
-      double now = Double.parseDouble(uptime.substring(0, uptime.indexOf(' ')));
+      double now = uptimeSeconds();
       double started =
           (double) ProcessIdentity.of(process.pid()).orElseThrow().startTicks() / ticksPerSecond;
-      assertTrue(started <= now && started > now - 60, started + " of " + now);
+      assertTrue(started <= now && started > before - 1, started + " of " + now);
     } finally {
       process.destroyForcibly().waitFor();
     }
@@ -49,5 +50,10 @@ final class ProcessIdentityTest {
     assertEquals(Optional.empty(), ProcessIdentity.of(0));
     assertEquals(Optional.empty(), ProcessIdentity.of(Long.MAX_VALUE));
     assertFalse(new ProcessIdentity(-1, 0, "").isPresent());
+  }
+
+  private static double uptimeSeconds() throws IOException {
+    String uptime = Files.readString(Path.of("/proc/uptime"));
+    return Double.parseDouble(uptime.substring(0, uptime.indexOf(' ')));
   }
 }

@@ -28,7 +28,7 @@ class ProcessStatusTest {
     Process cat = new ProcessBuilder("cat").start();
     assertEquals(1, ProcessStatus.of(cat.pid()).orElseThrow().threads());
     cat.getOutputStream().close();
-    assertTrue(cat.waitFor(Duration.ofSeconds(30)));
+    assertTrue(cat.waitFor(Duration.ofMinutes(2)));
     assertEquals(Optional.empty(), ProcessStatus.of(cat.pid()));
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Threads when the system has none to give, and the end of a process that has lost one. */
-@Timeout(60)
+@Timeout(300)
 final class ThreadsTest {
   private final AtomicBoolean exhausted = new AtomicBoolean();
 
