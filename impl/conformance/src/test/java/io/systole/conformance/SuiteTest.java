@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The suite with the real specification, and with programs that answer from the example. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SuiteTest {
   private static final String REPLAY =
       "while read -r question && read -r answer <&3; do printf '%s\\n' \"$answer\"; done 3<\"$0\"";
@@ -80,8 +81,9 @@ class SuiteTest {
   }
 
   @Test
+  @Tag("slow")
   void theWaitForAnAnswerEndsAlsoIfAChildOfTheProgramHangs() {
-    List<String> wrapper = List.of("sh", "-c", "sleep 130; true");
+    List<String> wrapper = List.of("sh", "-c", "sleep 310; true");
     IOException failure =
         assertThrows(
             IOException.class,

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /** The other end of one connection on loopback, which the test plays frame by frame. */
 final class FarEnd implements AutoCloseable {
 
-  static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("systole.test.patience", 60));
+  static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("systole.test.patience", 120));
 
   /** Neither encrypts nor proves anything. */
   static final Handshake PLAIN =

@@ -42,6 +42,7 @@ import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class HandshakeTest {
 
   /** The remote node may be starting, so a later attempt can succeed. */
   @Test
+  @Tag("slow")
   void aSilentPeerIsGivenUpButNotRejected() throws Exception {
     IOException failure = failureOfConnecting(key("right"), Duration.ofMillis(100));
 

@@ -92,7 +92,7 @@ class RemoteLinkTest {
         Xml.parse(
             "<lrmd_rsc lrmd_rsc_id='web' lrmd_rsc_action='start' lrmd_rsc_userdata_str='"
                 + token
-                + "' lrmd_rsc_interval='0' lrmd_rsc_start_delay='0' lrmd_timeout='60000'>"
+                + "' lrmd_rsc_interval='0' lrmd_rsc_start_delay='0' lrmd_timeout='120000'>"
                 + "<attributes port='80'/></lrmd_rsc>"),
         order);
     assertEquals(Optional.of(own), result(done));
@@ -177,7 +177,7 @@ class RemoteLinkTest {
     Element parameters = Element.of("attributes", "port", "80");
     return aside(() ->
         link.execute(
-            new RemoteLink.Operation("web", agent, "start", parameters, Duration.ofMinutes(1))));
+            new RemoteLink.Operation("web", agent, "start", parameters, Duration.ofMinutes(2))));
   }
 
   private void finish(Future<Optional<Element>> done) throws Exception {

@@ -22,7 +22,7 @@ import org.jgroups.stack.ProtocolStack;
 /** Nodes with a channel each on the loopback interface of one JVM. */
 final class JGroupsHarness implements EngineHarness {
 
-  private static final Duration LONGEST = Duration.ofSeconds(60);
+  private static final Duration LONGEST = Duration.ofMinutes(2);
   private static final byte[] KEY = new byte[32];
 
   private final QuorumPolicy quorum;

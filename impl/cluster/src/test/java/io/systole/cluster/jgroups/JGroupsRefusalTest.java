@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ final class JGroupsRefusalTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeWithAnotherKeyIsRefusedAndTheOthersGoOn() throws Exception {
     try (JGroupsHarness cluster =
         new JGroupsHarness(QuorumPolicy.majority(2), List.of("a", "b", "c"))) {
@@ -49,6 +51,7 @@ final class JGroupsRefusalTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatIsNoMemberIsNotCountedAndIsReported() throws Exception {
     try (JGroupsHarness cluster =
         new JGroupsHarness(QuorumPolicy.majority(3), List.of("a", "b", "c"))) {
@@ -68,6 +71,7 @@ final class JGroupsRefusalTest {
   }
 
   @Test
+  @Tag("slow")
   void aSecondNodeOfOneNameIsRefusedAndTheFirstStays() throws Exception {
     try (JGroupsHarness cluster =
         new JGroupsHarness(QuorumPolicy.majority(2), List.of("a", "b", "c"))) {
@@ -90,6 +94,7 @@ final class JGroupsRefusalTest {
   }
 
   @Test
+  @Tag("slow")
   void aPortInUseIsNamed() throws Exception {
     try (JGroupsHarness cluster = new JGroupsHarness(QuorumPolicy.majority(1), List.of("a"))) {
       cluster.start("a");

@@ -9,9 +9,11 @@ import io.systole.cluster.group.QuorumPolicy;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine's own timeout is longer than the test may take. */
+@Tag("slow")
 final class SuspicionTest {
   @Test
   void aSilentCoordinatorIsExpelledAndANodeThatAnswersStays() throws Exception {

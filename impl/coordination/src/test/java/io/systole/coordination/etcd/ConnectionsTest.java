@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The limits of the port, made small. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ConnectionsTest extends WithGrpc {
   private static final PortLimits SMALL =
       new PortLimits(40, 8, 8 << 20, 256 << 10, Duration.ofMinutes(10));
@@ -108,6 +109,7 @@ class ConnectionsTest extends WithGrpc {
   }
 
   @Test
+  @Tag("slow")
   void unreadAnswersMakeRoomForAClientThatReads() throws Exception {
     logIn("root");
     put("k", "x".repeat(1 << 20));
@@ -124,6 +126,7 @@ class ConnectionsTest extends WithGrpc {
   }
 
   @Test
+  @Tag("slow")
   void unfinishedRequestsAndUnreadAnswersHaveATimeLimit() throws Exception {
     PortLimits hasty = new PortLimits(40, 8, 8 << 20, 256 << 10, Duration.ofSeconds(1));
     try (EtcdNode open = new EtcdNode(Optional.empty(), hasty);

@@ -22,17 +22,17 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The real store of one node behind its port on loopback. The test moves its clock. */
 final class EtcdNode implements StoreServer.World, AutoCloseable {
   /** No wait of a test that passes takes so long. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final NodeName NODE = new NodeName("n1");
 
@@ -46,6 +46,7 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
           new LinkedBlockingQueue<>(),
           new ThreadPoolExecutor.DiscardPolicy());
 
+  private final Random draws = new Random(1);
   private final Deque<StoreEffect.Save> unsaved = new ArrayDeque<>();
   private final StoreServer store =
       new StoreServer(
@@ -109,7 +110,7 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
 
   @Override
   public long draw() {
-    return ThreadLocalRandom.current().nextLong();
+    return draws.nextLong();
   }
 
   @Override

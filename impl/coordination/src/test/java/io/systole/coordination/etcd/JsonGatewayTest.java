@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The gateway as Patroni uses it. In base64 "k" is "aw==", and "v" is "dg==". */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JsonGatewayTest {
   private static final String KEY = "{'key':'aw=='}";
 

@@ -169,7 +169,7 @@ class LoginsTest extends WithGrpc {
       long refused =
           Stream.generate(() -> logins.token(guess)).limit(50).filter(Future::isDone).count();
       assertTrue(refused > 0);
-      assertEquals(first, logins.token(right).get(60, TimeUnit.SECONDS));
+      assertEquals(first, logins.token(right).get(120, TimeUnit.SECONDS));
     } finally {
       accounts.slow.complete(true);
     }

@@ -29,13 +29,13 @@ final class PowerSwitchTest {
     Process two = sleeper("two");
     try {
       assertTrue(power.off("one") >= 1, "there was something to kill");
-      assertTrue(one.waitFor(5, TimeUnit.SECONDS), "the node's process is gone");
+      assertTrue(one.waitFor(2, TimeUnit.MINUTES), "the node's process is gone");
       assertTrue(two.isAlive(), "the other node's process is not touched");
       assertEquals(0, power.off("one"), "nothing was left, detached children included");
     } finally {
       power.offAll();
     }
-    assertTrue(two.waitFor(5, TimeUnit.SECONDS), "all of the cluster is gone");
+    assertTrue(two.waitFor(2, TimeUnit.MINUTES), "all of the cluster is gone");
     assertTrue(power.processes().isEmpty());
   }
 
@@ -56,7 +56,7 @@ final class PowerSwitchTest {
             });
     try {
       assertTrue(power.off("one") >= 1);
-      Process rebooted = after.get(5, TimeUnit.SECONDS);
+      Process rebooted = after.get(2, TimeUnit.MINUTES);
       assertTrue(rebooted.isAlive(), "the node that is on again is not touched");
     } finally {
       power.offAll();

@@ -41,6 +41,6 @@ final class StatusWatchTest {
   @Test
   void aWaitEndsWithItsPatience() throws Exception {
     watch.update(status(false));
-    assertEquals(Optional.empty(), watch.await(ClusterStatus::quorate, Duration.ofMillis(1)));
+    assertEquals(Optional.empty(), watch.await(ClusterStatus::quorate, Duration.ZERO));
   }
 }

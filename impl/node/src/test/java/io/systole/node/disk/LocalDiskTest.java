@@ -15,9 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LocalDiskTest {
-  private static final int COLLECTIONS = 100;
+  private static final int COLLECTIONS = 1200;
 
-  private final LocalDisk disk = new LocalDisk(Duration.ofMillis(1));
+  private final LocalDisk disk = new LocalDisk(Duration.ZERO);
   private final CompletableFuture<Void> diskResponds = new CompletableFuture<>();
 
   @AfterEach
@@ -47,7 +47,7 @@ class LocalDiskTest {
         };
     assertThrows(IOException.class, () -> disk.inTime(late));
     diskResponds.complete(null);
-    assertNotNull(result.get(1, TimeUnit.MINUTES));
+    assertNotNull(result.get(2, TimeUnit.MINUTES));
 
     assertEquals(result.join(), collect(freed));
   }

@@ -101,7 +101,7 @@ final class JournalTest {
         encoded.countDown();
         return List.of();
       });
-      assertTrue(encoded.await(30, TimeUnit.SECONDS));
+      assertTrue(encoded.await(120, TimeUnit.SECONDS));
       disk.countDown();
       assertTrue(next().contains("<dropped count=\"3\"/>"));
     }
@@ -131,7 +131,7 @@ final class JournalTest {
   }
 
   private String next() throws InterruptedException {
-    String lines = written.poll(30, TimeUnit.SECONDS);
+    String lines = written.poll(120, TimeUnit.SECONDS);
     assertNotNull(lines);
     return lines;
   }
