@@ -59,7 +59,7 @@ final class InitScriptsTest {
   }
 
   @Test
-  void aServiceIsStartedMonitoredAndStopped() throws IOException {
+  void aServiceIsStartedMonitoredAndStopped() throws Exception {
     script(
         """
         #!/bin/sh
@@ -67,7 +67,8 @@ final class InitScriptsTest {
         case $1 in
           start) sleep 600 >/dev/null 2>&1 & echo $! > $pid;;
           stop) [ ! -e $pid ] || kill $(cat $pid); rm -f $pid;;
-          status) [ -e $pid ] || exit 3; kill -0 $(cat $pid) 2>/dev/null || exit 1;;
+          status) [ -e $pid ] || exit 3
+            grep -qs '^State:.[^ZX]' /proc/$(cat $pid)/status || exit 1;;
           *) exit 2;;
         esac
         """
@@ -80,7 +81,7 @@ final class InitScriptsTest {
         ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve("pid")).strip()))
             .orElseThrow();
     service.destroyForcibly();
-    service.onExit().join();
+    Processes.awaitEnd(service.pid());
     AgentResult died = run(WEB, "monitor");
     assertEquals(OcfExitCode.NOT_RUNNING.code(), died.exitCode());
     assertEquals("it died and left its PID file", died.reason());

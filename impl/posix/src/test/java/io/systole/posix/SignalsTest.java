@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,11 +17,12 @@ final class SignalsTest {
   @Test
   @DisplayName("a group that is killed ends with all its processes")
   void killGroup() throws Exception {
-    Group group = Group.start("sleep 600 & echo $!; wait");
-    assertTrue(Signals.killGroup(group.leader().pid()));
-    assertEquals(128 + 9, group.leader().waitFor());
-    group.child().onExit().join();
-    assertFalse(Signals.killGroup(group.leader().pid()));
+    Process leader = joining(0);
+    Process member = joining(leader.pid());
+    assertTrue(Signals.killGroup(leader.pid()));
+    assertEquals(128 + 9, leader.waitFor());
+    assertEquals(128 + 9, member.waitFor());
+    assertFalse(Signals.killGroup(leader.pid()));
   }
 
   @Test
@@ -53,13 +53,14 @@ final class SignalsTest {
     assertEquals(Programs.run("sh", "-c", "kill -l " + signal.number()).strip(), signal.name());
   }
 
-  /** A process group with its leader and one more process, whose number the leader prints. */
-  private record Group(Process leader, ProcessHandle child) {
-
-    static Group start(String script) throws IOException {
-      Process leader = new ProcessBuilder("setsid", "sh", "-c", script).start();
-      BufferedReader said = leader.inputReader();
-      return new Group(leader, ProcessHandle.of(Long.parseLong(said.readLine())).orElseThrow());
-    }
+  /**
+   * Starts a process in a group, or in a new one for 0. It is a child of this process, so its end
+   * does not depend on when the init process reaps orphans.
+   */
+  private static Process joining(long group) throws IOException {
+    String program = "import os; os.setpgid(0, " + group + "); print('in', flush=True); input()";
+    Process process = new ProcessBuilder("python3", "-c", program).start();
+    assertEquals("in", process.inputReader().readLine());
+    return process;
   }
 }
