@@ -9,7 +9,9 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.kernel.AgentName;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -123,7 +125,10 @@ final class OwnAgentsTest {
 
   @Test
   void httpServiceSaysWhyItCannotStart() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (Socket taken = new Socket()) {
+      // It does not listen, since the agent would wait for the answer of a silent server.
+      taken.setReuseAddress(false);
+      taken.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       AgentResult result =
           runner.run(
               OwnAgents.call(
