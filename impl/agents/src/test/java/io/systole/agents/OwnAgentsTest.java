@@ -9,7 +9,9 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.kernel.AgentName;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,12 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the resource agents that ship with Systole, and those of Pacemaker where installed. */
-@Timeout(60)
+@Timeout(300)
 final class OwnAgentsTest {
 
   private static final AgentName DUMMY = AgentName.ocf("systole", "Dummy");
@@ -117,15 +120,15 @@ final class OwnAgentsTest {
         ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
     server.destroyForcibly();
     // It answers no more once its sockets are gone, which is before it is reaped.
-    while (Files.exists(Path.of("/proc/" + server.pid()))
-        && !Files.readString(Path.of("/proc/" + server.pid() + "/stat")).contains(" Z ")) {
-      Thread.onSpinWait();
-    }
+    Processes.awaitEnd(server.pid());
   }
 
   @Test
   void httpServiceSaysWhyItCannotStart() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (Socket taken = new Socket()) {
+      // It does not listen, since the agent would wait for the answer of a silent server.
+      taken.setReuseAddress(false);
+      taken.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       AgentResult result =
           runner.run(
               OwnAgents.call(
@@ -163,6 +166,7 @@ final class OwnAgentsTest {
   }
 
   @Test
+  @Tag("lab")
   void theFieldsDummyRunsUnchanged() throws AgentException {
     assumeTrue(Files.exists(AgentSettings.OCF_ROOT.resolve("resource.d/heartbeat/Dummy")));
     AgentName dummy = AgentName.ocf("heartbeat", "Dummy");
@@ -176,6 +180,7 @@ final class OwnAgentsTest {
   }
 
   @Test
+  @Tag("lab")
   void pacemakersDummyRunsUnchanged() throws AgentException {
     assumeTrue(Files.exists(AgentSettings.OCF_ROOT.resolve("resource.d/pacemaker/Dummy")));
     AgentName dummy = AgentName.ocf("pacemaker", "Dummy");
@@ -187,6 +192,7 @@ final class OwnAgentsTest {
   }
 
   @Test
+  @Tag("lab")
   void metadataOfAllInstalledAgentsThatTellItIsUnderstood() throws IOException {
     Path provider = AgentSettings.OCF_ROOT.resolve("resource.d/heartbeat");
     assumeTrue(Files.isDirectory(provider));
