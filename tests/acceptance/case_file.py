@@ -11,6 +11,7 @@ ENCODINGS = ("latin-1", "utf-8-sig", "utf-16")
 PACKERS: dict[str, Callable[[bytes], bytes]] = {"gzip": gzip.compress, "bz2": bz2.compress}
 CHECKS = ("status", "under", "has", "lacks", "order", "value", "seconds", "megabytes")
 DEFAULT_SECONDS = 30
+TAGS = ("quick", "slow", "lab")
 
 
 @dataclass
@@ -25,6 +26,7 @@ class Command:
 @dataclass
 class Case:
     name: str
+    tag: str = "quick"
     commands: list[Command] = field(default_factory=list)
     files: dict[str, bytes] = field(default_factory=dict)
 
@@ -62,6 +64,8 @@ def read_case(path: Path, name: str) -> Case:
             case.commands.append(Command(text.strip()))
         elif word in CHECKS and case.commands:
             case.commands[-1].checks.append((word, text.strip()))
+        elif word == "tag" and text.strip() in TAGS:
+            case.tag = text.strip()
         elif word not in ("right", "why"):
             raise SystemExit(f"{path}: not a line of a case: {line}")
     for file in files:

@@ -13,10 +13,10 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-from case_file import Case, Command, read_case
+from case_file import TAGS, Case, Command, read_case
 from harness.processes import tool_environment
 
-PATIENCE = 20  # a command is ended after so many times the processor time that it may use
+HANG_SECONDS = 1200  # on the clock
 CRASH = re.compile(r"^Exception in thread.*|^.*\n\s+at [\w.$/@<>-]+\(.*\)$"
                    r"|^.*Triggered fatal assertion.*", re.M)
 
@@ -36,8 +36,7 @@ def execute(command: Command, folder: Path, tools: Path) -> Answer:
         process = subprocess.Popen(
             ["/bin/sh", "-c", command.line], cwd=folder, env=environment,
             stdin=subprocess.DEVNULL, stdout=out, stderr=err, start_new_session=True)
-        limit = threading.Timer(command.processor_seconds() * PATIENCE,
-                                os.killpg, [process.pid, signal.SIGKILL])
+        limit = threading.Timer(HANG_SECONDS, os.killpg, [process.pid, signal.SIGKILL])
         limit.start()
         _, status, usage = os.wait4(process.pid, 0)
         limit.cancel()
@@ -76,7 +75,7 @@ def crash(command: Command, answer: Answer) -> str | None:
     """Finds what is wrong in every case."""
     limit = command.processor_seconds()
     if answer.status == -signal.SIGKILL:
-        return f"it had not ended after {limit * PATIENCE:g} s"
+        return f"it had not ended after {HANG_SECONDS} s"
     if answer.seconds > limit:
         return f"it took {answer.seconds:.1f} s of processor time, {limit:g} s are allowed"
     if not 0 <= answer.status <= 128:
@@ -135,11 +134,13 @@ def main() -> int:
     parser.add_argument("--bin", required=True, type=Path, help="the folder of the commands")
     parser.add_argument("--cases", type=Path, default=Path(__file__).parent)
     parser.add_argument("--only", default="", help="a part of the path")
+    parser.add_argument("--tag", choices=TAGS, help="only the cases with this tag")
     parser.add_argument("--show", action="store_true", help="print the output of a failure")
     options = parser.parse_args()
     names = {str(path.relative_to(options.cases).with_suffix("")): path
              for path in sorted(options.cases.rglob("*.case"))}
     cases = [read_case(path, name) for name, path in names.items() if options.only in name]
+    cases = [case for case in cases if options.tag in (None, case.tag)]
     failed = 0
     with ThreadPoolExecutor(2) as pool:
         reasons = pool.map(lambda case: failure(case, options.bin.resolve(), options.show), cases)

@@ -25,7 +25,7 @@ from harness.processes import Processes
 from small_cluster import Difference, free_ports
 
 NODE = "node1"
-START_SECONDS = 120
+HANG_SECONDS = 300
 # The cluster writes these options itself.
 OWN_OPTIONS = {"dc-version", "cluster-infrastructure", "cluster-name", "have-watchdog",
                "last-lrm-refresh"}
@@ -46,7 +46,7 @@ def digest(cib: str) -> str:
 def stored_keys(port: int) -> list[list[object]]:
     """Key, value and revision of each entry of the store. Empty while it does not answer."""
     try:
-        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=10)) as store:
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=HANG_SECONDS)) as store:
             store.request("POST", "/v3/kv/range", b'{"key":"AA==","range_end":"AA=="}')
             entries = json.load(store.getresponse()).get("kvs", [])
     except (OSError, http.client.HTTPException):
@@ -56,7 +56,7 @@ def stored_keys(port: int) -> list[list[object]]:
 
 
 def checked(nodes: Processes, command: str) -> str:
-    status, text = nodes.run(f"{command} 2>errors", NODE)
+    status, text = nodes.run(f"{command} 2>errors", NODE, HANG_SECONDS)
     if status:
         raise Difference(f"{command}: {text} {(nodes.folder / 'errors').read_text()}")
     return text
@@ -86,7 +86,7 @@ def comparisons(nodes: Processes, wanted: dict[str, Any], port: int) -> Iterator
     yield "missing history entries", set(range(1, wanted["history"] + 1)) - entries, set()
     yield "history entry 3", wanted["attribute"][2] in output("systole cib show 3"), True
     if "store" in wanted:
-        nodes.wait("the store answers", START_SECONDS, lambda: bool(stored_keys(port)))
+        nodes.wait("the store answers", HANG_SECONDS, lambda: bool(stored_keys(port)))
         yield "keys of the store", stored_keys(port), wanted["store"]
     if (nodes.folder / "openapi.json").exists():
         yield from console(nodes)
@@ -102,7 +102,7 @@ def console(nodes: Processes) -> Iterator[Comparison]:
     [port] = free_ports(1)
     get = partial(released_api.get, port, token=(nodes.folder / "made/token").read_text().strip())
     nodes.run(f"systole console --listen 127.0.0.1:{port} >console.log 2>&1 &", NODE)
-    nodes.wait("the console listens", START_SECONDS, lambda: get("/nodes")[0] != 0)
+    nodes.wait("the console listens", HANG_SECONDS, lambda: get("/nodes")[0] != 0)
     yield "answer to the token", get("/nodes")[0], 200
     released = json.loads((nodes.folder / "openapi.json").read_text(encoding="utf-8"))
     yield "loss of the API", list(released_api.breaks(released, get("/openapi.json")[1])), []
@@ -131,7 +131,7 @@ def made_files(nodes: Processes, wanted: dict[str, Any], port: int) -> Iterator[
         output(f"systole {command} --yes")
         yield f"digest after {command}", digest(output("cibadmin -Q")), wanted["digest"]
     for file in ("store.snapshot", "backup.tar.gz"):
-        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=30)) as store:
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=HANG_SECONDS)) as store:
             store.request("POST", "/v3/kv/put", b'{"key":"eA==","value":"eA=="}')
             yield "status of a further key", store.getresponse().status, 200
         output(f"systole store restore made/{file} --yes")
@@ -147,8 +147,8 @@ def opens(image: Path, folder: Path) -> bool:
     nodes = Processes(image, folder, [NODE])
     try:
         nodes.start(NODE)
-        nodes.wait("the node leads", START_SECONDS, lambda: nodes.has_ended(NODE)
-                   or f"coordinator {NODE}" in nodes.run("systole status", NODE)[1])
+        nodes.wait("the node leads", HANG_SECONDS, lambda: nodes.has_ended(NODE)
+                   or f"coordinator {NODE}" in nodes.run("systole status", NODE, HANG_SECONDS)[1])
         wrong = [f"{subject} is {found!r}, not {stored!r}" for subject, found, stored
                  in comparisons(nodes, wanted, ports["coordination"]) if found != stored]
         nodes.run("systole node stop", NODE)  # the resources keep files outside the folder

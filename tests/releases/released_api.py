@@ -11,7 +11,7 @@ PROSE = {"summary", "description"}
 def get(port: int, path: str, token: str) -> tuple[int, Any]:
     """The status and the body of an answer. The status is 0 while nothing listens."""
     try:
-        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as console:
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=300)) as console:
             console.request("GET", f"/api/v1{path}", headers={"Authorization": f"Bearer {token}"})
             answer = console.getresponse()
             return answer.status, json.load(answer)

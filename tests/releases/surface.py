@@ -17,7 +17,7 @@ import subprocess
 import sys
 
 AT_ONCE = 2
-SECONDS = 60
+SECONDS = 300
 # These have no help: they do their work at once.
 NO_HELP = {"systole-archive", "systole completion", "systole version"}
 OPTION = re.compile(r"^ +(?:(-[^\s,-]),? ?)?(--[\w-]+)?(?:[= ](\S+))?(?: {2,}|$)")

@@ -6,14 +6,15 @@ from pathlib import Path
 
 from runner import trials
 from runner.stages import Stage
-from runner.trials import CLUSTER_CASES, DEBIAN, IMAGE, LAB, on_image
+from runner.trials import CLUSTER_CASES, DEBIAN, IMAGE, INSTALL, LAB, on_image
 
 # A stage that others wait for, or that takes long, comes early.
 QUICK = ("scripts", "java", "refinement", "file-cases", "releases", "failover")
-SLOW = ("refinement-slow", "java-slow", "seeds", "commands")
-SHORT_LAB = ("java-lab", "twin", "faults", "some-cluster-cases", "agents", "callers",
-             "some-plans", "some-graphs")
+SLOW = ("refinement-slow", "java-slow", "seeds", "file-cases-slow", "commands")
+SHORT_LAB = ("java-lab", "twin", "faults", "some-cluster-cases", "scripts-lab", "file-cases-lab",
+             "agents", "callers", "some-plans", "some-graphs")
 
+FILE_CASES = f"tests/acceptance/file_cases.py --bin {IMAGE}/bin --tag"
 SOME_CLUSTER_CASES = ("lost-node-recovered", "monitor-failure-recovered", "migration-source-lost",
                       "level-second-when-first-fails", "remote-node-unreachable",
                       "switchover-moves-the-role-once", "attrd-updater-of-an-agent",
@@ -51,13 +52,14 @@ class Catalogue:
             Stage("scripts", ["tests/runner/scripts"], 30),
             self.tests("java", "^impl/", "quick", 300),
             self.tests("refinement", "^refinement", "quick", 240),
-            on_image("file-cases", f"tests/acceptance/file_cases.py --bin {IMAGE}/bin", 60),
+            on_image("file-cases", f"{FILE_CASES} quick", 60),
             on_image("releases", "tests/releases/check", 60),
             on_image("failover", f"{IMAGE}/bin/systole demo --once", 60),
             self.tests("java-slow", "^impl/", "slow", 1200),
             self.tests("refinement-slow", "^refinement", "slow", 1200),
             Stage("seeds", ["python3", "-m", "runner.seeds", str(self.out / "seeds")], 120,
                   needs="build"),
+            on_image("file-cases-slow", f"{FILE_CASES} slow", 40),
             on_image("commands", "tests/pacemaker/compare commands", 120),
             Stage("lint", ["ci/lint"], 480)]
 
@@ -65,6 +67,9 @@ class Catalogue:
         """The tests with installed programs, at another date, for another user, on the image."""
         future = replace(self, whole=False).tests("future", "^impl/", "quick-and-slow", 1500)
         return [replace(self.tests("java-lab", ".", "lab", 480), lock=LAB),
+                Stage("scripts-lab", [INSTALL, "curl,iproute2,python3-pytest",
+                                      "tests/runner/scripts", "--pattern", "lab_*.py"], 30),
+                on_image("file-cases-lab", f"{INSTALL} fence-agents {FILE_CASES} lab", 10),
                 replace(future, command=["tests/runner/in-ten-years", *future.command]),
                 Stage("unprivileged", ["tests/runner/unprivileged", str(self.out), *self.maven],
                       1800),

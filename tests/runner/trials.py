@@ -6,6 +6,7 @@ from runner.stages import Stage
 IMAGE = "target/test/image"
 LAB = "/tmp/lab"  # a machine has one
 DEBIAN = "Debian machines"  # two such trials would leave a short run no processor
+INSTALL = "tests/runner/with-packages"
 CLUSTER_CASES = f"tests/acceptance/cluster_cases.py --image {IMAGE} --processes node"
 
 
@@ -21,7 +22,8 @@ def everything() -> list[Stage]:
 def beside_pacemaker() -> list[Stage]:
     twin_cases = sorted(map(str, Path("tests/acceptance/twin").glob("*.twin")))
     return [
-        on_image("agents", "tests/pacemaker/compare agents", 15),
+        on_image("agents", f"{INSTALL} pacemaker-resource-agents,iputils-ping,iproute2,procps"
+                           f" tests/agents/run {IMAGE}", 15),
         on_image("callers", "tests/pacemaker/compare callers", 20),
         on_image("plans", "tests/pacemaker/compare plans", 600),
         on_image("graphs", "tests/pacemaker/compare graphs", 60),

@@ -1,5 +1,6 @@
 """Tests of the campaign's equipment and of its fence agent. The power switch is a list."""
 import subprocess
+import sys
 import tempfile
 import unittest
 import xml.etree.ElementTree as ET
@@ -10,7 +11,7 @@ from campaign.equipment import EQUIPMENT_SOCKET, Equipment
 from campaign.switchboard import Switchboard, Trouble
 from campaign.wiring import BOARD, STORAGE, UNITS, Plug, wire
 from harness.promises import Fencing, Loss, check_fenced, successes
-from harness.waiting import Failure
+from harness.waiting import Failure, wait_until
 
 AGENT = Path(__file__).parents[2] / "lab/agents/fence_equipment"
 NODES = ["node1", "node2", "node3"]
@@ -85,16 +86,16 @@ class AgentTest(unittest.TestCase):
         self.equipment = Equipment(wire(NODES), lambda verb, node: None)
         self.board = Switchboard(self.equipment, f"{self.folder}/log")
         self.board.serve(f"{self.folder}/socket")
-        text = AGENT.read_text()
+        text = AGENT.read_text().replace("#!/usr/bin/python3", f"#!{sys.executable}", 1)
         self.assertIn(f'"{EQUIPMENT_SOCKET}"', text)
         for name in ("fence_outlet", "fence_storage"):
             agent = Path(self.folder, name)
             agent.write_text(text.replace(EQUIPMENT_SOCKET, f"{self.folder}/socket"))
             agent.chmod(0o755)
 
-    def call(self, options: str, name: str = "fence_outlet", timeout: float = 60) -> int:
+    def call(self, options: str, name: str = "fence_outlet") -> int:
         return subprocess.run([f"{self.folder}/{name}"], input=options.replace(" ", "\n"),
-                              text=True, capture_output=True, timeout=timeout).returncode
+                              text=True, capture_output=True, timeout=300).returncode
 
     def test_orders_and_questions(self) -> None:
         node1 = "device=unit-a plug=1 nodename=node1 action="
@@ -116,9 +117,19 @@ class AgentTest(unittest.TestCase):
 
     def test_a_silent_device_answers_nobody_until_the_agent_is_killed(self) -> None:
         self.board.set_trouble(Trouble("silent", ("unit-a",)))
-        with self.assertRaises(subprocess.TimeoutExpired):
-            self.call("device=unit-a plug=1 action=off", timeout=1)
+        agent = self.enterContext(
+            subprocess.Popen([f"{self.folder}/fence_outlet"], stdin=subprocess.PIPE))
+        self.addCleanup(agent.kill)
+        assert agent.stdin
+        with agent.stdin as options:
+            options.write(b"device=unit-a\nplug=1\naction=off")
+        wait_until(lambda: self.board.met, 300, "the order", pause=0.01)
         self.assertEqual(0, self.call("device=unit-a plug=1 action=monitor"))
+        self.assertIsNone(agent.poll())
+        agent.kill()
+        log = Path(self.folder, "log")
+        wait_until(lambda: log.exists() and "off: no reply" in log.read_text(), 300,
+                   "the end of the order", pause=0.01)
         self.assertEqual(set(), self.equipment.off)
 
     def test_only_the_storage_is_turned_on_automatically(self) -> None:

@@ -10,7 +10,7 @@ SCRIPTS = Path(__file__).resolve().parent.parent.parent / "impl/dist/src/bin"
 JAVA = '#!/bin/sh\necho "locale $LC_ALL"\nprintf "%s\\n" "$@"\n'
 
 
-class LaunchersTest(unittest.TestCase):
+class Image(unittest.TestCase):
     """An image that has only its scripts."""
 
     def setUp(self) -> None:
@@ -33,6 +33,16 @@ class LaunchersTest(unittest.TestCase):
             check=True,
         ).stdout.splitlines()
 
+
+class LaunchersTest(Image):
+    def test_the_folder_of_an_image_may_have_a_blank(self) -> None:
+        self.image = self.image.rename(self.image.with_name("my image"))
+        for kind, *command in (("executor", "systoled", "executor"), ("tools", "systole", "why")):
+            archive = self.with_archive(kind, "sound")
+            self.assertLessEqual({f"-Dsystole.home={self.image}", f"-XX:AOTCache={archive}",
+                                  f"-Djffi.boot.library.path={self.image}/lib/late/jni"},
+                                 set(self.launch(*command)))
+
     def test_archives_of_another_build_are_not_used(self) -> None:
         """Some JDKs would run the old classes under the name of the new build."""
         (self.image / "archive").mkdir()
@@ -53,7 +63,7 @@ class LaunchersTest(unittest.TestCase):
         os.utime(archive, (1, 1))
         (self.jdk / "bin/java").write_text(
             JAVA + f'case "$*" in *-version) echo >>{self.jdk}/trials ;; esac\n'
-            f'case "$*" in *AOTCache*) ! grep -q damaged {archive} || kill -SEGV $$ ;; esac\n')
+            f'case "$*" in *AOTCache*) ! grep -q damaged "{archive}" || kill -SEGV $$ ;; esac\n')
         return archive
 
     def test_a_start_that_crashes_with_an_archive_is_made_without(self) -> None:
@@ -90,8 +100,9 @@ class LaunchersTest(unittest.TestCase):
                                ("proc/self/cgroup", cgroup), (f"sys/fs/cgroup/{limit}", value)):
                 (root / name).parent.mkdir(parents=True, exist_ok=True)
                 (root / name).write_text(f"{text}\n")
-            script = f"launcher=x; . {SCRIPTS}/systole-jvm.sh; find_memory {root}; echo $mebibytes"
-            self.assertEqual(mebibytes, int(subprocess.check_output(["sh", "-c", script])), limit)
+            script = 'launcher=x; . "$0/systole-jvm.sh"; find_memory "$1"; echo $mebibytes'
+            found = subprocess.check_output(["sh", "-c", script, SCRIPTS, root])
+            self.assertEqual(mebibytes, int(found), limit)
 
     def test_the_limit_of_open_files_is_that_before_the_first_jvm(self) -> None:
         (self.jdk / "bin/java").write_text('#!/bin/sh\necho "$SYSTOLE_AGENT_OPEN_FILES"\n')
@@ -112,39 +123,6 @@ class LaunchersTest(unittest.TestCase):
             script = f"exec env -i {given} {more} sh {self.image}/bin/systoled executor"
             said = subprocess.check_output(["sh", "-c", script], text=True)
             self.assertEqual(expected, said.strip())
-
-    def test_archives_are_made_with_a_loopback_or_refused_at_once(self) -> None:
-        isolated = ["unshare", "--user", "--map-root-user", "--net"]
-        if subprocess.call([*isolated, "ip", "link"], stdout=subprocess.DEVNULL,
-                           stderr=subprocess.DEVNULL):
-            self.skipTest("this user can make no network")
-        (self.jdk / "bin/java").write_text(
-            f"#!/bin/sh\ngrep -qF 127.0.0.1 /proc/net/fib_trie && touch {self.jdk}/seen; exit 1")
-
-        def errors() -> str:
-            return subprocess.run(
-                [*isolated, "sh", self.image / "bin/systole-archive"], timeout=60, text=True,
-                env={"PATH": f"{self.jdk}/bin:{os.environ['PATH']}", "JAVA_HOME": str(self.jdk)},
-                capture_output=True).stderr
-
-        self.assertNotIn("needs the loopback", errors())
-        self.assertTrue((self.jdk / "seen").exists())
-        (self.jdk / "bin/ip").symlink_to("/bin/false")
-        self.assertIn("needs the loopback", errors())
-
-    def test_only_the_supervisor_and_the_engine_keep_a_high_priority(self) -> None:
-        (self.jdk / "bin/java").write_text("#!/bin/sh\nnice\n")
-
-        def niceness(wanted: int, *command: str) -> int:
-            return int(subprocess.check_output(
-                ["nice", "-n", str(wanted - os.nice(0)), *command], stderr=subprocess.DEVNULL,
-                env={"PATH": os.defpath, "JAVA_HOME": str(self.jdk)}))
-
-        if niceness(-15, "nice") != -15:
-            self.skipTest("this user cannot raise a priority")
-        for role, before, after in (("node", -15, -15), ("messaging", -15, -15), ("core", -15, -5),
-                                    ("executor", -15, -5), ("core", -5, -5), ("core", 3, 3)):
-            self.assertEqual(after, niceness(before, "sh", f"{self.image}/bin/systoled", role))
 
     def test_no_killed_service_stops_a_unit_with_agents(self) -> None:
         for name in ("systole", "systole-remote"):

@@ -66,7 +66,7 @@ set_class_path() {
   class_path=${class_path#:}
 }
 
-# Sets java, class_path, archive, build, boot and common_options, or ends with what to do.
+# Sets java, class_path, archive, build, boot and the options, or ends with what to do.
 prepare_java() {
   if ! find_java; then
     echo "${0##*/}: Systole needs Java 25: install a JDK 25 and set JAVA_HOME to it" >&2
@@ -83,7 +83,11 @@ prepare_java() {
   [ ! -r /proc/sys/kernel/random/boot_id ] || read -r boot </proc/sys/kernel/random/boot_id
   # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
   common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
-    --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/late/jni"
+    --sun-misc-unsafe-memory-access=allow"
+  # The shell splits common_options at blanks. So each option with a path has a variable of its own.
+  home_option=-Dsystole.home=$systole_home
+  native_option=-Djffi.boot.library.path=$systole_home/lib/late/jni
+  cache_option=
   # Unless it is named, the first socket has every jar searched for another provider.
   common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
 }
@@ -137,12 +141,12 @@ mark_as_sound() {
   (umask 022 && echo "$boot $java" >"${1%.aot}.tried") 2>/dev/null || true
 }
 
-# Adds the archive of the kind $1 to common_options. Fails if there is none that works.
+# Adds the archive of the kind $1 to the options. Fails if there is none that works.
 # Mapped where it was made for, its pages need not be copied. Methods are compiled by their use, not by that in the rehearsal.
 use_archive() {
-  [ -r "$archive/$1.$build.aot" ] && is_sound_archive "$archive/$1.$build.aot" &&
-    common_options="$common_options $archive_options -XX:AOTCache=$archive/$1.$build.aot -Xlog:disable
-      -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining"
+  [ -r "$archive/$1.$build.aot" ] && is_sound_archive "$archive/$1.$build.aot" || return 1
+  cache_option=-XX:AOTCache=$archive/$1.$build.aot
+  common_options="$common_options $archive_options -Xlog:disable -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining"
 }
 
 # What command line tools are started with besides: the console that can only ask and print, which takes a tenth of the time to find
@@ -208,7 +212,8 @@ run_tool() {
   remember_limits
   find_temporary
   # shellcheck disable=SC2086
-  exec "$java" $common_options $tool_options "-Djava.io.tmpdir=$temporary" "-Xmx$(heap_of 4 256 4096)m" ${SYSTOLE_TOOL_OPTIONS:-} -cp "$class_path" "$@"
+  exec "$java" $common_options "$home_option" "$native_option" ${cache_option:+"$cache_option"} $tool_options \
+    "-Djava.io.tmpdir=$temporary" "-Xmx$(heap_of 4 256 4096)m" ${SYSTOLE_TOOL_OPTIONS:-} -cp "$class_path" "$@"
 }
 
 # Runs Pacemaker's command $1. For agents and scripts a daemon of their own user runs it, if it can: that saves the start of a JVM.

@@ -24,7 +24,7 @@ public final class PropertySeeds implements AroundPropertyHook {
       attributes.setSeed(Long.toString(Seeds.FIRST));
     }
     // In the other modes, a failure of an earlier run would choose the values.
-    attributes.setAfterFailureMode(AfterFailureMode.RANDOM_SEED);
+    attributes.setAfterFailure(AfterFailureMode.RANDOM_SEED);
     return property.execute();
   }
 }

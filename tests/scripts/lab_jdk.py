@@ -1,4 +1,4 @@
-"""Tests how the scripts download a JDK, with a small archive from a server on loopback."""
+"""Tests how the scripts download a JDK, with curl and a small archive from a server on loopback."""
 import hashlib
 import http.server
 import io
@@ -75,7 +75,7 @@ class JdkTest(unittest.TestCase):
         body = archive("javac 25.0.5")
         self.server = Server(body)
         self.addCleanup(self.server.server_close)
-        thread = threading.Thread(target=self.server.serve_forever)
+        thread = threading.Thread(target=self.server.serve_forever, args=[0.01])
         thread.start()
         self.addCleanup(thread.join)
         self.addCleanup(self.server.shutdown)
