@@ -208,7 +208,7 @@ class CommandsTest(unittest.TestCase):
 
     def test_the_manual_lists_each_stage(self) -> None:
         pages = "".join(Path(page).read_text("utf-8")
-                        for page in ("lab/README.md", "docs/develop/build-and-test.md"))
+                        for page in ("lab/README.md", "docs/develop/tests.md"))
         self.assertEqual([], [stage.name for stage in self.catalogue.everything()
                               if f"`{stage.name}`" not in pages])
 
