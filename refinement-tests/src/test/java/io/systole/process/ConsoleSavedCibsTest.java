@@ -1,5 +1,6 @@
 package io.systole.process;
 
+import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
@@ -73,18 +74,10 @@ class ConsoleSavedCibsTest {
     if (named != null) {
       return Splitter.on(',').splitToStream(named).map(Path::of).toList();
     }
-    Path suite =
-        Path.of("..")
-            .resolve(System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared"))
-            .resolve("cts-scheduler/xml");
-    Assumptions.assumeTrue(
-        Files.exists(suite), () -> "SKIPPED: there is no " + suite + "; see ci/suites");
-    try (Stream<Path> files = Files.list(suite)) {
-      return files
-          .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
-          .limit(LARGEST)
-          .toList();
-    }
+    return Suites.cibs().stream()
+        .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
+        .limit(LARGEST)
+        .toList();
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.systole.admin;
 
+import io.systole.testing.cibs.ShortXml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -67,12 +68,12 @@ public class SimulatedCluster extends Session {
 
   /** A cluster at rest; see {@link Cibs#of}. */
   public static SimulatedCluster running(String resources, String... sections) {
-    return new SimulatedCluster(Cibs.of(resources, sections)).atRest();
+    return new SimulatedCluster(ShortXml.cib(resources, sections)).atRest();
   }
 
   /** A CIB on which no cluster acts. */
   public static SimulatedCluster saved(String resources, String... sections) {
-    SimulatedCluster cluster = new SimulatedCluster(Cibs.of(resources, sections));
+    SimulatedCluster cluster = new SimulatedCluster(ShortXml.cib(resources, sections));
     cluster.live = false;
     return cluster;
   }

@@ -9,7 +9,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.testing.Laws;
+import io.systole.testing.cibs.Laws;
 import io.systole.testing.WebClient;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -40,7 +40,7 @@ class SecretLawTest {
           "tool --password " + MARK);
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#cibs")
   void noOutputHasIt(String name, @TempDir Path folder) throws Exception {
     Element plain = EffectiveCib.of(Laws.cib(name));
     Element cib = Laws.rewritten(plain, SecretLawTest::marked);

@@ -1,5 +1,7 @@
 package io.systole.scheduler;
 
+import io.systole.testing.cibs.Resources;
+import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
@@ -15,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LongChainsTest {
   private static final int LENGTH = 20_000;
   private static final String[] RESOURCES =
-      IntStream.range(0, LENGTH).mapToObj(i -> TinyCib.primitive("r" + i)).toArray(String[]::new);
+      IntStream.range(0, LENGTH).mapToObj(i -> Resources.primitive("r" + i)).toArray(String[]::new);
 
   @Test
   void aLongGroupStartsOnOneNode() {
     assertEquals(
         LENGTH,
-        startsOnFirstNode(TinyCib.nodes("m", "n").resources(TinyCib.group("g", RESOURCES))));
+        startsOnFirstNode(CibBuilder.nodes("m", "n").resources(Resources.group("g", RESOURCES))));
   }
 
   @ParameterizedTest
@@ -34,18 +36,18 @@ class LongChainsTest {
 
   @Test
   void aChainWhoseHeadCannotStartIsBlockedToItsEnd() {
-    TinyCib cib =
+    CibBuilder cib =
         chain(1, 0)
-            .resources(TinyCib.primitive("off", "target-role=Stopped"))
+            .resources(Resources.primitive("off", "target-role=Stopped"))
             .constraints("<rsc_order id='o' first='off' then='r0'/>");
     assertEquals(0, startsOnFirstNode(cib));
   }
 
   @Test
   void theLastMemberOfALongGroupHasASayInItsPlace() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
-            .resources(TinyCib.group("g", RESOURCES))
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
+            .resources(Resources.group("g", RESOURCES))
             .constraints(
                 "<rsc_location id='l' rsc='r%s' node='n' score='-INFINITY'/>"
                     .formatted(LENGTH - 1));
@@ -55,7 +57,7 @@ class LongChainsTest {
   @Test
   void branchesThatMeetAgainAreNotFollowedPathByPath() {
     int length = 100;
-    TinyCib cib = TinyCib.nodes("m", "n").resources(Arrays.copyOf(RESOURCES, length));
+    CibBuilder cib = CibBuilder.nodes("m", "n").resources(Arrays.copyOf(RESOURCES, length));
     for (int i = 1; i < length; i++) {
       for (int primary = Math.max(0, i - 2); primary < i; primary++) {
         cib.constraints(
@@ -69,15 +71,15 @@ class LongChainsTest {
   @Test
   void instancesThatNoNodeCanTakeAreNotMade() {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
-            .resources(TinyCib.cloned("c", RESOURCES[0], "clone-max=1000000"))
-            .plan();
+        CibBuilder.nodes("m", "n")
+            .resources(Resources.cloned("c", RESOURCES[0], "clone-max=1000000"))
+            .to(Plans::graph);
     assertEquals(List.of("r0:0_start_0 m", "r0:1_start_0 n"), plan.work());
     assertEquals("1000000", plan.attribute("r0:0_start_0 m", "CRM_meta_clone_max"));
   }
 
-  private static TinyCib chain(int dependent, int primary) {
-    return TinyCib.nodes("m", "n")
+  private static CibBuilder chain(int dependent, int primary) {
+    return CibBuilder.nodes("m", "n")
         .resources(RESOURCES)
         .constraints(
             IntStream.range(0, LENGTH - 1)
@@ -87,7 +89,7 @@ class LongChainsTest {
                 .toArray(String[]::new));
   }
 
-  private static long startsOnFirstNode(TinyCib cib) {
-    return cib.plan().work().stream().filter(action -> action.endsWith("_start_0 m")).count();
+  private static long startsOnFirstNode(CibBuilder cib) {
+    return cib.to(Plans::graph).work().stream().filter(action -> action.endsWith("_start_0 m")).count();
   }
 }

@@ -1,8 +1,9 @@
 package io.systole.scheduler;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.testing.cibs.CibBuilder;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,52 +15,52 @@ class RecoveryScopeTest {
 
   @Test
   void aMemberThatIsNotInstalledStopsAlone() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(group("g", primitive("a"), primitive("b")))
             .ran("n", "a", "start=0")
             .ran("n", "b", "start=5");
-    assertEquals(List.of("b_stop_0 n"), cib.plan().work());
+    assertEquals(List.of("b_stop_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void aUniqueInstanceThatIsNotInstalledStopsAlone() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(cloned("c", primitive("a"), "clone-max=2", "clone-node-max=2"))
             .ran("n", "a:0", "start=5")
             .ran("n", "a:1", "start=0");
-    assertEquals(List.of("a:0_stop_0 n"), cib.plan().work());
+    assertEquals(List.of("a:0_stop_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void anInstanceThatNobodyHasSeenIsNotPromotedWithoutAScore() {
-    TinyCib cib =
-        TinyCib.nodes("n", "new")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "new")
             .resources(cloned("c", primitive("a"), "promotable=true"))
             .constraints("<rsc_location id='l' rsc='c' node='n' score='-50'/>")
             .ran("n", "a", "monitor=7");
-    assertEquals(List.of("a_start_0 new"), cib.plan().work());
+    assertEquals(List.of("a_start_0 new"), cib.to(Plans::graph).work());
   }
 
   @Test
   void aPromotionWaitsUntilTheLostNodeIsFenced() {
-    TinyCib cib =
-        TinyCib.nodes("n", "lost")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "lost")
             .fencing()
             .lost("lost")
             .resources(cloned("c", primitive("a"), "promotable=true"))
             .status("n", "master-a", "5")
             .ran("n", "a", "start=0")
             .ran("lost", "a", "monitor=7");
-    GraphWords plan = cib.plan();
+    GraphWords plan = cib.to(Plans::graph);
     assertTrue(plan.waits("a_promote_0 n", "stonith-lost-reboot lost"), plan.actions()::toString);
   }
 
   @Test
   void whatMustBeWithTwoResourcesFollowsTheOneThatHasToMove() {
-    TinyCib cib =
-        TinyCib.nodes("m", "n")
+    CibBuilder cib =
+        CibBuilder.nodes("m", "n")
             .resources(primitive("both"), primitive("a"), primitive("b"))
             .constraints(
                 "<rsc_location id='l' rsc='b' node='m' score='-INFINITY'/>",
@@ -67,7 +68,7 @@ class RecoveryScopeTest {
                     + "<resource_set id='s1'><resource_ref id='both'/></resource_set>"
                     + "<resource_set id='s2' sequential='false'>"
                     + "<resource_ref id='a'/><resource_ref id='b'/></resource_set></rsc_colocation>");
-    assertEquals(List.of("a_start_0 n", "b_start_0 n", "both_start_0 n"), cib.plan().work());
+    assertEquals(List.of("a_start_0 n", "b_start_0 n", "both_start_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
@@ -78,7 +79,7 @@ class RecoveryScopeTest {
                 "</primitive>",
                 "<instance_attributes id='s'><nvpair id='p' name='ip' value='1'/>"
                     + "</instance_attributes></primitive>");
-    TinyCib cib = TinyCib.nodes("n").resources(changed).ran("n", "a", "monitor=0");
-    assertEquals(List.of("a_start_0 n", "a_stop_0 n"), cib.plan().work());
+    CibBuilder cib = CibBuilder.nodes("n").resources(changed).ran("n", "a", "monitor=0");
+    assertEquals(List.of("a_start_0 n", "a_stop_0 n"), cib.to(Plans::graph).work());
   }
 }

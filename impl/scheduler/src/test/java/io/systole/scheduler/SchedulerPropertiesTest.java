@@ -1,5 +1,8 @@
 package io.systole.scheduler;
 
+import io.systole.testing.cibs.Generators;
+import io.systole.testing.cibs.Resources;
+import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,151 +29,6 @@ class SchedulerPropertiesTest {
 
   private static final int TRIES = 400;
 
-  /** A cluster that a seed stands for. */
-  private static final class Drawn {
-    private final Random random;
-    private final List<String> nodes = new ArrayList<>();
-    private final List<String> tops = new ArrayList<>();
-    private final List<String> primitives = new ArrayList<>();
-    private final List<String> constraints = new ArrayList<>();
-    private final boolean orders;
-    private final TinyCib cib;
-
-    Drawn(long seed) {
-      random = new Random(seed);
-      orders = random.nextBoolean();
-      for (int i = 0; i < 2 + random.nextInt(3); i++) {
-        nodes.add("n" + i);
-      }
-      cib = TinyCib.nodes(nodes.toArray(new String[0]));
-      if (random.nextBoolean()) {
-        cib.fencing();
-      }
-      for (int i = 0; i < 1 + random.nextInt(4); i++) {
-        cib.resources(resource("r" + i));
-      }
-      for (int i = 0; i < random.nextInt(5); i++) {
-        constraints.add(constraint("k" + i));
-      }
-      nodes.forEach(this::drawNode);
-    }
-
-    private String primitive(String id) {
-      primitives.add(id);
-      List<String> meta = new ArrayList<>();
-      if (random.nextInt(6) == 0) {
-        meta.add("target-role=Stopped");
-      }
-      if (random.nextInt(4) == 0) {
-        meta.add("allow-migrate=true");
-      }
-      if (random.nextInt(4) == 0) {
-        meta.add("resource-stickiness=" + random.nextInt(200));
-      }
-      if (random.nextInt(8) == 0) {
-        meta.add("is-managed=false");
-      }
-      return random.nextBoolean()
-          ? TinyCib.watched(id, meta.toArray(new String[0]))
-          : TinyCib.primitive(id, meta.toArray(new String[0]));
-    }
-
-    private String resource(String id) {
-      tops.add(id);
-      return switch (random.nextInt(4)) {
-        case 0 -> TinyCib.group(id, primitive(id + "x"), primitive(id + "y"), primitive(id + "z"));
-        case 1 ->
-            TinyCib.cloned(
-                id,
-                random.nextBoolean()
-                    ? primitive(id + "x")
-                    : TinyCib.group(id + "g", primitive(id + "x"), primitive(id + "y")),
-                "interleave=" + random.nextBoolean(),
-                "ordered=" + random.nextBoolean(),
-                "promotable=" + (random.nextInt(3) == 0),
-                "notify=" + (random.nextInt(3) == 0));
-        default -> primitive(id);
-      };
-    }
-
-    private String top() {
-      return tops.get(random.nextInt(tops.size()));
-    }
-
-    private String node() {
-      return nodes.get(random.nextInt(nodes.size()));
-    }
-
-    private String score() {
-      return List.of("INFINITY", "100", "-100", "1", "-INFINITY").get(random.nextInt(5));
-    }
-
-    /** A mandatory anti-colocation implies an ordering, which a random order could contradict. */
-    private String colocationScore() {
-      return orders ? List.of("INFINITY", "100", "-100").get(random.nextInt(3)) : score();
-    }
-
-    private String constraint(String id) {
-      return switch (random.nextInt(3)) {
-        case 0 ->
-            "<rsc_location id='%s' rsc='%s' node='%s' score='%s'/>"
-                .formatted(id, top(), node(), score());
-        case 1 ->
-            "<rsc_colocation id='%s' rsc='%s' with-rsc='%s' score='%s'/>"
-                .formatted(id, top(), top(), colocationScore());
-        default -> orders ? order(id) : "";
-      };
-    }
-
-    /** An order from an earlier to a later resource: what is asked for in a circle cannot be. */
-    private String order(String id) {
-      if (tops.size() < 2) {
-        return "";
-      }
-      int then = 1 + random.nextInt(tops.size() - 1);
-      return "<rsc_order id='%s' first='%s' then='%s' kind='%s' symmetrical='%b'/>"
-          .formatted(
-              id,
-              tops.get(random.nextInt(then)),
-              tops.get(then),
-              List.of("Mandatory", "Optional", "Serialize").get(random.nextInt(3)),
-              random.nextBoolean());
-    }
-
-    private void drawNode(String node) {
-      switch (random.nextInt(6)) {
-        case 0 -> cib.lost(node);
-        case 1 -> cib.status(node, "standby", "true");
-        case 2 -> cib.status(node, "shutdown", "1");
-        default -> {
-          // It is up, as most are.
-        }
-      }
-      for (String id : primitives) {
-        if (random.nextInt(3) == 0) {
-          continue;
-        }
-        cib.ran(
-            node,
-            id,
-            List.of(
-                    "monitor=7",
-                    "monitor=7",
-                    "start=0",
-                    "start=0 monitor/10000=0",
-                    "start=0 monitor/10000=1",
-                    "start=1",
-                    "start=0 stop=0",
-                    "start=0 stop=1")
-                .get(random.nextInt(8)));
-      }
-    }
-
-    Element build() {
-      return cib.constraints(constraints.toArray(new String[0])).build();
-    }
-  }
-
   private static GraphDocument schedule(Element cib) {
     return Scheduler.schedule(cib, 0).graph();
   }
@@ -185,13 +43,13 @@ class SchedulerPropertiesTest {
   @Property(tries = TRIES)
   void twoRunsGiveTheSameBytes(@ForAll long seed) {
     assertEquals(
-        Xml.write(schedule(new Drawn(seed).build()).toXml()),
-        Xml.write(schedule(new Drawn(seed).build()).toXml()));
+        Xml.write(schedule(Generators.DISTURBED.draw(seed)).toXml()),
+        Xml.write(schedule(Generators.DISTURBED.draw(seed)).toXml()));
   }
 
   @Property(tries = TRIES)
   void theOrderOfNodesInTheConfigurationDoesNotMatter(@ForAll long seed) {
-    Element cib = new Drawn(seed).build();
+    Element cib = Generators.DISTURBED.draw(seed);
     assertEquals(names(schedule(cib)), names(schedule(reversed(cib))));
   }
 
@@ -213,7 +71,12 @@ class SchedulerPropertiesTest {
 
   @Property(tries = TRIES)
   void everyActionCanBeReached(@ForAll long seed) {
-    GraphDocument graph = schedule(new Drawn(seed).build());
+    assertEquals(List.of(), unreachable(Generators.DISTURBED.draw(seed)), "seed " + seed);
+  }
+
+  /** The actions that wait for each other. */
+  private static List<String> unreachable(Element cib) {
+    GraphDocument graph = schedule(cib);
     Set<Integer> done = new LinkedHashSet<>();
     boolean progress = true;
     while (progress) {
@@ -225,29 +88,28 @@ class SchedulerPropertiesTest {
         }
       }
     }
-    List<String> stuck =
+    return
         graph.synapses().stream()
             .filter(s -> !done.contains(s.actionId()))
             .map(SchedulerPropertiesTest::name)
             .toList();
-    assertEquals(List.of(), stuck, "actions that wait for each other, seed " + seed);
   }
 
   /** An instance whose peers are notified, and that might migrate from a node that shuts down. */
   @Example
   void notificationsDoNotWaitForAMigration() {
-    everyActionCanBeReached(5282);
+    assertEquals(List.of(), unreachable(PastFindings.migrationOfNotifiedInstance()));
   }
 
   @Example
   void anOrderedCloneDoesNotWaitForAMigration() {
-    everyActionCanBeReached(31255);
+    assertEquals(List.of(), unreachable(PastFindings.migrationInOrderedClone()));
   }
 
   @Property(tries = TRIES)
   void nothingIsStartedTwice(@ForAll long seed) {
     Map<String, List<String>> starts = new LinkedHashMap<>();
-    for (Synapse synapse : schedule(new Drawn(seed).build()).synapses()) {
+    for (Synapse synapse : schedule(Generators.DISTURBED.draw(seed)).synapses()) {
       Element action = synapse.action();
       if (action.is("rsc_op") && action.attribute("operation", "").equals("start")) {
         String key =
@@ -260,7 +122,7 @@ class SchedulerPropertiesTest {
 
   @Property(tries = TRIES)
   void nothingStartsBeforeTheFencingThatItNeeds(@ForAll long seed) {
-    GraphDocument graph = schedule(new Drawn(seed).build());
+    GraphDocument graph = schedule(Generators.DISTURBED.draw(seed));
     GraphWords plan = new GraphWords(graph);
     List<String> fencings = plan.work().stream().filter(a -> a.startsWith("stonith-")).toList();
     for (Synapse synapse : graph.synapses()) {

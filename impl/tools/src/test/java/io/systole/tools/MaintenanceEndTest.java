@@ -1,9 +1,10 @@
 package io.systole.tools;
 
+import io.systole.testing.cibs.Resources;
+import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.actions.MaintenanceEnd;
-import io.systole.testing.OneNodeCib;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.List;
@@ -11,24 +12,24 @@ import org.junit.jupiter.api.Test;
 
 class MaintenanceEndTest {
 
-  private static final String MAINTENANCE = "<nvpair id='m' name='maintenance-mode' value='true'/>";
-
-  private static Element cib(String option, String operation) throws XmlException {
-    return OneNodeCib.of(option, "", "operation='" + operation + "' rc-code='0'");
+  private static Element cib(boolean maintenance, String operation) {
+    CibBuilder cib = CibBuilder.nodes("n1").versioned().resources(Resources.primitive("db"));
+    cib.ran("n1", "db", operation + "=0");
+    return (maintenance ? cib.option("maintenance-mode", "true") : cib).build();
   }
 
   @Test
-  void theWarningListsThePlan() throws XmlException {
+  void theWarningListsThePlan() {
     assertEquals(
         List.of(
             "warning: resources are managed again, and the cluster will now do this:",
             "  Start db ( n1 )"),
-        MaintenanceEnd.warning(cib(MAINTENANCE, "stop"), cib("", "start")));
+        MaintenanceEnd.warning(cib(true, "stop"), cib(false, "start")));
   }
 
   @Test
-  void anEmptyPlanAndOtherChangesGiveNoWarning() throws XmlException {
-    assertEquals(List.of(), MaintenanceEnd.warning(cib(MAINTENANCE, "start"), cib("", "start")));
-    assertEquals(List.of(), MaintenanceEnd.warning(cib("", "stop"), cib("", "stop")));
+  void anEmptyPlanAndOtherChangesGiveNoWarning() {
+    assertEquals(List.of(), MaintenanceEnd.warning(cib(true, "start"), cib(false, "start")));
+    assertEquals(List.of(), MaintenanceEnd.warning(cib(false, "stop"), cib(false, "stop")));
   }
 }

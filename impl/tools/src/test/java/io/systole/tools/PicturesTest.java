@@ -9,7 +9,7 @@ import com.google.common.collect.Lists;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.TimeChart.Bar;
 import io.systole.admin.pictures.Tone;
-import io.systole.testing.Suites;
+import io.systole.testing.cibs.Suites;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;

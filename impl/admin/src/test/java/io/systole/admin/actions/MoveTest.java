@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.DeleteResources;
@@ -35,7 +35,7 @@ final class MoveTest {
   void aBanEndsAfterItsTime(String text, long seconds) throws Exception {
     SimulatedCluster cluster =
         SimulatedCluster.running(
-            "<p id='a'/>", Cibs.constraints("<rsc_location rsc='a' node='n1' score='5'/>"));
+            "<p id='a'/>", ShortXml.constraints("<rsc_location rsc='a' node='n1' score='5'/>"));
     cluster.apply(ResourceControl.moveAway("a", term(text)));
     long end = now.getEpochSecond() + seconds;
     assertEquals(

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.status.Running;
 import io.systole.xml.Element;
@@ -29,7 +29,7 @@ final class SwitchoverTest {
     SimulatedCluster cluster =
         SimulatedCluster.running(
             "<clone id='c'><meta promotable='true'/><p id='db'/></clone><p id='ip'/>",
-            Cibs.constraints(FOLLOWS + constraints));
+            ShortXml.constraints(FOLLOWS + constraints));
     score(cluster, "n1", first);
     cluster.settle();
     score(cluster, "n2", second);

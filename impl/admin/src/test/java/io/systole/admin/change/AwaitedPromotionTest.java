@@ -3,7 +3,7 @@ package io.systole.admin.change;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -59,7 +59,7 @@ final class AwaitedPromotionTest {
   void theWaitEndsWithTheScoreOrWithItsTime(boolean scores) throws Exception {
     List<Duration> limits = new ArrayList<>();
     SimulatedCluster cluster =
-        new SimulatedCluster(Cibs.of(promotable("", "7s"))) {
+        new SimulatedCluster(ShortXml.cib(promotable("", "7s"))) {
           @Override
           public Element idle(Predicate<Element> condition, Duration limit) throws AdminException {
             if (!condition.test(root())) {

@@ -1,7 +1,7 @@
 package io.systole.admin.change;
 
-import static io.systole.admin.Cibs.acls;
-import static io.systole.admin.Cibs.constraints;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.file;
@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Range;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.ReportedFailure;
@@ -131,7 +131,7 @@ final class ChangesTest {
     Overtaken cluster = new Overtaken(Range.singleton(1));
     Apply.Applied applied =
         Changes.applyAsPreviewed(
-            cluster, file(Cibs.of("<p id='a'/>")), Preview.basisOf(cluster.root()));
+            cluster, file(ShortXml.cib("<p id='a'/>")), Preview.basisOf(cluster.root()));
     assertEquals("0.3.0 true", applied.version() + " " + applied.changes());
     assertEquals(applied.version(), cluster.apply(file(cluster.root())).result().version());
   }
@@ -201,7 +201,7 @@ final class ChangesTest {
     assertEquals(
         Set.of("a", "b", "k", "c"), cluster.apply(_ -> "nothing").expectation().resources());
     assertEquals(Set.of("b"), saved(TWO).apply(meta("b", "priority=1")).expectation().resources());
-    assertEquals(Set.of("a", "b"), saved("").apply(file(Cibs.of(TWO))).expectation().resources());
+    assertEquals(Set.of("a", "b"), saved("").apply(file(ShortXml.cib(TWO))).expectation().resources());
   }
 
   @Test
@@ -223,7 +223,7 @@ final class ChangesTest {
 
   @Test
   void aStartNamesTheStopThatItEnds() throws Exception {
-    Draft draft = new Draft(Cibs.of(TWO), Optional.empty());
+    Draft draft = new Draft(ShortXml.cib(TWO), Optional.empty());
     TemporaryStop.lasting(0, LIMIT).ban(draft, "a", Optional.empty());
     SimulatedCluster cluster = new SimulatedCluster(draft.cib());
     cluster.apply(role("a", "Stopped"));
@@ -317,7 +317,7 @@ final class ChangesTest {
     SimulatedCluster cluster = saved("<p id='a'><params password='x'/></p>");
     String basis = Preview.basisWithoutSecrets(cluster.root());
     assertEquals(
-        basis, Preview.basisWithoutSecrets(Cibs.of("<p id='a'><params password='y'/></p>")));
+        basis, Preview.basisWithoutSecrets(ShortXml.cib("<p id='a'><params password='y'/></p>")));
     assertTrue(Preview.isBasisOf(basis, cluster.root()));
     cluster.interfere(new CibEdit.Bump());
     assertFalse(Preview.isBasisOf(basis, cluster.root()));
@@ -341,7 +341,7 @@ final class ChangesTest {
   void onlyAHiddenContradictionOfAMemberCounts(
       String set, String denied, String id, String name, boolean refused) throws Exception {
     Element cib =
-        Cibs.of(
+        ShortXml.cib(
             "<group id='g'><p id='a'>"
                 + set
                 + "</p></group><p id='c'><meta id='shared' target-role='Started'/></p>",

@@ -1,8 +1,8 @@
 package io.systole.admin.change;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import static io.systole.admin.Cibs.acls;
-import static io.systole.admin.Cibs.constraints;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.ResourceControl;
@@ -262,7 +262,7 @@ final class StepsOfActionsTest {
         };
     assertThrows(AdminException.class, () -> cluster.apply(meta("b", "priority=1")));
     assertEquals(10, changes.getAndSet(0));
-    assertThrows(AdminException.class, () -> cluster.apply(file(Cibs.of(""))));
+    assertThrows(AdminException.class, () -> cluster.apply(file(ShortXml.cib(""))));
     assertEquals(1, changes.get());
     cluster.apply(role("b", "Stopped"));
   }
@@ -334,7 +334,7 @@ final class StepsOfActionsTest {
             "status",
             Element.of("lrm_resource", "id", "a")
                 .plus(
-                    Cibs.xml(
+                    ShortXml.xml(
                         "<lrm_rsc_op operation='stop' interval='0' op-status='0' rc-code='1' call-id='9' transition-key='1:1:0:dc'/>")),
             true));
     cluster.refuses(delete("a"), "resource cleanup a");

@@ -1,7 +1,7 @@
 package io.systole.admin.change;
 
-import static io.systole.admin.Cibs.acls;
-import static io.systole.admin.Cibs.constraints;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.meta;
 import static io.systole.admin.Requests.place;
@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ReportedFailure;
@@ -79,7 +79,7 @@ final class WaitTest {
   void aClusterWithoutNodesHasNotFormed() throws Exception {
     assertTrue(Outcome.hasFormed(cluster.root()));
     assertTrue(Outcome.hasFormed(Element.of("cib")));
-    assertTrue(Outcome.hasFormed(Cibs.of("", acls()).withoutChildren(part -> part.is("status"))));
+    assertTrue(Outcome.hasFormed(ShortXml.cib("", acls()).withoutChildren(part -> part.is("status"))));
     assertFalse(Outcome.hasFormed(cluster.root().withoutChildren(part -> part.is("status"))));
   }
 

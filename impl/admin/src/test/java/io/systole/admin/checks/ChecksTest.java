@@ -11,7 +11,7 @@ import io.systole.agents.AgentMetadata;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;

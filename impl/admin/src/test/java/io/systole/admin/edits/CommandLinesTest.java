@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
@@ -106,9 +106,9 @@ final class CommandLinesTest {
   @Test
   void onlyNamedPairsWithoutAConditionAreSpelledOut() throws Exception {
     Element owner =
-        Cibs.xml(
+        ShortXml.xml(
             "<p id='a'><params x='1'>"
-                + Cibs.LATER
+                + ShortXml.LATER
                 + "</params><params y='2'><nvpair id-ref='v'/></params><params y='3'/></p>");
     assertEquals(pairs("y=2"), Pairs.of(owner, SetKind.PARAMETERS));
   }

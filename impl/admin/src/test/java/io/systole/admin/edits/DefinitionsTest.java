@@ -1,6 +1,6 @@
 package io.systole.admin.edits;
 
-import static io.systole.admin.Cibs.acls;
+import static io.systole.testing.cibs.ShortXml.acls;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.meta;

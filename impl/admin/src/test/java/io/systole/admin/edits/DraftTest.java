@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ final class DraftTest {
 
   @Test
   void sectionsStayUntilAnEditTouchesThem() throws Exception {
-    Element cib = Cibs.of("<p id='a'/>", "<tags><tag id='t'/><tag id='t'/></tags><alerts/>");
+    Element cib = ShortXml.cib("<p id='a'/>", "<tags><tag id='t'/><tag id='t'/></tags><alerts/>");
     assertEquals(cib, new Draft(cib, Optional.empty()).cib());
     assertEquals(Element.of("cib"), new Draft(Element.of("cib"), Optional.empty()).cib());
   }
@@ -38,15 +38,15 @@ final class DraftTest {
     Draft draft = draft("<p id='a'><meta id='m'/><params id-ref='s'/></p>");
     assertEquals(words("m-2 m-3 s-2"), Stream.of("m", "m", "s").map(draft::freeId).toList());
     assertTrue(draft.hasReferences());
-    draft.put(Draft.RESOURCES, Cibs.xml("<p id='a'/>"));
+    draft.put(Draft.RESOURCES, ShortXml.xml("<p id='a'/>"));
     assertEquals(words("m s"), Stream.of("m", "s").map(draft::freeId).toList());
     assertFalse(draft.hasReferences());
   }
 
   @Test
   void aFileMayNameNodesThatTheClusterLacks() throws Exception {
-    Draft draft = Draft.forReplay(Cibs.of(""), Optional.empty());
-    draft.put(Draft.RESOURCES, Cibs.xml("<p id='far'/>"));
+    Draft draft = Draft.forReplay(ShortXml.cib(""), Optional.empty());
+    draft.put(Draft.RESOURCES, ShortXml.xml("<p id='far'/>"));
     assertEquals(Element.of("node", "id", "1", "uname", "n1"), draft.node("N1"));
     assertEquals(Element.of("node", "id", "n3", "uname", "n3"), draft.node("n3"));
     assertEquals(Optional.of("remote"), draft.node("far").attribute("type"));
@@ -59,7 +59,7 @@ final class DraftTest {
   @CsvSource({"true, a with c, a with c", "true, a b c, c b a", "false, a with c, c with a"})
   void aFileHasAChainOnlyWithFillersThatItDoesNotNeed(boolean file, String subjects, String set)
       throws Exception {
-    Draft draft = file ? Draft.forReplay(Cibs.of(""), Optional.empty()) : draft("");
+    Draft draft = file ? Draft.forReplay(ShortXml.cib(""), Optional.empty()) : draft("");
     words(subjects).forEach(id -> draft.put(Draft.RESOURCES, Element.of("primitive", "id", id)));
     constraint("colocation", subjects, "").edit(draft);
     assertEquals(
@@ -68,7 +68,7 @@ final class DraftTest {
 
   @Test
   void aFileIsNotCheckedForUniqueParametersAndKeepsItsConstraints() throws Exception {
-    Draft draft = Draft.forReplay(Cibs.of(""), Optional.of(saved("").agentCatalog()));
+    Draft draft = Draft.forReplay(ShortXml.cib(""), Optional.of(saved("").agentCatalog()));
     for (String id : words("a b")) {
       creation(id, "address", settings("ip=1", "", "", "")).edit(draft);
     }
@@ -107,6 +107,6 @@ final class DraftTest {
   }
 
   private static Draft draft(String resources) {
-    return new Draft(Cibs.of(resources), Optional.empty());
+    return new Draft(ShortXml.cib(resources), Optional.empty());
   }
 }

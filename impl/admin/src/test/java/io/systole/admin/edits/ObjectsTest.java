@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.status.Running;
@@ -127,7 +127,7 @@ final class ObjectsTest {
     }
     assertEquals(
         "((date_expression operation=in_range start=2090-01-01 end=2090-12-31))",
-        NodeRule.text(Cibs.xml("<rule>" + Cibs.LATER + "</rule>")));
+        NodeRule.text(ShortXml.xml("<rule>" + ShortXml.LATER + "</rule>")));
   }
 
   @Test
@@ -166,7 +166,7 @@ final class ObjectsTest {
     cluster.apply(alert("/a", "timeout=1", "fencing"));
     cluster.exports(
         "+alert create mail /a x=1 --meta timeout=1 --recipient me --recipient=-you --select fencing/");
-    cluster.apply(new AddElement("tags", Cibs.xml("<tag id='t'><obj_ref id='mail'/></tag>")));
+    cluster.apply(new AddElement("tags", ShortXml.xml("<tag id='t'><obj_ref id='mail'/></tag>")));
     DeleteObjects deletion = new DeleteObjects(DeleteObjects.Type.ALERT, words("mail"));
     cluster.apply(deletion);
     cluster.refuses(deletion, "no alert 'mail'");
@@ -224,7 +224,7 @@ final class ObjectsTest {
           new AddConstraint(wrong.type(), wrong.subjects(), Optional.of("defined x"), pairs("")),
           "do not fit");
     }
-    cluster.apply(new AddElement("tags", Cibs.xml("<tag id='t'><obj_ref id='a'/></tag>")));
+    cluster.apply(new AddElement("tags", ShortXml.xml("<tag id='t'><obj_ref id='a'/></tag>")));
     cluster.refuses(constraint("order", "t x", ""), "no resource 'x'");
   }
 

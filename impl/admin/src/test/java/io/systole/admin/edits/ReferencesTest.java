@@ -1,7 +1,7 @@
 package io.systole.admin.edits;
 
-import static io.systole.admin.Cibs.acls;
-import static io.systole.admin.Cibs.constraints;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.group;

@@ -1,6 +1,6 @@
 package io.systole.admin.edits;
 
-import static io.systole.admin.Cibs.acls;
+import static io.systole.testing.cibs.ShortXml.acls;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.file;
@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.settings.EffectiveSettings;
@@ -145,7 +145,7 @@ final class SettingWriterTest {
   void aSecretStaysOutOfTheCib(String resources) throws Exception {
     SimulatedCluster cluster = saved(resources);
     cluster.refuses(parameters("a", "fake=clear"), "systole secret set a fake");
-    cluster.refuses(file(Cibs.of(resources.replace("lrm://", "clear"))), "is a secret");
+    cluster.refuses(file(ShortXml.cib(resources.replace("lrm://", "clear"))), "is a secret");
     cluster.refuses(rename("a", "c"), "stored under its id");
     cluster.apply(parameters("a", "state=1"));
   }
@@ -276,7 +276,7 @@ final class SettingWriterTest {
   void aSecretReplacesAReferenceToAPair() throws Exception {
     Draft draft =
         new Draft(
-            Cibs.of(
+            ShortXml.cib(
                 "<p id='a'><params><nvpair id-ref='v' name='fake'/></params></p><p id='b'><params><nvpair id='v' name='state' value='1'/></params></p>"),
             Optional.empty());
     SettingWriter.replaceParameter(draft, draft.resource("a"), "fake", "lrm://");

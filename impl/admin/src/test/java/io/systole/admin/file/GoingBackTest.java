@@ -1,6 +1,6 @@
 package io.systole.admin.file;
 
-import static io.systole.admin.Cibs.constraints;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.restart;
@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.BusyCib;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.Ungroup;
@@ -76,7 +76,7 @@ final class GoingBackTest {
   @Test
   void aSecondGuardNeedsASoundFirstChange() throws Exception {
     SimulatedCluster cluster = running("<p id='db'/><p id='old'/>");
-    Apply good = guarded(Cibs.of("<p id='db'/><p id='fresh'/>"));
+    Apply good = guarded(ShortXml.cib("<p id='db'/><p id='fresh'/>"));
     assertFalse(cluster.preview(good).difference().lines().toString().contains("revert"));
     PendingRevert order = cluster.apply(good).result().revert().orElseThrow();
     assertEquals(List.of("db"), order.services());
@@ -84,7 +84,7 @@ final class GoingBackTest {
     cluster.apply(restart("db"));
     cluster.apply(
         guarded(
-            Cibs.of(
+            ShortXml.cib(
                 "<p id='db'/>",
                 constraints(
                     "<rsc_location rsc='db' node='n1' score='-INFINITY'/><rsc_location rsc='db' node='n2' score='-INFINITY'/>"))));
@@ -101,7 +101,7 @@ final class GoingBackTest {
   void aFileWithAnErrorNeedsForce() throws Exception {
     SimulatedCluster cluster = running("");
     Apply unfenced =
-        file(Cibs.of("<p id='a'/>", "<crm_config/><nodes><node id='9' uname='far'/></nodes>"));
+        file(ShortXml.cib("<p id='a'/>", "<crm_config/><nodes><node id='9' uname='far'/></nodes>"));
     cluster.refuses(unfenced, "no fence device");
     assertEquals(List.of("far"), cluster.apply(unfenced.forced()).result().foreignNodes());
   }
@@ -121,20 +121,20 @@ final class GoingBackTest {
     String off = "<meta target-role='Stopped'/>";
     SimulatedCluster cluster = running("<p id='a'/><p id='b'/><p id='c'>" + off + "</p>");
     Apply next =
-        guarded(Cibs.of("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
+        guarded(ShortXml.cib("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
     assertEquals(List.of("g"), cluster.apply(next).result().revert().orElseThrow().services());
     assertEquals(Optional.empty(), cluster.apply(guarded(cluster.root())).result().revert());
   }
 
   @Test
   void aNewOrderDiffersFromThePendingOne() throws Exception {
-    SimulatedCluster cluster = new SimulatedCluster(Cibs.of(""));
+    SimulatedCluster cluster = new SimulatedCluster(ShortXml.cib(""));
     long before = Instant.now().plus(LIMIT).getEpochSecond();
     long first =
-        cluster.apply(guarded(Cibs.of("<p id='a'/>"))).result().revert().orElseThrow().deadline();
+        cluster.apply(guarded(ShortXml.cib("<p id='a'/>"))).result().revert().orElseThrow().deadline();
     assertTrue(before <= first && first <= Instant.now().plus(LIMIT).getEpochSecond());
     assertTrue(
-        cluster.apply(guarded(Cibs.of(""))).result().revert().orElseThrow().deadline() > first);
+        cluster.apply(guarded(ShortXml.cib(""))).result().revert().orElseThrow().deadline() > first);
   }
 
   @ParameterizedTest
@@ -150,7 +150,7 @@ final class GoingBackTest {
                 .runs("db", "stop", "n1")
                 .build());
     cluster.interfere(new PendingRevert(1, words(guarded)).edits().toArray(CibEdit[]::new));
-    Executable second = () -> Changes.onCopy(cluster, cluster.root(), guarded(Cibs.of("")));
+    Executable second = () -> Changes.onCopy(cluster, cluster.root(), guarded(ShortXml.cib("")));
     if (refused) {
       assertEquals(AdminException.Kind.UNSAFE, assertThrows(AdminException.class, second).kind());
     } else {
@@ -168,7 +168,7 @@ final class GoingBackTest {
 
   private static Element cib(String name, String value) throws AdminException {
     return NodeActions.withAttribute(
-        Cibs.of(
+        ShortXml.cib(
             "<p id='db'/>",
             constraints(
                 "<rsc_location rsc='db'><rule score='1'><expression attribute='db-tested' operation='defined'/></rule></rsc_location>")),

@@ -1,6 +1,6 @@
 package io.systole.admin.laws;
 
-import static io.systole.admin.Cibs.acls;
+import static io.systole.testing.cibs.ShortXml.acls;
 import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.file;
@@ -15,7 +15,7 @@ import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
@@ -77,7 +77,7 @@ final class PromiseTest {
     SimulatedCluster cluster = running("<p id='a'/>");
     cluster.interfere(
         new CibEdit.Create(
-            "constraints", Cibs.xml("<rsc_ticket rsc='a' ticket='t' loss-policy='stop'/>")));
+            "constraints", ShortXml.xml("<rsc_ticket rsc='a' ticket='t' loss-policy='stop'/>")));
     new Drain(cluster, "n2", LIMIT).set(false, false);
     assertEquals(List.of("stop a n1"), cluster.operations());
   }
@@ -103,7 +103,7 @@ final class PromiseTest {
         cluster.asAlice();
       }
       cluster.refuses(new StopFirst(delete("a").edit(), true, LIMIT), "resource cleanup a");
-      cluster.refuses(file(Cibs.of("", lists)).forced(), "resource cleanup a");
+      cluster.refuses(file(ShortXml.cib("", lists)).forced(), "resource cleanup a");
       cluster.apply(Cleanup.of("a", Optional.empty()));
       cluster.apply(delete("a"));
       assertEquals(List.of(), cluster.operations());
@@ -149,7 +149,7 @@ final class PromiseTest {
       cluster.interfere(
           new CibEdit.Modify(
               "status",
-              Cibs.xml(
+              ShortXml.xml(
                   """
                   <node_state id='N'><lrm id='N'><lrm_resources><lrm_resource id='a:0' class='ocf' provider='test' type='plain'>
                   <lrm_rsc_op operation='monitor' interval='0' op-status='0' rc-code='7' call-id='1' transition-key='1:1:7:dc'/>
@@ -220,7 +220,7 @@ final class PromiseTest {
             "status",
             Element.of("lrm_resource", "id", "a")
                 .plus(
-                    Cibs.xml(
+                    ShortXml.xml(
                         "<lrm_rsc_op operation='stop' interval='0' op-status='0' rc-code='1' call-id='9' transition-key='1:1:0:dc'/>")),
             true));
   }

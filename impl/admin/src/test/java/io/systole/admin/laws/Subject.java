@@ -1,15 +1,16 @@
 package io.systole.admin.laws;
 
+import io.systole.testing.cibs.Generators;
 import com.google.common.collect.Lists;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.state.Node;
-import io.systole.testing.Suites;
+import io.systole.testing.cibs.Suites;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +28,7 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
     return IntStream.range(0, count)
         .mapToObj(at -> "drawn-" + at)
         .filter(Subject::isChosen)
-        .flatMap(name -> of(name, DrawnCib.of(random(name))));
+        .flatMap(name -> of(name, Generators.ELABORATE.draw(random(name).nextLong())));
   }
 
   /** One of so many CIBs of the regression suite. */
@@ -82,17 +83,17 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
     String top = CibFragments.path(given, id).getFirst().id();
     String lists =
         switch (random.nextInt(3)) {
-          case 0 -> Cibs.acls("write /cib", "deny //nvpair[@name='password']");
-          case 1 -> Cibs.acls("write /cib", "deny //resources//*[@id='" + other + "']");
+          case 0 -> ShortXml.acls("write /cib", "deny //nvpair[@name='password']");
+          case 1 -> ShortXml.acls("write /cib", "deny //resources//*[@id='" + other + "']");
           default ->
-              Cibs.acls("write " + top, "write //constraints", "write //nodes", "read /cib/status");
+              ShortXml.acls("write " + top, "write //constraints", "write //nodes", "read /cib/status");
         };
-    cluster.interfere(new CibEdit.Replace("acls", Cibs.xml(lists)));
+    cluster.interfere(new CibEdit.Replace("acls", ShortXml.xml(lists)));
     cluster.interfere(
         new CibEdit.Delete("crm_config", Element.of("nvpair", "name", "enable-acl")),
         new CibEdit.Create(
             "crm_config",
-            Cibs.xml(
+            ShortXml.xml(
                 "<options id='lists'><nvpair id='lists-on' name='enable-acl' value='true'/></options>")));
     Element cib = (random.nextInt(4) > 0 ? cluster.atRest() : cluster).root();
     return Stream.of(

@@ -7,7 +7,7 @@ import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.testing.LoneNode;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.XmlException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

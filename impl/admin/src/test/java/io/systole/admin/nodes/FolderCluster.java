@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.CibEdit;
@@ -143,7 +143,7 @@ final class FolderCluster extends SimulatedCluster {
     String node = "id='" + id + "' uname='n" + id + "' ";
     return new CibEdit.Modify(
         "",
-        Cibs.xml(
+        ShortXml.xml(
             "<cib><configuration><nodes><node "
                 + node
                 + "/></nodes></configuration><status><node_state "

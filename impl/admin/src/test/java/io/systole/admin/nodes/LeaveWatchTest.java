@@ -1,35 +1,41 @@
 package io.systole.admin.nodes;
 
+import io.systole.testing.cibs.Resources;
+import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.simulate.Services;
-import io.systole.testing.OneNodeCib;
 import io.systole.xml.XmlException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeaveWatchTest {
 
-  private static final String LEAVING = "<nvpair id='s1' name='shutdown' value='1'/>";
+  private static CibBuilder cib(String result) {
+    return CibBuilder.nodes("n1").resources(Resources.primitive("db")).ran("n1", "db", result);
+  }
 
-  private static List<LeaveWatch.Obstacle> obstacles(String attribute, String history)
-      throws XmlException {
-    return LeaveWatch.obstacles(Services.present(OneNodeCib.of("", attribute, history)), "n1");
+  private static CibBuilder leaving(String result) {
+    return cib(result).status("n1", "shutdown", "1");
+  }
+
+  private static List<LeaveWatch.Obstacle> obstacles(CibBuilder cib) {
+    return LeaveWatch.obstacles(Services.present(cib.versioned().build()), "n1");
   }
 
   @Test
-  void aFailedStopIsNamedWithTheWayOut() throws XmlException {
+  void aFailedStopIsNamedWithTheWayOut() {
     assertEquals(
         List.of(
             new LeaveWatch.Obstacle(
                 "db has failed and is blocked",
                 "Stop db by hand, then: systole resource cleanup db.")),
-        obstacles(LEAVING, "operation='stop' rc-code='1'"));
+        obstacles(leaving("stop=1")));
   }
 
   @Test
-  void nothingIsInTheWayBeforeTheRequestOrAfterTheStop() throws XmlException {
-    assertEquals(List.of(), obstacles("", "operation='start' rc-code='0'"));
-    assertEquals(List.of(), obstacles(LEAVING, "operation='stop' rc-code='0'"));
+  void nothingIsInTheWayBeforeTheRequestOrAfterTheStop() {
+    assertEquals(List.of(), obstacles(cib("start=0")));
+    assertEquals(List.of(), obstacles(leaving("stop=0")));
   }
 }

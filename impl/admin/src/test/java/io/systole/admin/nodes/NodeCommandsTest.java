@@ -1,6 +1,6 @@
 package io.systole.admin.nodes;
 
-import static io.systole.admin.Cibs.constraints;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.words;

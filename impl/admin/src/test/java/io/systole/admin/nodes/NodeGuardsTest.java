@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
@@ -131,7 +131,7 @@ final class NodeGuardsTest {
     cluster.apply(options("stonith-enabled=true"));
     cluster.interfere(
         new CibEdit.Modify(
-            "status", Cibs.xml("<node_state id='2' in_ccm='false' crmd='offline'/>"), false));
+            "status", ShortXml.xml("<node_state id='2' in_ccm='false' crmd='offline'/>"), false));
     refused("n2 is unclean", () -> cluster.addition(false, false));
     refused("n2 is unclean", () -> cluster.removal("n2", false));
     assertEquals(

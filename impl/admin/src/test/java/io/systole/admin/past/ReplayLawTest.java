@@ -1,5 +1,7 @@
 package io.systole.admin.past;
 
+import io.systole.testing.cibs.CibGenerator;
+import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +23,7 @@ import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotName;
 import io.systole.scheduler.Origin;
-import io.systole.testing.Laws;
+import io.systole.testing.cibs.Laws;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +94,7 @@ final class ReplayLawTest {
     int needTime = 0;
     int needLedger = 0;
     for (int seed = 0; seed < (Laws.inFull() ? 1000 : 60); seed++) {
-      Element cib = DrawnInput.of(seed);
+      Element cib = input(seed);
       Element graph = schedule(Cib.of(cib));
       if (!acts(graph)) {
         continue;
@@ -102,10 +104,10 @@ final class ReplayLawTest {
       assertEquals(graph, Replay.live(snapshot).graph().toXml(), "seed " + seed);
       assertTrue(replay.faithful(), "seed " + seed);
       assertTrue(Replay.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
-      Element byDate = graph(cib, DrawnInput.NOW);
+      Element byDate = graph(cib, CibGenerator.NOW);
       needAges += byDate.children().equals(graph.children()) ? 0 : 1;
       needTime += byDate.children().equals(graph(cib, 0).children()) ? 0 : 1;
-      needLedger += byDate.equals(graph(RunningOperations.removed(cib), DrawnInput.NOW)) ? 0 : 1;
+      needLedger += byDate.equals(graph(RunningOperations.removed(cib), CibGenerator.NOW)) ? 0 : 1;
     }
     assertTrue(
         needAges > 5 && needTime > 5 && needLedger > 5,
@@ -114,22 +116,26 @@ final class ReplayLawTest {
 
   @Test
   void aPlanOfAnotherVersionIsRecognised() throws Exception {
-    Element _ = schedule(Cib.of(DrawnInput.of(0)));
-    assertFalse(Replay.of(new Snapshot(next().summary(), DrawnInput.of(1))).faithful());
+    Element _ = schedule(Cib.of(input(0)));
+    assertFalse(Replay.of(new Snapshot(next().summary(), input(1))).faithful());
   }
 
   @Test
   void aPlanThatIsNotForTheDcIsNotKept() throws Exception {
     Element question =
-        Element.of("schedule", "now", "1", "keep", "true", "ledger", "true").plus(DrawnInput.of(1));
+        Element.of("schedule", "now", "1", "keep", "true", "ledger", "true").plus(input(1));
     try (IpcClient command =
         IpcClient.connect(ClientOptions.of(node.socket("scheduler"), "systole", "test"))) {
       assertTrue(acts(command.request(question)));
     }
     assertTrue(acts(controller.request(question.without("ledger"))));
     assertTrue(acts(controller.request(question.without("keep"))));
-    Element _ = schedule(Cib.of(DrawnInput.of(0)));
-    assertEquals(DrawnInput.of(0), next().cib());
+    Element _ = schedule(Cib.of(input(0)));
+    assertEquals(input(0), next().cib());
+  }
+
+  private static Element input(int seed) {
+    return RunningOperations.inLedger(Generators.TIME_DEPENDENT.draw(seed));
   }
 
   private static Element graph(Element cib, long now) {
@@ -147,7 +153,7 @@ final class ReplayLawTest {
   /** Asks as the controller does: first with the whole CIB, then with its changes. */
   private Element schedule(Cib cib) throws Exception {
     Element.Builder request =
-        Element.builder("schedule").attribute("now", DrawnInput.NOW).attribute("ledger", "true");
+        Element.builder("schedule").attribute("now", CibGenerator.NOW).attribute("ledger", "true");
     if (sent.isEmpty()) {
       request.attribute("keep", "true").child(cib.root());
     } else {

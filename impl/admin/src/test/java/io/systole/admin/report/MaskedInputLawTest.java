@@ -1,12 +1,16 @@
 package io.systole.admin.report;
 
+import io.systole.cib.history.RunningOperations;
+import io.systole.testing.cibs.Histories;
+import io.systole.testing.cibs.Trait;
+import io.systole.testing.cibs.CibGenerator;
+import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.SavedCib;
-import io.systole.admin.past.DrawnInput;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.Redaction;
@@ -14,8 +18,8 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.testing.Laws;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.Laws;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -30,6 +34,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The input of a plan in a report has no secret, and gives the steps of the real one. */
 final class MaskedInputLawTest {
 
+  private static final CibGenerator SETTLED =
+      Generators.TIME_DEPENDENT.without(Trait.FAILURE_TIMEOUT, Trait.PENDING_OPERATIONS);
+
   static IntStream seeds() {
     return IntStream.range(0, Laws.inFull() ? 500 : 30);
   }
@@ -41,14 +48,16 @@ final class MaskedInputLawTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void hidingInventsNoRestartAndHidesNone(int seed) throws Exception {
-    for (Element real : List.of(DrawnInput.settled(seed), DrawnInput.of(seed))) {
+    for (CibGenerator generator : List.of(SETTLED, Generators.TIME_DEPENDENT)) {
+      Element real = RunningOperations.inLedger(generator.draw(seed));
       Element masked = masked(real, _ -> false);
       assertEquals(
-          Step.of(Forecast.live(real, DrawnInput.NOW, Origin.LIVE).plan()),
+          Step.of(Forecast.live(real, CibGenerator.NOW, Origin.LIVE).plan()),
           Step.of(Forecast.live(masked, SavedCib.now(masked), Origin.SAVED).plan()));
       String text = Xml.write(masked);
-      for (String password : List.of(DrawnInput.PASSWORD, DrawnInput.OLD_PASSWORD)) {
-        Stream.of(password, DrawnInput.digest(password), DrawnInput.restartDigest(password))
+      for (String password : List.of(CibGenerator.PASSWORD, CibGenerator.OLD_PASSWORD)) {
+        String pair = "password=" + password;
+        Stream.of(password, Histories.digest(pair, "port=1"), Histories.digest(pair))
             .forEach(secret -> assertFalse(text.contains(secret), secret));
       }
     }
@@ -72,13 +81,13 @@ final class MaskedInputLawTest {
   }
 
   private static List<Step> steps(Element cib, Origin origin) {
-    return Step.of(Plan.of(EffectiveCib.of(cib), DrawnInput.NOW, origin));
+    return Step.of(Plan.of(EffectiveCib.of(cib), CibGenerator.NOW, origin));
   }
 
   private static Element masked(Element cib, Predicate<String> further) {
     Snapshot.Summary summary =
         new Snapshot.Summary(
-            DrawnInput.NOW,
+            CibGenerator.NOW,
             "",
             "",
             true,

@@ -5,7 +5,7 @@ import static io.systole.admin.Requests.pairs;
 import static io.systole.admin.SimulatedCluster.saved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.cib.resources.SetKind;
@@ -39,7 +39,7 @@ final class EffectiveSettingsTest {
   void aValueHasItsOrigin(String resources, String expected) throws Exception {
     assertEquals(
         expected,
-        ResourceDefinition.of(Cibs.of(resources), "a").settings().stream()
+        ResourceDefinition.of(ShortXml.cib(resources), "a").settings().stream()
             .map(Setting::text)
             .collect(Collectors.joining("; "))
             .replaceAll("auto\\d+", "R"));

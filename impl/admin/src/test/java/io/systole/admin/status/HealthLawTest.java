@@ -11,7 +11,7 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.health.InstanceHealth.Condition;
-import io.systole.testing.Laws;
+import io.systole.testing.cibs.Laws;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;
@@ -40,7 +40,7 @@ class HealthLawTest {
           + "|ticket-(group|primitive|promoted)-(9|21)).xml";
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#cibs")
   void theInstancesAreThoseOfPacemaker(String name, @TempDir Path folder) throws Exception {
     Assumptions.assumeFalse(name.matches(CHANGED_SINCE), "SKIPPED: Pacemaker has changed");
     Element cib = EffectiveCib.of(Laws.cib(name)).without("execution-date");

@@ -10,7 +10,7 @@ import io.systole.agents.AgentSettings;
 import io.systole.node.secrets.Secrets;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;

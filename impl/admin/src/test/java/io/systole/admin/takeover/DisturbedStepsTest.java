@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.shell.Shell;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Xml;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.verify.Verdict;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.Resource;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.systole.admin.shell.NodeShell;
 import io.systole.cib.Cib;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.ZoneId;

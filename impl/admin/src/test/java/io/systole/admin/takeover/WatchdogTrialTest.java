@@ -9,7 +9,7 @@ import io.systole.admin.checks.Sbd;
 import io.systole.admin.shell.Shell;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.Services;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.json.RecordJson;
@@ -31,8 +31,8 @@ import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.simulate.Simulation;
 import io.systole.scheduler.state.Resource;
-import io.systole.testing.Laws;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.Laws;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RestrictedLawTest {
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#cibs")
   void everySecondServiceIsHidden(String name) throws Exception {
     Element given = EffectiveCib.of(Laws.cib(name));
     List<ClusterStatus.Resource> services = ClusterStatus.of(given).resources();
@@ -206,10 +206,10 @@ class RestrictedLawTest {
                   case "acl_role" ->
                       one.withoutChildren(first -> first.id().equals("law-all"))
                           .plus(
-                              Cibs.xml(
+                              ShortXml.xml(
                                   "<acl_permission id='c' kind='read' xpath='/cib/configuration'/>"))
                           .plus(
-                              Cibs.xml("<acl_permission id='s' kind='read' xpath='/cib/status'/>"));
+                              ShortXml.xml("<acl_permission id='s' kind='read' xpath='/cib/status'/>"));
                   case "cluster_property_set" ->
                       one.plus(
                           Element.of(
@@ -242,14 +242,14 @@ class RestrictedLawTest {
         Laws.denying(
             SimulatedCluster.running(
                     "<p id='web'/><p id='payroll'/>",
-                    Cibs.constraints("<rsc_order first='web' then='payroll'/>"))
+                    ShortXml.constraints("<rsc_order first='web' then='payroll'/>"))
                 .root(),
             List.of("//primitive[@id='payroll']", "//constraints"));
     Element stop =
         Element.of("change")
             .plus(
                 Element.of("modify", "section", "resources", "create", "true")
-                    .plus(Cibs.xml("<p id='web'><meta target-role='Stopped'/></p>")));
+                    .plus(ShortXml.xml("<p id='web'><meta target-role='Stopped'/></p>")));
     PlanPicture.Sketch sketch = ask(cib, new CibQuestion.Sketched(Optional.of(stop)));
     assertEquals(
         Set.of("stop web on n1 1", "stop (hidden) on (hidden) 0"),

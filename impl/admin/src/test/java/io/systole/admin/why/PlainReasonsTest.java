@@ -3,7 +3,7 @@ package io.systole.admin.why;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Iterables;
-import io.systole.admin.Cibs;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.actions.Restart;
@@ -14,8 +14,8 @@ import io.systole.admin.status.Progress;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
-import io.systole.testing.Laws;
-import io.systole.testing.ShortCib;
+import io.systole.testing.cibs.Laws;
+import io.systole.testing.cibs.TableCib;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,15 +42,15 @@ final class PlainReasonsTest {
           stop-all-resources is set | [s] | s@n1 | option stop-all-resources=true
           it is no longer configured | [a] | s@n1 | &
           it needs a, which will not run | <group id='g'>[a{target-role=Stopped}][s]</group> | a@n1 s@n1 | &
-          it needs a, which will not run | [a{target-role=Stopped}][s] | a@n1 s@n1 | <!--constraint--> -> <rsc_colocation id='c' rsc='s' with-rsc='a' score='INFINITY'/>
-          n1 is in standby; l keeps it off n2 | [s] | s@n1 | n1 standby=on & <!--constraint--> -> <rsc_location id='l' rsc='s' node='n2' score='-INFINITY'/>
+          it needs a, which will not run | [a{target-role=Stopped}][s] | a@n1 s@n1 | <rsc_colocation id='c' rsc='s' with-rsc='a' score='INFINITY'/>
+          n1 is in standby; l keeps it off n2 | [s] | s@n1 | n1 standby=on & <rsc_location id='l' rsc='s' node='n2' score='-INFINITY'/>
           n1 is in standby | <clone id='c'>[s]</clone> | s@n1 s@n2 | n1 standby=on
           its clone has more instances than it allows | <clone id='c'>{clone-max=1}[s]</clone> | s@n1 s@n2 | &
           no location constraint allows it on n1; no location constraint allows it on n2 | [s] | s@n1 | option symmetric-cluster=false
           """)
   void aStopNamesItsCause(String cause, String resources, String history, String changes)
       throws Exception {
-    Plan plan = Plan.of(ShortCib.of(resources, history, changes), 0, Origin.SAVED);
+    Plan plan = Plan.of(TableCib.of(resources, history, changes), 0, Origin.SAVED);
     assertEquals(List.of("node availability"), reasonsOfStops(Step.of(plan)));
     assertEquals(List.of(cause), reasonsOfStops(Step.explained(plan)));
   }
@@ -58,7 +58,7 @@ final class PlainReasonsTest {
   @Test
   void nodesWithTheSameObstacleAreCounted() throws Exception {
     Element cib =
-        Cibs.of(
+        ShortXml.cib(
             "<p id='a'/>",
             "<nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3' uname='n3'/><node id='4' uname='n4'/></nodes>");
     Element offline = cib.withoutChildren(part -> part.is("status")).plus(Element.of("status"));
@@ -80,7 +80,7 @@ final class PlainReasonsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#cibs")
   void noReasonIsJargonAndOnlyReasonsDiffer(String name) throws Exception {
     Element cib = Laws.cib(name);
     Plan plan = Forecast.explained(cib, SavedCib.now(cib), Origin.SAVED);

@@ -1,5 +1,6 @@
 package io.systole.cib.schema;
 
+import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
@@ -18,12 +19,12 @@ final class SuiteDocumentsTest {
 
   @Test
   void everyCibOfTheSchedulerSuiteIsValid() throws IOException, XmlException {
-    assertEquals("", String.join("\n", faults(PacemakerData.scheduler().resolve("xml"))));
+    assertEquals("", String.join("\n", faults(Suites.require("cts-scheduler/xml"))));
   }
 
   @Test
   void everyCibOfTheUpgradeCasesIsValidBeforeAndAfter() throws IOException, XmlException {
-    Path cases = PacemakerData.upgrades();
+    Path cases = Suites.require("cts-schemas");
     List<String> faults = new ArrayList<>();
     for (String step : List.of("2.10-to-3.0", "3.10-to-4.0")) {
       faults.addAll(faults(cases.resolve(step).resolve("xml")));
@@ -36,7 +37,7 @@ final class SuiteDocumentsTest {
     List<String> faults = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.sorted().toList()) {
-        ImmutableList<Finding> found = CibSchemas.shared().judge(PacemakerData.read(file));
+        ImmutableList<Finding> found = CibSchemas.shared().judge(Suites.read(file));
         found.stream()
             .filter(Finding::isError)
             .limit(3)

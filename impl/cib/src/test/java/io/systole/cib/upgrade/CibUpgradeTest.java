@@ -1,5 +1,6 @@
 package io.systole.cib.upgrade;
 
+import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -9,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
-import io.systole.cib.schema.PacemakerData;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -102,15 +102,15 @@ final class CibUpgradeTest {
   @ParameterizedTest
   @ValueSource(strings = {"2.10-to-3.0", "3.10-to-4.0"})
   void theFieldsCasesUpgradeToTheExpectedMeaning(String step) throws IOException, XmlException {
-    Path cases = PacemakerData.upgrades().resolve(step);
+    Path cases = Suites.require("cts-schemas").resolve(step);
     List<String> faults = new ArrayList<>();
     int count = 0;
     try (Stream<Path> files = Files.list(cases.resolve("xml"))) {
       for (Path file : files.sorted().toList()) {
         count++;
-        Element input = PacemakerData.read(file);
+        Element input = Suites.read(file);
         Element expected =
-            PacemakerData.read(cases.resolve("expected").resolve(file.getFileName().toString()));
+            Suites.read(cases.resolve("expected").resolve(file.getFileName().toString()));
         GrammarName to = CibSchemas.nameOf(expected).orElseThrow();
         try {
           Element result = CibUpgrade.shared().upgradeTo(input, to).result();

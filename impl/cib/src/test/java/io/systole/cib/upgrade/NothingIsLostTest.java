@@ -1,5 +1,6 @@
 package io.systole.cib.upgrade;
 
+import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +9,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
-import io.systole.cib.schema.PacemakerData;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -310,9 +310,9 @@ final class NothingIsLostTest {
     List<String> faults = new ArrayList<>();
     for (Path folder :
         List.of(
-            PacemakerData.scheduler().resolve("xml"),
-            PacemakerData.upgrades().resolve("2.10-to-3.0/xml"),
-            PacemakerData.upgrades().resolve("3.10-to-4.0/xml"))) {
+            Suites.require("cts-scheduler/xml"),
+            Suites.require("cts-schemas").resolve("2.10-to-3.0/xml"),
+            Suites.require("cts-schemas").resolve("3.10-to-4.0/xml"))) {
       try (Stream<Path> files = Files.list(folder)) {
         for (Path file : files.sorted().toList()) {
           judge(file, faults);
@@ -325,7 +325,7 @@ final class NothingIsLostTest {
   private static void judge(Path file, List<String> faults) throws IOException, XmlException {
     Upgraded upgraded;
     try {
-      upgraded = CibUpgrade.shared().upgrade(PacemakerData.read(file));
+      upgraded = CibUpgrade.shared().upgrade(Suites.read(file));
     } catch (UpgradeRefused e) {
       faults.add(file.getFileName() + ": " + e.getMessage());
       return;

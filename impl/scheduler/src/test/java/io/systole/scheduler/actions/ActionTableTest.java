@@ -1,7 +1,8 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The table finds the same with few nodes and with so many that it has an index. */
 class ActionTableTest {
   private final ClusterState cluster =
-      nodes("a", "b", "c", "d", "e", "f", "g").resources(primitive("r")).explained().cluster();
+      nodes("a", "b", "c", "d", "e", "f", "g").resources(primitive("r")).to(Plans::explained).cluster();
   private final Resource resource = cluster.resources().getFirst();
   private final Action.Name start = Action.Name.of(resource, "start", 0);
   private final ActionTable table = new ActionTable(1, cluster.nodes().size());
@@ -72,7 +73,7 @@ class ActionTableTest {
 
   @Test
   void anActionIsFoundThatComesAfterOneWasPlaced() {
-    Plan plan = nodes("h", "i", "j", "k", "l", "m", "n").resources(primitive("a")).explained();
+    Plan plan = nodes("h", "i", "j", "k", "l", "m", "n").resources(primitive("a")).to(Plans::explained);
     List<Node> all = plan.cluster().nodes();
     Action.Name name = Action.Name.of(plan.cluster().resources().getFirst(), "stop", 0);
     TaskActions stops = new TaskActions("stop", 0, all.size());

@@ -1,14 +1,16 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Origin;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -26,7 +28,7 @@ class ActionsTest {
 
   @Test
   void whatIsNotKnownIsLookedForFirst() {
-    GraphWords plan = TinyCib.nodes("n", "m").resources(primitive("a")).plan();
+    GraphWords plan = CibBuilder.nodes("n", "m").resources(primitive("a")).to(Plans::graph);
     assertEquals(List.of("a_monitor_0 m", "a_monitor_0 n"), plan.probes());
     assertTrue(plan.waits("a_start_0 m", "a_monitor_0 n"));
     assertEquals("7", plan.attribute("a_monitor_0 n", "CRM_meta_op_target_rc"));
@@ -36,42 +38,42 @@ class ActionsTest {
   @CsvSource({"always, 2", "never, 1", "exclusive, 1"})
   void aConstraintMayLimitWhereOneLooks(String discovery, int probes) {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .resources(primitive("a"))
             .constraints(
                 "<rsc_location id='l' rsc='a' node='n' score='1' resource-discovery='"
                     + discovery
                     + "'/>")
-            .plan();
+            .to(Plans::graph);
     assertEquals(probes, plan.probes().size());
   }
 
   @Test
   void whatRunsIsWatched() {
-    GraphWords plan = TinyCib.nodes("n").resources(watched("a")).plan();
+    GraphWords plan = CibBuilder.nodes("n").resources(watched("a")).to(Plans::graph);
     assertTrue(plan.waits("a_monitor_10000 n", "a_start_0 n"));
     GraphWords quiet =
-        TinyCib.nodes("n").resources(watched("a")).ran("n", "a", "start=0 monitor/10000=0").plan();
+        CibBuilder.nodes("n").resources(watched("a")).ran("n", "a", "start=0 monitor/10000=0").to(Plans::graph);
     assertEquals(List.of(), quiet.actions());
   }
 
   @Test
   void aWatchThatIsConfiguredNoMoreIsEnded() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(watched("a"))
             .ran("n", "a", "start=0 monitor/10000=0 monitor/20000=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("cancel a_monitor_20000 n"), plan.actions());
   }
 
   @Test
   void twoOperationsWithOneIntervalAreBothEnded() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"))
             .ran("n", "a", "start=0 monitor/20000=0 status/20000=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(
         List.of("cancel a_monitor_20000 n", "cancel a_status_20000 n"),
         plan.actions().stream().sorted().toList());
@@ -86,33 +88,33 @@ class ActionsTest {
                 "<instance_attributes id='i'><nvpair id='x' name='x' value='1'/>"
                     + "</instance_attributes><operations>");
     GraphWords plan =
-        TinyCib.nodes("n").resources(changed).ran("n", "a", "start=0 monitor/10000=0").plan();
+        CibBuilder.nodes("n").resources(changed).ran("n", "a", "start=0 monitor/10000=0").to(Plans::graph);
     assertEquals(List.of("a_monitor_10000 n", "a_start_0 n", "a_stop_0 n"), plan.actions());
   }
 
   @Test
   void whatIsConfiguredNoMoreIsStoppedAndForgotten() {
-    GraphWords plan = TinyCib.nodes("n").ran("n", "a", "start=0").plan();
+    GraphWords plan = CibBuilder.nodes("n").ran("n", "a", "start=0").to(Plans::graph);
     assertEquals(List.of("a_delete_0 n", "a_stop_0 n"), plan.work());
     assertTrue(plan.waits("a_delete_0 n", "a_stop_0 n"));
     GraphWords kept =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .option("stop-removed-resources", "false")
             .ran("n", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of(), kept.work());
   }
 
   @Test
   void aLostNodeIsFencedBeforeWhatItHadIsStartedElsewhere() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(primitive("a"))
             .lost("n")
             .ran("n", "a", "start=0")
             .ran("m", "a", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("a_start_0 m"));
     assertTrue(plan.waits("a_start_0 m", "stonith-n-reboot n"));
     assertTrue(plan.actions().contains("a_stop_0"), "the stop is done by the fencing");
@@ -122,23 +124,23 @@ class ActionsTest {
   @CsvSource({"nothing, false", "quorum, false", "fencing, true"})
   void aStartWaitsForAFencingOnlyIfItRequiresOne(String requires, boolean waits) {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(primitive("a", "requires=" + requires))
             .lost("n")
             .ran("n", "a", "monitor=7")
             .ran("m", "a", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertEquals(waits, plan.waits("a_start_0 m", "stonith-n-reboot n"));
   }
 
   @Test
   void aNodeIsUnfencedBeforeAnythingIsDoneWithItsDevice() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .option("fencing-enabled", "true")
             .resources(UNFENCING, primitive("a"))
-            .plan();
+            .to(Plans::graph);
     for (String action : List.of("a_start_0 n", "a_monitor_0 n", "dev_start_0 n")) {
       assertTrue(plan.waits(action, "stonith-n-on n"), action);
     }
@@ -148,23 +150,23 @@ class ActionsTest {
   @Test
   void aNodeThatWasUnfencedStaysSo() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .option("fencing-enabled", "true")
             .status("n", "#node-unfenced", "1")
             .resources(UNFENCING, primitive("a"))
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("a_start_0 n", "dev_start_0 n"), plan.work());
   }
 
   @Test
   void aLiveMigrationMovesWithoutAStopBetween() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .resources(primitive("a", "allow-migrate=true"))
             .constraints("<rsc_location id='l' rsc='a' node='m' score='INFINITY'/>")
             .ran("n", "a", "start=0")
             .ran("m", "a", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertEquals(
         List.of("a_migrate_from_0 m", "a_migrate_to_0 n", "a_start_0", "a_stop_0 n"),
         plan.actions());
@@ -174,13 +176,13 @@ class ActionsTest {
 
   @Test
   void aTargetThatKnowsNothingOfAFailedMigrationIsLookedAt() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .resources(primitive("a", "allow-migrate=true"))
             .constraints("<rsc_location id='l' rsc='a' node='n' score='INFINITY'/>")
             .ran("n", "a", "start=0");
     assertEquals(
-        List.of("a_monitor_0 m"), cib.plan().actions().isEmpty() ? cib.plan().probes() : List.of());
+        List.of("a_monitor_0 m"), cib.to(Plans::graph).actions().isEmpty() ? cib.to(Plans::graph).probes() : List.of());
   }
 
   @ParameterizedTest
@@ -194,37 +196,37 @@ class ActionsTest {
       })
   void whatRunsTwiceIsDealtWithAsConfigured(String policy, String work) {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .resources(primitive("a", "multiple-active=" + policy))
             .constraints("<rsc_location id='l' rsc='a' node='n' score='INFINITY'/>")
             .ran("n", "a", "start=0")
             .ran("m", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals("[" + work + "]", plan.work().toString());
   }
 
   @Test
   void withoutQuorumAPromotedInstanceStepsDownAndTheRestStops() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(cloned("c", primitive("a"), "promotable=true"), primitive("b"))
             .status("n", "master-a", "5")
             .ran("n", "a", "start=0 promote=0")
             .ran("n", "b", "start=0");
-    assertEquals(List.of(), cib.plan().work());
-    assertEquals(List.of("a_demote_0 n", "b_stop_0 n"), cib.withoutQuorum("demote").plan().work());
+    assertEquals(List.of(), cib.to(Plans::graph).work());
+    assertEquals(List.of("a_demote_0 n", "b_stop_0 n"), cib.withoutQuorum("demote").to(Plans::graph).work());
   }
 
   @Test
   void othersAreToldOfAnInstanceThatAFencingStopped() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(cloned("c", primitive("a"), "notify=true"))
             .lost("m")
             .ran("n", "a", "start=0")
             .ran("m", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_post_notify_stop_0 n", "stonith-m-reboot m"), plan::toString);
     assertEquals("stonith", plan.attribute("a_post_notify_stop_0 n", NOTIFIED), plan::toString);
     assertTrue(plan.waits("a_notified_0", "a_post_notify_stop_0 n"), plan::toString);
@@ -236,7 +238,7 @@ class ActionsTest {
     String service = "<primitive id='a' class='lsb' type='a'/>";
     ClusterState cluster =
         ClusterState.read(
-            TinyCib.nodes("n", "m")
+            CibBuilder.nodes("n", "m")
                 .resources(cloned("c", service, "clone-max=" + max, "globally-unique=" + unique))
                 .build(),
             0,
@@ -249,30 +251,30 @@ class ActionsTest {
   @Test
   void maintenanceEndsAMonitorAlsoIfTheAgentWasChanged() {
     GraphWords plan =
-        TinyCib.nodes("n")
-            .resources(TinyCib.watched("a", "maintenance=true").replace("type='D'", "type='E'"))
+        CibBuilder.nodes("n")
+            .resources(Resources.watched("a", "maintenance=true").replace("type='plain'", "type='E'"))
             .ran("n", "a", "start=0 monitor/10000=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("cancel a_monitor_10000 n"), plan.actions());
   }
 
   @Test
   void whatRequiresNothingStaysPromotedWithoutQuorum() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(cloned("c", primitive("a", "requires=nothing"), "promotable=true"))
             .status("n", "master-a", "5")
             .ran("n", "a", "start=0 promote=0");
-    assertEquals(List.of(), cib.withoutQuorum("demote").plan().work());
+    assertEquals(List.of(), cib.withoutQuorum("demote").to(Plans::graph).work());
   }
 
   @Test
   void aMonitorThatIsNoLongerConfiguredEndsWithItsResource() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a", "target-role=Stopped"))
             .ran("n", "a", "start=0 monitor/10000=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("a_stop_0 n"), plan.actions());
   }
 }

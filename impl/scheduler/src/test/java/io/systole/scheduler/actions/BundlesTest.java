@@ -1,8 +1,10 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +14,7 @@ import io.systole.cib.history.ParameterDigest;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -35,7 +37,7 @@ class BundlesTest {
 
   @Test
   void aContainerIsStartedThenReachedThenUsed() {
-    GraphWords plan = TinyCib.nodes("n").resources(bundle("replicas='1'", primitive("p"))).plan();
+    GraphWords plan = CibBuilder.nodes("n").resources(bundle("replicas='1'", primitive("p"))).to(Plans::graph);
     assertTrue(plan.waits("b-0_start_0 n", "b-podman-0_start_0 n"));
     assertTrue(plan.waits("p:0_start_0 b-0", "b-0_start_0 n"));
     assertTrue(plan.waits("b-clone_start_0", "b-podman-0_monitor_0 n"));
@@ -46,7 +48,7 @@ class BundlesTest {
   @Test
   void replicasAreSpreadAndEachHasItsInstance() {
     GraphWords plan =
-        TinyCib.nodes("n", "m").resources(bundle("replicas='2'", primitive("p"))).plan();
+        CibBuilder.nodes("n", "m").resources(bundle("replicas='2'", primitive("p"))).to(Plans::graph);
     assertEquals(
         List.of(
             "b-0_start_0 m",
@@ -60,44 +62,44 @@ class BundlesTest {
 
   @Test
   void anAddressIsBlockedWithItsContainer() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(primitive("off", "target-role=Stopped"), primitive("a"))
             .resources(
                 bundle("replicas='1'").replace("control-port='9'", "ip-range-start='192.0.2.1'"))
             .constraints(
                 "<rsc_order id='o' first='off' then='a'/>",
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY'/>");
-    assertEquals(List.of(), cib.plan().work());
+    assertEquals(List.of(), cib.to(Plans::graph).work());
   }
 
   @Test
   void nothingElseRunsInAReplica() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(bundle("replicas='1'", primitive("p")), cloned("c", primitive("a")))
             .constraints("<rsc_location id='l' rsc='c' node='b-0' score='INFINITY'/>")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("a:0_start_0 n"));
     assertFalse(plan.work().stream().anyMatch(a -> a.startsWith("a:") && a.endsWith("b-0")));
   }
 
   @Test
   void aBundleWithoutContentIsItsContainers() {
-    GraphWords plan = TinyCib.nodes("n").resources(bundle("replicas='1'")).plan();
+    GraphWords plan = CibBuilder.nodes("n").resources(bundle("replicas='1'")).to(Plans::graph);
     assertEquals(List.of("b-podman-0_start_0 n"), plan.work());
   }
 
   @Test
   void aReplicaIsPromotedWhereItsHostSaysSo() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .resources(
                 bundle(
                     "replicas='2' promoted-max='1'",
                     primitive("p", "container-attribute-target=host")))
             .status("m", "master-p", "5")
-            .plan();
+            .to(Plans::graph);
     String promoted =
         plan.work().stream().filter(a -> a.contains("_promote_0")).findFirst().orElse("");
     assertEquals("m", plan.router(promoted));
@@ -108,25 +110,25 @@ class BundlesTest {
   @Test
   void anAddressIsThereBeforeTheContainer() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(
                 "<bundle id='b'><docker image='i' replicas='1'/>"
                     + "<network ip-range-start='10.0.0.1'/></bundle>")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("b-docker-0_start_0 n", "b-ip-10.0.0.1_start_0 n"));
     assertEquals("32", plan.attribute("b-ip-10.0.0.1_start_0 n", "cidr_netmask"));
   }
 
   /** The same cluster after its containers were started with the parameters that they have. */
-  private static GraphWords planWithContainers(TinyCib cib) throws XmlException {
+  private static GraphWords planWithContainers(CibBuilder cib) throws XmlException {
     String text = Xml.write(cib.build());
-    for (Synapse synapse : cib.plan().graph().synapses()) {
+    for (Synapse synapse : cib.to(Plans::graph).graph().synapses()) {
       Element action = synapse.action();
       if (action.attribute("operation", "").equals("start") && action.is("rsc_op")) {
         text = text.replaceAll(" op-digest=\"[0-9a-f]*\"", " op-digest=\"" + digest(action) + "\"");
       }
     }
-    text = text.replace("provider=\"t\" type=\"D\"", "provider=\"heartbeat\" type=\"podman\"");
+    text = text.replace("provider=\"test\" type=\"plain\"", "provider=\"heartbeat\" type=\"podman\"");
     return new GraphWords(Scheduler.schedule(Xml.parse(text), 0).graph());
   }
 
@@ -145,7 +147,7 @@ class BundlesTest {
       throws XmlException {
     GraphWords plan =
         planWithContainers(
-            TinyCib.nodes("n", "m")
+            CibBuilder.nodes("n", "m")
                 .resources(bundle("replicas='2'"))
                 .constraints("<rsc_location id='l' rsc='b' node='m' score='%s'/>".formatted(score))
                 .ran("n", "b-podman-0", "start=0")
@@ -159,7 +161,7 @@ class BundlesTest {
 
   @Test
   void whatCannotStartInAReplicaTellsOfItsConnection() {
-    Plan plan = nodes("n").resources(TinyCib.bundle("b", primitive("a"))).lost("n").explained();
+    Plan plan = nodes("n").resources(Resources.bundle("b", primitive("a"))).lost("n").to(Plans::explained);
 
     assertEquals(
         List.of("unrunnable b-0 start"),

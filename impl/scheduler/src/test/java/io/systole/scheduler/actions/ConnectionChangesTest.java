@@ -1,14 +1,15 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.TinyCib.bundle;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.connection;
-import static io.systole.scheduler.TinyCib.monitored;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Resources.bundle;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.monitored;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +32,7 @@ class ConnectionChangesTest {
             .connected("n", "r", "start=1@1 stop=0@2")
             .status("n", "fail-count-r#start_0", "INFINITY")
             .status("n", "last-failure-r#start_0", "1")
-            .plan(LATER);
+            .to(Plans.graphAt(LATER));
 
     assertTrue(plan.waits("r_start_0 n", "r_clear_failcount_0 n"), plan.actions()::toString);
   }
@@ -41,11 +42,11 @@ class ConnectionChangesTest {
     GraphWords plan =
         nodes("m", "n")
             .resources(bundle("b", primitive("a")))
-            .running()
+            .to(Plans::running)
             .connected("n", "b-0", "start=1@1! stop=0@2")
             .status("n", "fail-count-b-0#start_0", "1")
             .status("n", "last-failure-b-0#start_0", "1")
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.actions().contains("b-0_clear_failcount_0 n"), plan.actions()::toString);
   }
@@ -57,9 +58,9 @@ class ConnectionChangesTest {
             .option("remove-after-stop", "true")
             .resources(connection("r"), watched("a"))
             .constraints(at("a", "r"))
-            .running()
+            .to(Plans::running)
             .parameter("r", "port=1")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(
         List.of("a_monitor_10000 r"),
@@ -71,9 +72,9 @@ class ConnectionChangesTest {
     GraphWords plan =
         nodes("m", "n")
             .resources(monitored(primitive("vm", "remote-node=g"), "interval=7s", "role=Stopped"))
-            .running()
+            .to(Plans::running)
             .constraints(ban("vm", "m"))
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(
         plan.actions().containsAll(List.of("cancel vm_monitor_7000 n", "vm_monitor_7000 g")));
@@ -91,7 +92,7 @@ class ConnectionChangesTest {
             .ran("r", "a", "start=0 promote=0")
             .set("k", "target-role=Unpromoted")
             .lost("n")
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.waits("a_demote_0 r", "r_start_0 m"), plan.actions()::toString);
   }
@@ -105,7 +106,7 @@ class ConnectionChangesTest {
             .constraints(at("a", "n"))
             .ran("g", "vm", "start=0")
             .connected("n", "g", "monitor/30000=1")
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.work().contains("a_start_0 n"), plan.work()::toString);
   }
@@ -120,7 +121,7 @@ class ConnectionChangesTest {
             .status("n", "fail-count-r#monitor_30000", "1")
             .status("n", "last-failure-r#monitor_30000", "1")
             .parameter("r", "port=9")
-            .plan();
+            .to(Plans::graph);
 
     assertFalse(plan.waits("r_clear_failcount_0 n", "stonith-r-reboot r"));
   }

@@ -1,12 +1,13 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -16,15 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** An ordered group reaches its members by their chain; any other has to reach each by itself. */
 class GroupOrdersTest {
 
-  private static TinyCib promotableGroup(boolean ordered) {
+  private static CibBuilder promotableGroup(boolean ordered) {
     return nodes("n")
         .resources(cloned("c", group("g", primitive("a"), primitive("b")), "promotable=true"))
         .set("g", "ordered=" + ordered);
   }
 
   /** The members whose task follows the same task of the group in that way. */
-  private static List<String> following(TinyCib cib, String task, Relation relation) {
-    return cib.explained().ordered().actions().orders().stream()
+  private static List<String> following(CibBuilder cib, String task, Relation relation) {
+    return cib.to(Plans::explained).ordered().actions().orders().stream()
         .filter(order -> Order.has(order.flags(), relation))
         .filter(order -> order.first().task().equals(task) && order.then().task().equals(task))
         .filter(order -> name(order.first()).equals("g"))

@@ -1,23 +1,24 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the actions on a guest whose machine stops, moves or has failed. */
 class GuestChangesTest {
 
-  private static TinyCib guestOnM(String role, String history) {
-    return TinyCib.nodes("m", "n")
+  private static CibBuilder guestOnM(String role, String history) {
+    return CibBuilder.nodes("m", "n")
         .fencing()
         .resources(watched("vm", "remote-node=guest", "target-role=" + role))
         .ran("m", "vm", history)
@@ -40,7 +41,7 @@ class GuestChangesTest {
             .resources(primitive("a", "allow-migrate=true"))
             .constraints("<rsc_location id='l' rsc='a' node='n' score='1'/>")
             .ran("guest", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_migrate_from_0 n", "a_migrate_to_0 guest"));
     assertTrue(plan.waits("vm_stop_0 m", "a_migrate_from_0 n"));
   }
@@ -52,7 +53,7 @@ class GuestChangesTest {
             .resources(group("g", primitive("a"), primitive("b")))
             .constraints("<rsc_location id='l' rsc='g' node='n' score='1'/>")
             .ran("guest", "a", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_start_0 n", "vm_stop_0 m"));
   }
 
@@ -63,7 +64,7 @@ class GuestChangesTest {
             .attribute("m", "standby", "true")
             .resources(watched("a", "target-role=Stopped"))
             .ran("guest", "a", "start=0 monitor/10000=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("a_stop_0"), onGuest(plan));
   }
 
@@ -75,7 +76,7 @@ class GuestChangesTest {
             .ran("m", "a", "start=0")
             .ran("n", "a", "start=0")
             .ran("guest", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("a_post_notify_start_0", "a_start_0"), onGuest(plan));
     assertTrue(plan.actions().contains("a_pre_notify_stop_0 n"));
   }

@@ -1,10 +1,11 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.bundle;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.bundle;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,7 @@ class ProbesTest {
   @Test
   void aNodeThatAsksForAllProbesAgainGetsOnlyThatOrder() {
     GraphWords plan =
-        nodes("n").resources(primitive("a")).status("n", "probe_complete", "false").plan();
+        nodes("n").resources(primitive("a")).status("n", "probe_complete", "false").to(Plans::graph);
 
     assertEquals(List.of(), plan.probes());
     assertEquals("true", plan.attribute("probe_complete-n n", "CRM_meta_op_no_wait"));
@@ -29,10 +30,10 @@ class ProbesTest {
     GraphWords plan =
         nodes("m", "n")
             .resources(cloned("k", group("g", primitive("a"), primitive("b"))))
-            .running()
+            .to(Plans::running)
             .ran("n", "a", "migrate_to:n>m=0")
             .ran("m", "a", "migrate_from:n>m=1")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of(), plan.probes());
   }
@@ -43,14 +44,14 @@ class ProbesTest {
         nodes("n")
             .resources(bundle("b", ""))
             .change("control-port='9'", "ip-range-start='10.0.0.1'")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("b-ip-10.0.0.1_monitor_0 n", "b-podman-0_monitor_0 n"), plan.probes());
   }
 
   @Test
   void aReplicaWaitsForTheProbesOfThoseThatHaveNoPlace() {
-    GraphWords plan = nodes("n").resources(bundle("b", "", "replicas=2")).plan();
+    GraphWords plan = nodes("n").resources(bundle("b", "", "replicas=2")).to(Plans::graph);
 
     assertTrue(plan.waits("b-podman-0_start_0 n", "b-podman-1_monitor_0 n"));
   }
@@ -62,7 +63,7 @@ class ProbesTest {
             .resources(primitive("vm", "remote-node=g", "target-role=Stopped"))
             .ran("n", "vm", "start=0")
             .connected("n", "g", "start=0")
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.waits("g_stop_0 n", "vm_monitor_0 m"));
   }

@@ -1,18 +1,19 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.monitored;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,15 +24,15 @@ class RecoveryTest {
 
   @Test
   void aNodeIsNotFencedWhileNothingIsManaged() {
-    TinyCib cib = nodes("n").fencing().resources(primitive("a")).running().ran("n", "a", "stop=1");
+    CibBuilder cib = nodes("n").fencing().resources(primitive("a")).to(Plans::running).ran("n", "a", "stop=1");
 
-    assertEquals(List.of(), cib.attribute("n", "maintenance", "true").plan().work());
+    assertEquals(List.of(), cib.attribute("n", "maintenance", "true").to(Plans::graph).work());
   }
 
   @Test
   void amongNodesOfEqualPriorityNoFencingIsDelayed() {
     GraphWords plan =
-        nodes("m", "n").fencing().option("priority-fencing-delay", "10s").lost("n").plan();
+        nodes("m", "n").fencing().option("priority-fencing-delay", "10s").lost("n").to(Plans::graph);
 
     assertEquals("0", plan.attribute("stonith-n-reboot n", "CRM_meta_priority_fencing_delay"));
   }
@@ -45,16 +46,16 @@ class RecoveryTest {
             .ran("n", "a", "start=0 stop=1")
             .attribute("n", "maintenance", maintenance)
             .status("n", "shutdown", "1")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(leaves, plan.work().contains("do_shutdown-n n"));
   }
 
   @Test
   void anUnmanagedResourceIsMonitoredAlthoughItShouldStop() {
-    TinyCib cib = nodes("n").resources(watched("a", "is-managed=false", "target-role=Stopped"));
+    CibBuilder cib = nodes("n").resources(watched("a", "is-managed=false", "target-role=Stopped"));
 
-    assertEquals(List.of("a_monitor_10000 n"), cib.ran("n", "a", "start=0").plan().actions());
+    assertEquals(List.of("a_monitor_10000 n"), cib.ran("n", "a", "start=0").to(Plans::graph).actions());
   }
 
   @Test
@@ -66,7 +67,7 @@ class RecoveryTest {
             .ran("n", "a", "start=0 stop=1")
             .ran("n", "removed", "start=1 stop=0")
             .status("n", "fail-count-removed#start_0", "1")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(
         List.of("stonith-n-reboot n"),
@@ -75,13 +76,13 @@ class RecoveryTest {
 
   @Test
   void onlyAStopThatHappensRemovesTheHistory() {
-    TinyCib cib =
-        nodes("n").option("remove-after-stop", "true").resources(primitive("a")).running();
+    CibBuilder cib =
+        nodes("n").option("remove-after-stop", "true").resources(primitive("a")).to(Plans::running);
 
-    assertEquals(List.of(), cib.plan().work());
+    assertEquals(List.of(), cib.to(Plans::graph).work());
     assertEquals(
         List.of("a_delete_0 n", "a_start_0 n", "a_stop_0 n"),
-        cib.parameter("a", "p=1").plan().work());
+        cib.parameter("a", "p=1").to(Plans::graph).work());
   }
 
   @Test
@@ -92,7 +93,7 @@ class RecoveryTest {
             .status("n", "master-a", "10")
             .ran("n", "a", "start=0")
             .ran("n", "b", "start=0 promote=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("a_promote_0 n", "b_promote_0 n"), plan.work());
   }
@@ -107,7 +108,7 @@ class RecoveryTest {
             .status("m", "master-a:0", "10")
             .ran("m", "a:0", "start=0 promote=0")
             .ran("n", "a:0", "start=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("a:0_demote_0 n", "a:0_stop_0 n"), plan.work());
   }
@@ -128,7 +129,7 @@ class RecoveryTest {
             .ran("m", "a", "start=0")
             .ran("n", "a", "start=0")
             .ran("o", "a", history)
-            .plan();
+            .to(Plans::graph);
 
     assertEquals("[" + work + "]", plan.work().toString());
   }
@@ -141,7 +142,7 @@ class RecoveryTest {
             .constraints(at("a", "n"))
             .ran("m", "a", "start=0")
             .ran("n", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("a_stop_0 m"), plan.work());
   }
@@ -157,7 +158,7 @@ class RecoveryTest {
             .status("m", "master-a:0", "10")
             .ran("m", "a:0", "start=0")
             .ran("n", "a:0", "start=0 promote=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("a:0_demote_0 n", "a:0_promote_0 m", "a:0_stop_0 n"), plan.work());
     assertTrue(plan.waits("a:0_promote_0 m", "a:0_stop_0 n"));
@@ -175,7 +176,7 @@ class RecoveryTest {
             .status("m", "master-a:0", "10")
             .ran("m", "a:0", "start=0 promote=0 monitor/7000=9")
             .ran("n", "a:0", "start=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(
         List.of("a:0_demote_0 m", "a:0_demote_0 n", "a:0_promote_0 m", "a:0_stop_0 n"),
@@ -189,9 +190,9 @@ class RecoveryTest {
         nodes("m", "n")
             .resources(
                 cloned("k", instance, "promotable=true", "globally-unique=true", "clone-max=1"))
-            .running()
+            .to(Plans::running)
             .constraints(ban("k", "m"))
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.waits("a:0_start_0 n", "cancel a:0_monitor_7000 n"));
   }
@@ -207,7 +208,7 @@ class RecoveryTest {
                     "promotable=true"))
             .status("n", "master-a", "10")
             .ran("n", "a", "start=0 promote=0 monitor/10000=1")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("a_demote_0 n", "a_promote_0 n"), plan.work());
   }
@@ -219,7 +220,7 @@ class RecoveryTest {
             .resources(monitored(primitive("a"), "interval=10s", "role=Stopped"))
             .constraints(ban("a", "n"))
             .ran("n", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.waits("a_monitor_10000 n", "a_stop_0 n"));
   }

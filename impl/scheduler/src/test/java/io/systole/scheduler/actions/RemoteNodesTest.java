@@ -1,15 +1,16 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.connection;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,20 +23,20 @@ class RemoteNodesTest {
   @Test
   void aGuestsMachineIsLookedForOnRemoteNodes() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(connection("r"), primitive("vm", "remote-node=guest"))
             .connected("n", "r", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("vm_start_0 n", "vm_monitor_0 r"));
   }
 
   @Test
   void nothingStartsUntilItIsKnownThatAGuestsMachineIsOff() {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .resources(primitive("vm", "remote-node=guest"), primitive("a"))
             .constraints(at("vm", "m"), at("a", "n"))
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_start_0 n", "vm_monitor_0 m"));
     assertFalse(plan.waits("a_start_0 n", "vm_start_0 m"));
   }
@@ -43,23 +44,23 @@ class RemoteNodesTest {
   @Test
   void aConnectionMigratesWhenWhatStopsBehindItHasStopped() {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .fencing()
             .resources(connection("r"), primitive("a", "target-role=Stopped"))
             .attribute("m", "standby", "true")
             .connected("m", "r", "start=0")
             .ran("r", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("r_migrate_to_0 m", "a_stop_0 r"));
   }
 
   @Test
   void whatRunsBehindAConnectionIsStartedAfterItAndByItsHost() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(connection("r"), primitive("a"))
             .constraints(at("a", "r"))
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_start_0 r", "r_start_0 n"));
     assertTrue(plan.waits("a_monitor_0 r", "r_start_0 n"));
     assertEquals("n", plan.router("a_start_0 r"));
@@ -69,14 +70,14 @@ class RemoteNodesTest {
   @Test
   void aConnectionThatIsNotWantedTakesItsNodeDownWhenAllIsStopped() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(connection("r"), primitive("a"))
             .set("r", "target-role=Stopped")
             .constraints(at("a", "r"))
             .connected("n", "r", "start=0")
             .ran("n", "a", "monitor=7")
             .ran("r", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("r_stop_0 n", "a_stop_0 r"));
     assertEquals(List.of("r"), plan.downed("r_stop_0 n"));
     assertTrue(plan.work().contains("a_start_0 n"));
@@ -85,7 +86,7 @@ class RemoteNodesTest {
   @Test
   void whatWasBehindALostHostIsReachedAgainByAnother() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(connection("r"), primitive("a"))
             .constraints(at("a", "r"))
@@ -94,7 +95,7 @@ class RemoteNodesTest {
             .ran("m", "r", "monitor=7")
             .ran("m", "a", "monitor=7")
             .ran("r", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("r_start_0 m"));
     assertFalse(plan.work().contains("stonith-r-reboot r"), "it can be reached by another node");
     assertFalse(plan.work().contains("a_stop_0 r"));
@@ -103,7 +104,7 @@ class RemoteNodesTest {
   @Test
   void aNodeThatNobodyCanReachAnyMoreIsFencedForWhatItHolds() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(connection("r"), primitive("a"))
             .constraints(at("a", "r"), "<rsc_location id='x' rsc='r' node='m' score='-INFINITY'/>")
@@ -111,7 +112,7 @@ class RemoteNodesTest {
             .connected("n", "r", "start=0")
             .ran("m", "a", "monitor=7")
             .ran("r", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("stonith-r-reboot r"));
     assertTrue(plan.waits("a_start_0 m", "stonith-r-reboot r"));
   }
@@ -119,23 +120,23 @@ class RemoteNodesTest {
   @Test
   void whatMovesToARemoteNodeRunsOnUntilThatIsReached() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(connection("r"), primitive("a"))
             .constraints(at("a", "r"))
             .ran("n", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_stop_0 n", "r_start_0 n"));
   }
 
   @Test
   void whatIsLeftOfARemovedRemoteNodeIsStoppedThroughItsConnection() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"))
             .connected("n", "r", "start=0")
             .ran("n", "a", "monitor=7")
             .ran("r", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals("n", plan.router("a_stop_0 r"));
     assertTrue(plan.waits("r_stop_0 n", "a_stop_0 r"));
     assertTrue(plan.work().contains("a_start_0 n"));
@@ -144,18 +145,18 @@ class RemoteNodesTest {
   @Test
   void fenceDevicesAndConnectionsAreNotLookedForOnRemoteNodes() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .fencing()
             .resources(connection("r"), connection("s"))
             .connected("n", "r", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("dev_monitor_0 n", "s_monitor_0 n"), plan.probes());
   }
 
   // Guest nodes
 
-  private static TinyCib guest() {
-    return TinyCib.nodes("n")
+  private static CibBuilder guest() {
+    return CibBuilder.nodes("n")
         .fencing()
         .resources(primitive("vm", "remote-node=g"), primitive("a"))
         .constraints(at("a", "g"));
@@ -163,7 +164,7 @@ class RemoteNodesTest {
 
   @Test
   void aGuestIsConnectedToWhenItsMachineRuns() {
-    GraphWords plan = guest().ran("n", "vm", "monitor=7").plan();
+    GraphWords plan = guest().ran("n", "vm", "monitor=7").to(Plans::graph);
     assertTrue(plan.waits("g_start_0 n", "vm_start_0 n"));
     assertTrue(plan.waits("a_start_0 g", "g_start_0 n"));
     assertEquals("n", plan.router("a_start_0 g"));
@@ -183,7 +184,7 @@ class RemoteNodesTest {
             .connected("n", "g", "start=0")
             .ran("n", "a", "monitor=7")
             .ran("g", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.actions().contains("stonith-g-reboot g"));
     assertFalse(plan.work().contains("stonith-g-reboot g"), "the stop of the machine does it");
     assertTrue(plan.waits("stonith-g-reboot g", "vm_stop_0 n"));
@@ -194,14 +195,14 @@ class RemoteNodesTest {
   @Test
   void aHostThatIsFencedTakesItsGuestsDown() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(primitive("vm", "remote-node=g"))
             .lost("n")
             .ran("n", "vm", "start=0")
             .connected("n", "g", "start=0")
             .ran("m", "vm", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("1", "g"), plan.downed("stonith-n-reboot n"));
     assertTrue(plan.waits("stonith-g-reboot g", "stonith-n-reboot n"));
   }
@@ -212,7 +213,7 @@ class RemoteNodesTest {
         guest()
             .constraints("<rsc_order id='o' first='a' then='vm'/>")
             .ran("n", "vm", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().containsAll(List.of("vm_start_0 n", "g_start_0 n", "a_start_0 g")));
     assertFalse(plan.waits("vm_start_0 n", "a_start_0 g"));
   }
@@ -226,7 +227,7 @@ class RemoteNodesTest {
             .connected("n", "g", "start=0")
             .ran("n", "b", "start=0")
             .ran("g", "b", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("b_start_0 g"));
   }
 
@@ -236,10 +237,10 @@ class RemoteNodesTest {
   @CsvSource({"c, true", "other, false"})
   void whatIsInAContainerGoesWithIt(String container, boolean waits) {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .resources(primitive("c"), primitive("a", "container=" + container))
             .constraints(at("c", "m"))
-            .plan();
+            .to(Plans::graph);
     assertEquals(waits, plan.waits("a_start_0 m", "c_start_0 m"));
   }
 }

@@ -1,27 +1,28 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.TinyCib.connection;
-import static io.systole.scheduler.TinyCib.nodes;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.Constraints;
+import io.systole.testing.cibs.Constraints;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A connection has failed and does not start again. */
 class RemoteReachTest {
 
-  private static RemoteReach reach(TinyCib cib) {
-    Plan plan = cib.explained();
+  private static RemoteReach reach(CibBuilder cib) {
+    Plan plan = cib.to(Plans::explained);
     return RemoteReach.of(
         new ActionsBuilder(plan.cluster(), plan.preferences(), plan.assignment()),
         Objects.requireNonNull(plan.cluster().node("r")),
         Objects.requireNonNull(plan.cluster().resource("r")));
   }
 
-  private static TinyCib failed(String afterwards) {
+  private static CibBuilder failed(String afterwards) {
     return nodes("n")
         .fencing()
         .resources(connection("r"))

@@ -1,14 +1,15 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ class SeveralCopiesTest {
         continue;
       }
       for (String chosen : NODES) {
-        TinyCib cib =
+        CibBuilder cib =
             nodes("m", "n", "o")
                 .resources(watched("a", "multiple-active=" + policy, "allow-migrate=" + migrates))
                 .constraints(at("a", chosen));
@@ -49,12 +50,12 @@ class SeveralCopiesTest {
             policy.equals("stop_unexpected")
                 && changed.equals("nothing")
                 && states.get(NODES.indexOf(chosen)).equals(HEALTHY);
-        check(change(cib, changed).plan(), states, chosen, stays);
+        check(change(cib, changed).to(Plans::graph), states, chosen, stays);
       }
     }
   }
 
-  private static TinyCib change(TinyCib cib, String changed) {
+  private static CibBuilder change(CibBuilder cib, String changed) {
     return switch (changed) {
       case "parameter" -> cib.parameter("a", "port=2");
       case "agent" -> cib.change("type='", "type='other");

@@ -1,12 +1,13 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.bundle;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.bundle;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -44,7 +45,7 @@ class AssignmentStepsTest {
   @ParameterizedTest
   @ValueSource(strings = {"a", "g"})
   void whatHasANodeAnswersWithItAgain(String id) {
-    Plan plan = nodes("n").resources(group("g", primitive("a"))).explained();
+    Plan plan = nodes("n").resources(group("g", primitive("a"))).to(Plans::explained);
     Assigner assigner = new Assigner(plan.cluster(), plan.preferences(), ImmutableSet.of(), false);
     var _ = assigner.assign();
 
@@ -53,7 +54,7 @@ class AssignmentStepsTest {
 
   @Test
   void theBanOfAGroupIsOneOfItsMembers() {
-    Plan plan = nodes("n").resources(group("g", primitive("a"))).explained();
+    Plan plan = nodes("n").resources(group("g", primitive("a"))).to(Plans::explained);
     AssignmentBuilder assignment = unassigned(plan);
 
     assignment.banEverywhere(resource(plan, "g"));
@@ -63,7 +64,7 @@ class AssignmentStepsTest {
 
   @Test
   void aGuestIsThereOnceItsMachineHasANode() {
-    Plan plan = nodes("n").resources(primitive("vm", "remote-node=g")).explained();
+    Plan plan = nodes("n").resources(primitive("vm", "remote-node=g")).to(Plans::explained);
     AssignmentBuilder assignment = unassigned(plan);
     assertFalse(assignment.hostAvailable(node(plan, "g")));
 
@@ -80,14 +81,14 @@ class AssignmentStepsTest {
             .resources(group("g", primitive("a", "is-managed=false")))
             .ran("n", "a", "start=0")
             .lost("n")
-            .explained();
+            .to(Plans::explained);
 
     assertSame(node(plan, "n"), AssignmentBuilder.current(resource(plan, "g")));
   }
 
   @Test
   void theInstanceOnTheNodeWithFewerComesFirst() {
-    Plan plan = nodes("m", "n").resources(cloned("c", primitive("a"))).running().explained();
+    Plan plan = nodes("m", "n").resources(cloned("c", primitive("a"))).to(Plans::running).to(Plans::explained);
     AssignmentBuilder assignment = unassigned(plan);
     Colocations colocations = new Colocations(plan.preferences());
     InstanceOrder order =
@@ -105,14 +106,14 @@ class AssignmentStepsTest {
         nodes("m", "n")
             .resources(cloned("c", primitive("a"), "promotable=true"))
             .status("n", "master-a", "5")
-            .explained();
+            .to(Plans::explained);
 
     assertEquals(Role.PROMOTED, plan.assignment().nextRole(resource(plan, "c")));
   }
 
   @Test
   void aMemberThatFoundNoNodeIsLoggedOnlyWithItsGroup() {
-    Plan plan = nodes("n").resources(group("g", primitive("a"))).explained();
+    Plan plan = nodes("n").resources(group("g", primitive("a"))).to(Plans::explained);
     Resource member = resource(plan, "a");
     ScoreLog log = new ScoreLog(plan.cluster().nodes(), true);
     log.close(member);
@@ -126,7 +127,7 @@ class AssignmentStepsTest {
 
   @Test
   void aGroupWithoutMembersWishesWhatItsLocationsSay() {
-    Plan plan = nodes("n").resources(group("g")).constraints(at("g", "n", "7")).explained();
+    Plan plan = nodes("n").resources(group("g")).constraints(at("g", "n", "7")).to(Plans::explained);
     ColocationScores scores =
         new ColocationScores(unassigned(plan), new Colocations(plan.preferences()));
 
@@ -141,7 +142,7 @@ class AssignmentStepsTest {
         nodes("m", "n")
             .resources(primitive("p", "resource-stickiness=" + stickiness), primitive("d"))
             .constraints(with("d", "p", "-INFINITY"), at("d", "n", "-5"))
-            .explained();
+            .to(Plans::explained);
 
     assertEquals(drawn, plan.assignment().scores(resource(plan, "p")).get(node(plan, "n").index()));
   }
@@ -153,7 +154,7 @@ class AssignmentStepsTest {
             .resources(cloned("c", primitive("a"), "clone-max=1"))
             .ran("m", "a", "start=0")
             .ran("n", "a", "start=0")
-            .explained();
+            .to(Plans::explained);
     Scores scores = plan.assignment().scores(resource(plan, "a:1"));
 
     assertEquals(List.of(-Score.INFINITY, -Score.INFINITY), List.of(scores.get(0), scores.get(1)));
@@ -166,7 +167,7 @@ class AssignmentStepsTest {
             .resources(
                 cloned("c", primitive("a"), "globally-unique=true", "clone-max=11"),
                 bundle("b", primitive("x"), "replicas=2"))
-            .explained();
+            .to(Plans::explained);
 
     assertTrue(InstanceOrder.byNumber(resource(plan, "a:2"), resource(plan, "a:10")) < 0);
     assertTrue(

@@ -1,21 +1,22 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.Constraints.order;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.bundle;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.needing;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.bundle;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.needing;
+import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.why.Why;
 import java.util.List;
 import java.util.Objects;
@@ -24,18 +25,18 @@ import org.junit.jupiter.api.Test;
 /** The node h is held back, and n is healthy. */
 class HeldNodesTest {
 
-  private static TinyCib held(String... resources) {
-    return TinyCib.nodes("h", "n")
+  private static CibBuilder held(String... resources) {
+    return CibBuilder.nodes("h", "n")
         .status("h", "standby", "on")
         .status("h", "fencing-hold", "3")
         .resources(resources);
   }
 
-  private static TinyCib two() {
+  private static CibBuilder two() {
     return held(primitive("a"), primitive("b"));
   }
 
-  private static TinyCib promotable() {
+  private static CibBuilder promotable() {
     return held(cloned("c", primitive("a"), "promotable=true"));
   }
 
@@ -57,11 +58,11 @@ class HeldNodesTest {
 
   @Test
   void itTakesWhatDoesNotFitElsewhere() {
-    TinyCib cib =
+    CibBuilder cib =
         held(needing(primitive("a"), "cpu=2"), needing(primitive("b"), "cpu=2"))
             .option("placement-strategy", "balanced")
-            .room("n", "cpu=3")
-            .room("h", "cpu=9");
+            .capacity("n", "cpu=3")
+            .capacity("h", "cpu=9");
     assertEquals("a=n b=h", places(cib));
   }
 
@@ -89,12 +90,12 @@ class HeldNodesTest {
     assertEquals("a:0=n a:1=-", places(held(clone)));
     assertEquals("a:0=h a:1=-", places(held(clone).constraints(ban("c", "n"))));
     assertEquals("a:0=n a:1=h", places(held(clone).set("c", "clone-min=2")));
-    TinyCib cib =
+    CibBuilder cib =
         held(clone, primitive("b"), cloned("d", primitive("e")), primitive("f"))
             .constraints(
                 with("b", "c"), ban("b", "n"), with("d", "c"), with("f", "c"), at("f", "h", "9"));
     assertEquals("a:0=n a:1=h b=h e:0=n e:1=- f=n", places(cib));
-    TinyCib interleaved =
+    CibBuilder interleaved =
         held(clone, cloned("d", primitive("e"), "interleave=true"))
             .constraints(order("c", "d"), ban("d", "n"));
     assertEquals("a:0=n a:1=h e:0=h e:1=-", places(interleaved));
@@ -119,14 +120,14 @@ class HeldNodesTest {
 
   @Test
   void aResourceStaysThereAndIsReconfiguredThere() {
-    TinyCib cib = two().constraints(ban("a", "n")).running();
-    assertEquals(List.of(), cib.explained().graph().synapses());
-    assertFalse(cib.parameter("a", "x=1").explained().graph().synapses().isEmpty());
+    CibBuilder cib = two().constraints(ban("a", "n")).to(Plans::running);
+    assertEquals(List.of(), cib.to(Plans::explained).graph().synapses());
+    assertFalse(cib.parameter("a", "x=1").to(Plans::explained).graph().synapses().isEmpty());
   }
 
   @Test
   void whyExplainsBothChoices() {
-    Plan plan = two().constraints(ban("a", "n")).explained();
+    Plan plan = two().constraints(ban("a", "n")).to(Plans::explained);
     String a = why(plan, "a");
     assertTrue(a.contains("h is held back, and is the last choice for a: n: "), a);
     assertTrue(a.contains("a-at-n"), a);
@@ -146,8 +147,8 @@ class HeldNodesTest {
 
   @Test
   void ifAWatchdogBringsItBackItIsProbedOnlyForWhatItHasToRun() {
-    TinyCib back =
-        TinyCib.nodes("h", "n")
+    CibBuilder back =
+        CibBuilder.nodes("h", "n")
             .status("h", "standby", "on")
             .status("h", "fencing-hold", "4")
             .resources(primitive("a"), primitive("b"))
@@ -159,12 +160,12 @@ class HeldNodesTest {
         List.of("a_monitor_0 h"), probesOfHeld(back.option("fencing-watchdog-timeout", "30s")));
   }
 
-  private static List<String> probesOfHeld(TinyCib cib) {
-    return cib.plan().probes().stream().filter(probe -> probe.endsWith(" h")).toList();
+  private static List<String> probesOfHeld(CibBuilder cib) {
+    return cib.to(Plans::graph).probes().stream().filter(probe -> probe.endsWith(" h")).toList();
   }
 
-  private static List<String> fencings(TinyCib cib) {
-    return cib.fencing().plan().work().stream()
+  private static List<String> fencings(CibBuilder cib) {
+    return cib.fencing().to(Plans::graph).work().stream()
         .filter(action -> action.startsWith("stonith-"))
         .toList();
   }

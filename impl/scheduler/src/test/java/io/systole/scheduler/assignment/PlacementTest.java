@@ -1,13 +1,14 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.assignment.Assignment.Step;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -18,13 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementTest {
 
-  private static Assignment assign(TinyCib cib) {
+  private static Assignment assign(CibBuilder cib) {
     ClusterState cluster = ClusterState.read(cib.build(), 0);
     return Assignment.of(cluster, Preferences.of(cluster));
   }
 
-  private static TinyCib two() {
-    return TinyCib.nodes("n", "m").resources(primitive("a"), primitive("b"));
+  private static CibBuilder two() {
+    return CibBuilder.nodes("n", "m").resources(primitive("a"), primitive("b"));
   }
 
   @Test
@@ -43,7 +44,7 @@ class PlacementTest {
         "score='0' | a=n b=m",
       })
   void aColocationDrawsOrRepels(String attributes, String places) {
-    TinyCib cib =
+    CibBuilder cib =
         two()
             .constraints(
                 at("a", "n", "100"),
@@ -53,7 +54,7 @@ class PlacementTest {
 
   @Test
   void aDependentThatMayNotGoThereStops() {
-    TinyCib cib =
+    CibBuilder cib =
         two()
             .constraints(
                 at("a", "n", "INFINITY"),
@@ -65,7 +66,7 @@ class PlacementTest {
 
   @Test
   void whatADependentWishesIsHeardBeforeItsPrimaryIsPlaced() {
-    TinyCib cib =
+    CibBuilder cib =
         two()
             .constraints(
                 at("b", "n", "50"),
@@ -76,7 +77,7 @@ class PlacementTest {
   @ParameterizedTest
   @CsvSource({"true, a=m b=m", "false, a=n b=n"})
   void onlyAnInfluentialDependentMovesAPrimaryThatRuns(boolean influence, String places) {
-    TinyCib cib =
+    CibBuilder cib =
         two()
             .ran("n", "a", "start=0")
             .ran("m", "a", "monitor=7")
@@ -90,8 +91,8 @@ class PlacementTest {
 
   @Test
   void aNodeAttributeMayBeWhatHasToBeEqual() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m", "o")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m", "o")
             .attribute("n", "site", "east")
             .attribute("m", "site", "west")
             .attribute("o", "site", "east")
@@ -107,8 +108,8 @@ class PlacementTest {
   @ParameterizedTest
   @CsvSource({"0, a=m b=n", "60, a=n b=m"})
   void stickinessKeepsWhatRuns(int stickiness, String places) {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .resources(primitive("a", "resource-stickiness=" + stickiness), primitive("b"))
             .ran("n", "a", "start=0")
             .ran("m", "a", "monitor=7")
@@ -118,13 +119,13 @@ class PlacementTest {
 
   @Test
   void aGroupGoesTogetherOrNotAtAll() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .resources(group("g", primitive("a"), primitive("b"), primitive("c")))
             .constraints(at("g", "n", "10"), at("b", "m", "-INFINITY"));
     assertEquals("a=n b=n c=n", places(cib));
-    TinyCib divided =
-        TinyCib.nodes("n", "m")
+    CibBuilder divided =
+        CibBuilder.nodes("n", "m")
             .resources(group("g", primitive("a"), primitive("b"), primitive("c")))
             .constraints(at("a", "m", "-INFINITY"), at("b", "n", "-INFINITY"));
     assertEquals("a=n b=- c=-", places(divided));
@@ -132,8 +133,8 @@ class PlacementTest {
 
   @Test
   void anExplicitDependentInAGroupBringsTheGroupsWishesWithIt() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .resources(primitive("x"), group("g", primitive("a"), primitive("b")))
             .constraints(
                 at("g", "m", "-INFINITY"),
@@ -151,15 +152,15 @@ class PlacementTest {
         "globally-unique=true clone-max=3 clone-node-max=2 | a:0=m a:1=n a:2=m",
       })
   void instancesAreSpread(String meta, String places) {
-    TinyCib cib = TinyCib.nodes("n", "m").resources(cloned("c", primitive("a"), meta.split(" ")));
+    CibBuilder cib = CibBuilder.nodes("n", "m").resources(cloned("c", primitive("a"), meta.split(" ")));
     assertEquals(places, places(cib));
   }
 
   @ParameterizedTest
   @CsvSource({"10, 5, a:0=n! a:1=m", "5, 10, a:0=m! a:1=n", "-5, -5, a:0=m a:1=n"})
   void theGreatestPromotionScoreIsPromoted(int onN, int onM, String places) {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .resources(cloned("c", primitive("a"), "promotable=true"))
             .status("n", "master-a", Integer.toString(onN))
             .status("m", "master-a", Integer.toString(onM));
@@ -168,8 +169,8 @@ class PlacementTest {
 
   @Test
   void aCloneIsPromotedWhereItsSiteHasAPromotedOne() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .attribute("n", "site", "east")
             .attribute("m", "site", "west")
             .resources(
@@ -194,8 +195,8 @@ class PlacementTest {
       })
   void utilizationIsALimit(String strategy, String places) {
     String heavy = "<utilization id='%s-u'><nvpair id='%s-c' name='cpu' value='4'/></utilization>";
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .option("placement-strategy", strategy)
             .resources(loaded("a", heavy), loaded("b", heavy), loaded("c", heavy));
     // Only m has room, and for one of them.
@@ -206,15 +207,15 @@ class PlacementTest {
     return primitive(id).replace("</primitive>", utilization.formatted(id, id) + "</primitive>");
   }
 
-  private static TinyCib withRoom(TinyCib cib) {
+  private static CibBuilder withRoom(CibBuilder cib) {
     return cib.statusSet(
         "m", "<utilization id='m-u'><nvpair id='m-c' name='cpu' value='4'/></utilization>");
   }
 
   @Test
   void aRuleForARoleDoesNotCountForWhatIsOnlyStarted() {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .resources(cloned("c", primitive("a"), "promotable=true"))
             .status("n", "master-a", "5")
             .status("m", "master-a", "5")
@@ -236,18 +237,18 @@ class PlacementTest {
 
   @Test
   void onlyAnExplainedAssignmentKeepsTheScoresOfItsSteps() {
-    TinyCib cib = TinyCib.nodes("n").resources(cloned("c", primitive("a"), "promotable=true"));
+    CibBuilder cib = CibBuilder.nodes("n").resources(cloned("c", primitive("a"), "promotable=true"));
 
     assertEquals(
         List.of(Step.CLONE, Step.CLONE, Step.PRIMITIVE, Step.PROMOTION),
-        cib.explained().assignment().lines().stream().map(Assignment.ScoreLine::step).toList());
+        cib.to(Plans::explained).assignment().lines().stream().map(Assignment.ScoreLine::step).toList());
     assertEquals(List.of(), assign(cib).lines());
   }
 
   @Test
   void anInterleavedCloneAvoidsEveryInstanceOfAnother() {
-    TinyCib cib =
-        TinyCib.nodes("l", "m", "n")
+    CibBuilder cib =
+        CibBuilder.nodes("l", "m", "n")
             .resources(
                 cloned("c", primitive("a"), "clone-max=2"),
                 cloned("d", primitive("b"), "interleave=true"))

@@ -1,7 +1,8 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -12,8 +13,8 @@ final class Places {
   private Places() {}
 
   /** Where all primitives go, as {@code a=n b=- c=m!}, with a mark for those that are promoted. */
-  static String places(TinyCib cib) {
-    Plan plan = cib.explained();
+  static String places(CibBuilder cib) {
+    Plan plan = cib.to(Plans::explained);
     StringBuilder text = new StringBuilder();
     for (Resource resource : plan.cluster().resources()) {
       if (resource.isPrimitive() && !resource.isFenceDevice()) {

@@ -1,14 +1,15 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
 import java.util.Objects;
@@ -36,13 +37,13 @@ class PromotionTest {
   @CsvSource({"Started, 1", "Stopped, 0"})
   void nothingIsPromotedWhileItsPrimaryRunsNowhere(String role, int promoted) {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(
                 cloned("c", primitive("a"), "promotable=true"),
                 primitive("b", "target-role=" + role))
             .constraints(promotedWith("c", "with-rsc='b'"))
             .status("n", "master-a", "10")
-            .plan();
+            .to(Plans::graph);
     assertEquals(promoted, promotions(plan, "a"));
   }
 
@@ -58,8 +59,8 @@ class PromotionTest {
         "Started|Stopped|10|a:0 is not promoted: the colocation k needs"
       })
   void whySaysWhatDecidedTheRole(String role, String ofPrimary, String score, String words) {
-    TinyCib cib =
-        TinyCib.nodes("n", "o")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "o")
             .resources(
                 cloned("c", primitive("a"), "promotable=true", "target-role=" + role),
                 primitive("b", "target-role=" + ofPrimary))
@@ -79,13 +80,13 @@ class PromotionTest {
         "<rsc_defaults><meta_attributes id='d'><nvpair id='h' name='container-attribute-target'"
             + " value='host'/></meta_attributes></rsc_defaults>";
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(bundle("x"), bundle("y"))
             .also(onHost)
             .constraints(promotedWith("x", "with-rsc='y' with-rsc-role='Promoted'"))
             .status("n", "master-x-db", "10")
             .status("n", "master-y-db", score)
-            .plan();
+            .to(Plans::graph);
     assertEquals(promoted, promotions(plan, "x-db"), () -> plan.work().toString());
   }
 }

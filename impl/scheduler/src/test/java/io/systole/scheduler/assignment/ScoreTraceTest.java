@@ -1,17 +1,18 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.needing;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.needing;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,14 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each change that the assignment makes to a score is kept with its reason. */
 class ScoreTraceTest {
 
-  private static List<String> changes(TinyCib cib, String resource) {
-    return cib.explained().assignment().contributions().stream()
+  private static List<String> changes(CibBuilder cib, String resource) {
+    return cib.to(Plans::explained).assignment().contributions().stream()
         .filter(change -> change.resource().id().equals(resource))
         .map(change -> change.node().name() + " " + change.score() + ": " + change.reason())
         .toList();
   }
 
-  private static TinyCib pair(String score) {
+  private static CibBuilder pair(String score) {
     return nodes("n", "m")
         .resources(primitive("a"), primitive("b"))
         .constraints(at("a", "n", "100"), at("b", "n", "30"), with("b", "a", score));
@@ -54,14 +55,14 @@ class ScoreTraceTest {
 
   @Test
   void whatShallBeStoppedIsBannedForThat() {
-    TinyCib cib = nodes("n").resources(primitive("a", "target-role=Stopped"));
+    CibBuilder cib = nodes("n").resources(primitive("a", "target-role=Stopped"));
 
     assertEquals(List.of("n -1000000: it has to stay stopped"), changes(cib, "a"));
   }
 
   @Test
   void whatIsTooBigIsBannedForThat() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .option("placement-strategy", "utilization")
             .resources(needing(primitive("a"), "cpu=1"));
@@ -73,10 +74,10 @@ class ScoreTraceTest {
   /** The second instance tries to stay on m, is drawn to o, and is assigned anew. */
   @Test
   void anAttemptThatIsTakenBackLeavesNoTrace() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m", "o")
             .resources(cloned("k", primitive("a"), "clone-max=2", "resource-stickiness=0"))
-            .running()
+            .to(Plans::running)
             .constraints(at("k", "n", "20"), at("k", "o", "10"));
     String full = " -1000000: the node takes no further instance of the clone";
 
@@ -85,14 +86,14 @@ class ScoreTraceTest {
 
   @Test
   void onlyAnExplainedAssignmentKeepsChanges() {
-    Plan plan = Plan.of(pair("10").explained().cluster());
+    Plan plan = Plan.of(pair("10").to(Plans::explained).cluster());
 
     assertEquals(List.of(), plan.assignment().contributions());
   }
 
   @Test
   void aBanIsToldInFullWhateverTheScoreWas() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .resources(primitive("a", "target-role=Stopped"))
             .constraints(at("a", "n", "-10"));
@@ -102,12 +103,12 @@ class ScoreTraceTest {
 
   @Test
   void whatCameBeforeAnAttemptIsKept() {
-    TinyCib cib =
+    CibBuilder cib =
         pair("10")
             .set("a", "priority=2")
             .set("b", "priority=1")
             .resources(cloned("k", primitive("c")))
-            .running()
+            .to(Plans::running)
             .constraints(ban("k", "m"), at("k", "n", "5"))
             .set("c", "target-role=Stopped");
 
@@ -116,7 +117,7 @@ class ScoreTraceTest {
 
   @Test
   void aMemberDoesNotHearItselfThroughItsGroup() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .resources(group("g", primitive("a")))
             .constraints(at("a", "n", "100"), with("g", "a"));
@@ -126,7 +127,7 @@ class ScoreTraceTest {
 
   @Test
   void aPrimaryIsDrawnAwayFromTheOnlyNodeOfWhatAvoidsIt() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("m", "n")
             .resources(primitive("a"), primitive("b"))
             .constraints(ban("b", "n"), with("b", "a", "-10"));
@@ -136,7 +137,7 @@ class ScoreTraceTest {
 
   @Test
   void anUnmanagedMemberFollowsTheOneBeforeIt() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .resources(
                 primitive("a"), group("g", primitive("b"), primitive("c", "is-managed=false")))

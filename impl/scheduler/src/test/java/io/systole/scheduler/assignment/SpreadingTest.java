@@ -1,20 +1,21 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.bundle;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.connection;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.bundle;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -28,18 +29,18 @@ class SpreadingTest {
 
   @Test
   void theLastInstanceLeavesForABetterNode() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m", "o")
             .resources(cloned("k", primitive("a"), "clone-max=2", "resource-stickiness=0"))
-            .running()
+            .to(Plans::running)
             .constraints(at("k", "n", "20"), at("k", "o", "10"));
 
-    assertEquals(List.of("a_start_0 o", "a_stop_0 m"), cib.plan().work());
+    assertEquals(List.of("a_start_0 o", "a_stop_0 m"), cib.to(Plans::graph).work());
   }
 
   @Test
   void aFailedInstanceKeepsItsNodeBeforeOneWhoseNodeIsLost() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .fencing()
             .resources(cloned("k", watched("a")))
@@ -50,15 +51,15 @@ class SpreadingTest {
     assertEquals("m", firstInLine(cib).name());
   }
 
-  private static Node firstInLine(TinyCib cib) {
-    Plan plan = cib.explained();
+  private static Node firstInLine(CibBuilder cib) {
+    Plan plan = cib.to(Plans::explained);
     Resource clone = Objects.requireNonNull(plan.cluster().resource("k"));
     return plan.assignment().children(clone).getFirst().status().running().getFirst();
   }
 
   @Test
   void anInstanceWithoutAPartnerInABundleIsStoppedWithAllItsMembers() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .resources(bundle("b", ""), cloned("k", group("g", primitive("x"), primitive("y"))))
             .constraints(with("k", "b"));
@@ -68,36 +69,36 @@ class SpreadingTest {
 
   @Test
   void whatShallBeStoppedDoesNotStartInItsContainer() {
-    TinyCib cib = nodes("n").resources(bundle("b", primitive("a", "target-role=Stopped")));
+    CibBuilder cib = nodes("n").resources(bundle("b", primitive("a", "target-role=Stopped")));
 
-    assertEquals(List.of("b-0_start_0 n", "b-podman-0_start_0 n"), cib.plan().work());
+    assertEquals(List.of("b-0_start_0 n", "b-podman-0_start_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void aPromotableInstanceThatShallBeStoppedDoesNotStartInItsContainer() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .resources(bundle("k", primitive("a"), "promoted-max=1"))
             .set("k", "container-attribute-target=host")
             .set("a", "target-role=Stopped");
 
-    assertEquals(List.of("k-0_start_0 n", "k-podman-0_start_0 n"), cib.plan().work());
+    assertEquals(List.of("k-0_start_0 n", "k-podman-0_start_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void anInstanceInMaintenanceCountsForTheLimit() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m", "o")
             .resources(cloned("k", primitive("a"), "clone-max=1"))
             .ran("n", "a", "start=0")
             .attribute("n", "maintenance", "true");
 
-    assertEquals(List.of(), cib.plan().work());
+    assertEquals(List.of(), cib.to(Plans::graph).work());
   }
 
   @Test
   void anInstanceThatIsTakenOffItsNodeHasNoneAnyMore() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "o")
             .resources(
                 cloned("p", group("g", primitive("a"), primitive("b")), "promotable=true"),
@@ -110,7 +111,7 @@ class SpreadingTest {
   @ParameterizedTest
   @CsvSource({"n", "m"})
   void whatMustBeWithThePromotedReplicaGoesToItsHost(String host) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .resources(bundle("k", primitive("a"), "replicas=2", "promoted-max=1"), primitive("z"))
             .set("k", "container-attribute-target=host")
@@ -122,13 +123,13 @@ class SpreadingTest {
 
   @Test
   void anInstanceThatCannotBeTouchedCountsForTheLimit() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .resources(connection("r"), cloned("c", primitive("a"), "clone-max=2"))
-            .running()
+            .to(Plans::running)
             .attribute("n", "maintenance", "true")
             .connected("n", "r", "monitor/30000=1");
 
-    assertEquals(List.of(), cib.plan().work());
+    assertEquals(List.of(), cib.to(Plans::graph).work());
   }
 }

@@ -1,18 +1,19 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.needing;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.needing;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Map;
@@ -28,25 +29,25 @@ class UtilizationTest {
   private static final String C = needing(primitive("c"), "cpu=1");
 
   /** The first node is taken if it is enough. */
-  private static TinyCib roomForTwoOrThree(String... resources) {
+  private static CibBuilder roomForTwoOrThree(String... resources) {
     return nodes("less", "more")
         .option("placement-strategy", "minimal")
-        .room("less", "cpu=2")
-        .room("more", "cpu=3")
+        .capacity("less", "cpu=2")
+        .capacity("more", "cpu=3")
         .resources(resources);
   }
 
   @ParameterizedTest
   @CsvSource({"INFINITY, a=more b=more c=more", "10, a=less b=less c=more"})
   void onlyMandatoryCompanionsCount(String score, String places) {
-    TinyCib cib = roomForTwoOrThree(A, B, C).constraints(with("b", "a"), with("c", "b", score));
+    CibBuilder cib = roomForTwoOrThree(A, B, C).constraints(with("b", "a"), with("c", "b", score));
 
     assertEquals(places, places(cib));
   }
 
   @Test
   void aFurtherPrimaryOfADependentCounts() {
-    TinyCib cib =
+    CibBuilder cib =
         roomForTwoOrThree(A, B, C).constraints(with("c", "a"), with("c", "b"), ban("b", "less"));
 
     assertEquals("a=more b=more c=more", places(cib));
@@ -55,7 +56,7 @@ class UtilizationTest {
   @ParameterizedTest
   @CsvSource({"true, a=more b=more c=more", "false, a=less b=less c=more"})
   void ofAGroupThatMaySpreadOnlyTheFirstMemberCounts(String collocated, String places) {
-    TinyCib cib =
+    CibBuilder cib =
         roomForTwoOrThree(A, group("g", B, C))
             .set("g", "collocated=" + collocated)
             .constraints(with("g", "a"));
@@ -65,7 +66,7 @@ class UtilizationTest {
 
   @Test
   void ofAClonedGroupAllMembersCount() {
-    TinyCib cib =
+    CibBuilder cib =
         roomForTwoOrThree(A, cloned("k", group("g", B, C), "clone-max=1"))
             .set("g", "collocated=false")
             .constraints(with("k", "a"));
@@ -76,7 +77,7 @@ class UtilizationTest {
   @Test
   void aCompanionInOneRoleOnlyDoesNotCount() {
     String big = needing(primitive("b"), "cpu=2");
-    TinyCib cib =
+    CibBuilder cib =
         roomForTwoOrThree(A, cloned("k", big, "promotable=true", "clone-max=1"))
             .constraints(at("a", "less"), with("k", "a", "INFINITY", "rsc-role=Promoted"))
             .set("a", "priority=1");
@@ -87,13 +88,13 @@ class UtilizationTest {
   @ParameterizedTest
   @CsvSource({"small, first", "first, first", "second, second"})
   void aGroupThatFitsNowhereMovesOnlyForMoreRoom(String present, String next) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("small", "first", "second", "last")
             .option("placement-strategy", "minimal")
-            .room("small", "cpu=1")
-            .room("first", "cpu=2")
-            .room("second", "cpu=2")
-            .room("last", "cpu=1")
+            .capacity("small", "cpu=1")
+            .capacity("first", "cpu=2")
+            .capacity("second", "cpu=2")
+            .capacity("last", "cpu=1")
             .resources(group("g", A, needing(primitive("b"), "cpu=9")))
             .ran(present, "a", "start=0");
 
@@ -103,10 +104,10 @@ class UtilizationTest {
   @ParameterizedTest
   @ValueSource(strings = {"n", "m"})
   void aNodeThatStatesNoRoomHasLeast(String stating) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .option("placement-strategy", "balanced")
-            .room(stating, "cpu=1")
+            .capacity(stating, "cpu=1")
             .resources(primitive("a"));
 
     assertEquals("a=" + stating, places(cib));
@@ -114,7 +115,7 @@ class UtilizationTest {
 
   @Test
   void whatIsTakenAndLeftIsKept() {
-    Plan plan = roomForTwoOrThree(A).explained();
+    Plan plan = roomForTwoOrThree(A).to(Plans::explained);
     Resource a = plan.cluster().resources().getFirst();
 
     assertEquals(Map.of("cpu", 1), plan.assignment().needs(a));
@@ -125,10 +126,10 @@ class UtilizationTest {
 
   @Test
   void priorityComesBeforeScoresWhenRoomIsShort() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .option("placement-strategy", "utilization")
-            .room("n", "cpu=1")
+            .capacity("n", "cpu=1")
             .resources(A, B)
             .set("b", "priority=1")
             .constraints(at("a", "n"));

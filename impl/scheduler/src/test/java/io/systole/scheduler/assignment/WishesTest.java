@@ -1,15 +1,16 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,21 +20,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WishesTest {
   private static final long SMALL_STACK = 512 * 1024;
 
-  private static TinyCib two() {
+  private static CibBuilder two() {
     return nodes("n", "m").resources(primitive("a"), primitive("b"));
   }
 
   /** Each resource is with the one before it, and is declared before it. */
-  private static TinyCib chain(int length) {
-    TinyCib cib = nodes("n", "m");
+  private static CibBuilder chain(int length) {
+    CibBuilder cib = nodes("n", "m");
     for (int i = length - 1; i > 0; i--) {
       cib.resources(primitive("r" + i)).constraints(with("r" + i, "r" + (i - 1)));
     }
     return cib.resources(primitive("r0"));
   }
 
-  private static long on(String node, TinyCib cib) {
-    return cib.plan().work().stream().filter(action -> action.endsWith(" " + node)).count();
+  private static long on(String node, CibBuilder cib) {
+    return cib.to(Plans::graph).work().stream().filter(action -> action.endsWith(" " + node)).count();
   }
 
   @Test
@@ -51,7 +52,7 @@ class WishesTest {
 
   @Test
   void aChainThatWasHeardFaintlyElsewhereIsHeardInFullAtItsHead() {
-    TinyCib cib =
+    CibBuilder cib =
         chain(300)
             .resources(primitive("x"))
             .constraints(ban("r299", "m"), ban("x", "n"), with("r0", "x", "10"));
@@ -61,7 +62,7 @@ class WishesTest {
 
   @Test
   void aCircleOfColocationsIsHeardOnce() {
-    TinyCib cib =
+    CibBuilder cib =
         two().constraints(with("a", "b"), with("b", "a"), at("a", "m", "10"), at("b", "n", "11"));
 
     assertEquals("a=n b=n", places(cib));
@@ -70,7 +71,7 @@ class WishesTest {
   @ParameterizedTest
   @CsvSource({"9, a=m b=n", "10, a=n b=-"})
   void aPrimaryMakesWayForWhatHasNoChoiceUnlessItSticks(int stickiness, String places) {
-    TinyCib cib =
+    CibBuilder cib =
         two()
             .set("a", "resource-stickiness=" + stickiness)
             .ran("n", "a", "start=0")
@@ -82,7 +83,7 @@ class WishesTest {
   @ParameterizedTest
   @CsvSource({"off, a=n b=o", "on, a=m b=m"})
   void aWishForANodeCountsForItsSiteIfTheNodeIsAvailable(String standby, String places) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m", "o")
             .resources(primitive("a"), primitive("b"))
             .attribute("m", "site", "x")
@@ -98,7 +99,7 @@ class WishesTest {
   @CsvSource({"off, a=m b=m", "on, a=m b=n"})
   void amongNodesThatAreEquallyWishedThePresentOneIsKeptIfItIsAvailable(
       String standby, String places) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m", "o")
             .resources(primitive("a", "priority=1"), primitive("b"))
             .ran(standby.equals("on") ? "o" : "m", "b", "start=0")
@@ -110,7 +111,7 @@ class WishesTest {
 
   @Test
   void ofTwoPrimariesTheOneWithoutAChoiceDecides() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m", "o")
             .resources(primitive("x"), primitive("a"), primitive("b"))
             .constraints(with("x", "a"), with("x", "b"), ban("b", "n"), ban("b", "m"));
@@ -121,7 +122,7 @@ class WishesTest {
   @ParameterizedTest
   @CsvSource({"INFINITY, n", "10, m"})
   void pastAnUnmanagedMemberOnlyAMandatoryColocationOfTheGroupCounts(String score, String node) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n", "m")
             .resources(
                 primitive("a"), group("g", primitive("b", "is-managed=false"), primitive("c")))

@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.testing.cibs.Resources;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +9,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.scheduler.Origin;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.time.ZoneOffset;
@@ -19,13 +20,13 @@ import org.junit.jupiter.api.Test;
 /** Tests the display of {@code crm_mon} for small clusters. */
 final class ClusterDisplayTest {
 
-  private static final TinyCib CLUSTER =
-      TinyCib.nodes("n1", "n2")
+  private static final CibBuilder CLUSTER =
+      CibBuilder.nodes("n1", "n2")
           .resources(
-              TinyCib.primitive("db"),
-              TinyCib.group("web", TinyCib.primitive("ip"), TinyCib.primitive("www")),
-              TinyCib.cloned("pings", TinyCib.primitive("ping")),
-              TinyCib.primitive("rest", "target-role=Stopped"))
+              Resources.primitive("db"),
+              Resources.group("web", Resources.primitive("ip"), Resources.primitive("www")),
+              Resources.cloned("pings", Resources.primitive("ping")),
+              Resources.primitive("rest", "target-role=Stopped"))
           .constraints(
               "<rsc_location id='no-db' rsc='db' node='n2' score='-INFINITY'/>",
               "<rsc_location id='likes' rsc='db' node='n1' score='5'/>")
@@ -43,13 +44,13 @@ final class ClusterDisplayTest {
   private String resource = "";
   private ImmutableList<Element> fencing = ImmutableList.of();
 
-  private String shown(TinyCib cib) {
+  private String shown(CibBuilder cib) {
     Bullets out = new Bullets();
     display(cib).write(out);
     return out.toString();
   }
 
-  private ClusterDisplay display(TinyCib cib) {
+  private ClusterDisplay display(CibBuilder cib) {
     return new ClusterDisplay(
         ClusterState.readPresent(cib.build(), 90_000, Origin.SAVED),
         new ClusterDisplay.Request(
@@ -67,9 +68,9 @@ final class ClusterDisplayTest {
     assertEquals(
         """
         Active Resources:
-          * db\t(ocf:t:D):\t Started n1
+          * db\t(ocf:test:plain):\t Started n1
           * Resource Group: web (1 member inactive):
-            * ip\t(ocf:t:D):\t Started n1
+            * ip\t(ocf:test:plain):\t Started n1
           * Clone Set: pings [ping]:
             * Started: [ n1 n2 ]
         """,
@@ -82,8 +83,8 @@ final class ClusterDisplayTest {
     String text = shown(CLUSTER);
     assertTrue(text.startsWith("Full List of Resources:\n"), text);
     assertTrue(text.contains("* Resource Group: web:\n"), text);
-    assertTrue(text.contains("* www\t(ocf:t:D):\t Stopped\n"), text);
-    assertTrue(text.contains("* rest\t(ocf:t:D):\t Stopped (disabled)\n"), text);
+    assertTrue(text.contains("* www\t(ocf:test:plain):\t Stopped\n"), text);
+    assertTrue(text.contains("* rest\t(ocf:test:plain):\t Stopped (disabled)\n"), text);
   }
 
   @Test
@@ -105,7 +106,7 @@ final class ClusterDisplayTest {
         """
         Active Resources:
           * Resource Group: web (1 member inactive):
-            * ip\t(ocf:t:D):\t Started n1
+            * ip\t(ocf:test:plain):\t Started n1
         """,
         shown(CLUSTER));
   }
@@ -128,8 +129,8 @@ final class ClusterDisplayTest {
   void briefIsACountForEachAgent() {
     details.add(Detail.BRIEF);
     String text = shown(CLUSTER);
-    assertTrue(text.contains("  * 1\t(ocf:t:D):\tActive n1\n"), text);
-    assertTrue(text.contains("    * 1/2\t(ocf:t:D):\tActive n1\n"), text);
+    assertTrue(text.contains("  * 1\t(ocf:test:plain):\tActive n1\n"), text);
+    assertTrue(text.contains("    * 1/2\t(ocf:test:plain):\tActive n1\n"), text);
   }
 
   @Test
@@ -142,7 +143,7 @@ final class ClusterDisplayTest {
             """
               * Node n2: online:
                 * Resources:
-                  * ping\t(ocf:t:D):\t Started
+                  * ping\t(ocf:test:plain):\t Started
             """
                 .indent(0)),
         text);
@@ -154,7 +155,7 @@ final class ClusterDisplayTest {
     details.add(Detail.FULL);
     String text = shown(CLUSTER);
     assertTrue(text.contains("* Node n1 (1): online, feature set <3.15.1\n"), text);
-    assertTrue(text.contains("    * ping\t(ocf:t:D):\t Started n2\n"), text);
+    assertTrue(text.contains("    * ping\t(ocf:test:plain):\t Started n2\n"), text);
   }
 
   @Test
@@ -248,9 +249,9 @@ final class ClusterDisplayTest {
   @Test
   void aTicketThatAConstraintNeedsIsKnown() {
     only(Section.TICKETS);
-    TinyCib cib =
-        TinyCib.nodes("n1")
-            .resources(TinyCib.primitive("db"))
+    CibBuilder cib =
+        CibBuilder.nodes("n1")
+            .resources(Resources.primitive("db"))
             .constraints("<rsc_ticket id='t' rsc='db' ticket='site-a'/>");
     assertEquals("Tickets:\n  * site-a\trevoked\n", shown(cib));
   }
@@ -268,8 +269,8 @@ final class ClusterDisplayTest {
   void whatAProbeFoundUnusableIsAFailureOnlyIfNoNodeIsLeft() {
     sections.add(Section.FAILURES);
     details.add(Detail.INACTIVE);
-    TinyCib cib =
-        TinyCib.nodes("n1", "n2").resources(TinyCib.primitive("db")).ran("n1", "db", "monitor=2");
+    CibBuilder cib =
+        CibBuilder.nodes("n1", "n2").resources(Resources.primitive("db")).ran("n1", "db", "monitor=2");
     assertTrue(shown(cib).contains("Stopped (Invalid parameter)"), () -> shown(cib));
     assertFalse(shown(cib).contains("Failed Resource Actions"));
     assertTrue(shown(cib.ran("n2", "db", "monitor=5")).contains("Failed Resource Actions"));
@@ -278,9 +279,9 @@ final class ClusterDisplayTest {
   @Test
   void aCloneHasTheTargetRoleOfWhatItClones() {
     details.add(Detail.INACTIVE);
-    TinyCib cib =
-        TinyCib.nodes("n")
-            .resources(TinyCib.cloned("c", TinyCib.primitive("a", "target-role=Stopped")));
+    CibBuilder cib =
+        CibBuilder.nodes("n")
+            .resources(Resources.cloned("c", Resources.primitive("a", "target-role=Stopped")));
     Element clone = display(cib).xml().getFirst().child("clone").orElseThrow();
     assertEquals("Stopped", clone.attribute("target_role", ""));
   }

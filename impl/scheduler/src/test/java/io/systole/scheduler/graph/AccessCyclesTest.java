@@ -1,15 +1,16 @@
 package io.systole.scheduler.graph;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.order;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.connection;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import org.junit.jupiter.api.Test;
 
 /** An action that a connection or an unfencing waits for does not wait for it in turn. */
@@ -22,10 +23,10 @@ class AccessCyclesTest {
   @Test
   void whatAConnectionNeedsStartsBeforeItIsLookedForBehindIt() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("tunnel"), connection("r"), primitive("other"))
             .constraints(order("tunnel", "r"), at("tunnel", "n"), at("other", "n"))
-            .plan();
+            .to(Plans::graph);
     assertNoCycle(plan);
     assertTrue(plan.waits("tunnel_monitor_0 r", "tunnel_start_0 n"));
     assertTrue(plan.waits("tunnel_start_0 n", "tunnel_monitor_0 n"));
@@ -35,10 +36,10 @@ class AccessCyclesTest {
   @Test
   void twoConnectionsDoNotWaitForEachOthersProbes() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"), primitive("b"), connection("r"), connection("s"))
             .constraints(order("a", "r"), order("b", "s"), at("a", "n"), at("b", "n"))
-            .plan();
+            .to(Plans::graph);
     assertNoCycle(plan);
     assertTrue(plan.waits("s_start_0 n", "b_start_0 n"));
   }
@@ -46,7 +47,7 @@ class AccessCyclesTest {
   @Test
   void whatMovesOntoAGuestStopsFirstIfTheGuestsMoveNeedsThat() {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .resources(
                 primitive("vm", "remote-node=guest"),
                 primitive("db"),
@@ -63,7 +64,7 @@ class AccessCyclesTest {
             .ran("guest", "db", "start=0")
             .ran("n", "web", "start=0")
             .ran("n", "other", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertNoCycle(plan);
     assertTrue(plan.waits("guest_start_0 n", "web_stop_0 n"));
     assertTrue(plan.waits("other_stop_0 n", "guest_start_0 n"));
@@ -72,17 +73,17 @@ class AccessCyclesTest {
   @Test
   void whatStopsForAnUnfencingDoesNotWaitForProbesAfterIt() {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .option("fencing-enabled", "true")
             .resources(
-                primitive("dev", "provides=unfencing").replace("'ocf' provider='t'", "'stonith'"),
+                primitive("dev", "provides=unfencing").replace("'ocf' provider='test'", "'stonith'"),
                 cloned("disks", primitive("disk")),
                 cloned("mounts", primitive("mount")))
             .constraints(order("disks", "mounts"))
             .ran("m", "disk", "start=0")
             .ran("m", "mount", "start=0")
             .ran("n", "disk", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertNoCycle(plan);
     assertTrue(plan.waits("stonith-n-on n", "disk_stop_0 n"));
   }

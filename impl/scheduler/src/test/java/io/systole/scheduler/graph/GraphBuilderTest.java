@@ -1,12 +1,13 @@
 package io.systole.scheduler.graph;
 
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ class GraphBuilderTest {
   @Test
   void migrationsThatChangePlacesDoNotWaitForEachOther() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .option("placement-strategy", "utilization")
             .statusSet("n", room("n"))
             .statusSet("m", room("m"))
@@ -37,7 +38,7 @@ class GraphBuilderTest {
             .ran("m", "a", "monitor=7")
             .ran("m", "b", "start=0")
             .ran("n", "b", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_migrate_to_0 n", "b_stop_0 m"));
     assertTrue(!plan.waits("b_migrate_to_0 m", "a_stop_0 n"), "the last planned goes first");
   }
@@ -46,24 +47,24 @@ class GraphBuilderTest {
   @CsvSource({"100, 200", "200, ''", "199, 200"})
   void theGraphSaysWhenTimeAloneChangesIt(long now, String recheck) {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"))
             .constraints(
                 "<rsc_location id='l' rsc='a'><rule id='r' score='1'><date_expression id='d'"
                     + " operation='lt' end='epoch:200'/></rule></rsc_location>")
-            .plan(now);
+            .to(Plans.graphAt(now));
     assertEquals(recheck, plan.graph().attributes().getOrDefault("recheck-by", ""));
   }
 
   @Test
   void whatIsImportantIsUrgent() {
-    GraphWords plan = TinyCib.nodes("n").resources(primitive("a", "priority=7")).plan();
+    GraphWords plan = CibBuilder.nodes("n").resources(primitive("a", "priority=7")).to(Plans::graph);
     assertEquals(7, plan.graph().synapses().stream().mapToInt(Synapse::priority).max().orElse(-1));
   }
 
   @Test
   void aFencingTellsWhatItTakesDown() {
-    GraphWords plan = TinyCib.nodes("n", "m").fencing().lost("n").plan();
+    GraphWords plan = CibBuilder.nodes("n", "m").fencing().lost("n").to(Plans::graph);
     String downed =
         plan.graph().synapses().stream()
             .flatMap(s -> s.action().child("downed").stream())

@@ -1,11 +1,11 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.Action;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ class ActionGraphTest {
   void twoActionsAreLinkedOnceInEachWay() {
     String[] resources =
         IntStream.range(0, 12).mapToObj(i -> primitive("r" + i)).toArray(String[]::new);
-    Plan plan = Plan.of(TinyCib.nodes("n").resources(resources).build(), 0, Origin.LIVE);
+    Plan plan = Plan.of(CibBuilder.nodes("n").resources(resources).build(), 0, Origin.LIVE);
     ActionGraph graph = new ActionGraph(plan.ordered().actions(), List.of());
     Map<List<Action>, Integer> linked = new LinkedHashMap<>();
     Random random = new Random(1);

@@ -1,21 +1,23 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An instance of {@code q} depends on the instance of {@code p} on its node; n has none. */
 class InterleavingTest {
 
-  private static TinyCib cluster(String content) {
-    return TinyCib.nodes("m", "n")
+  private static CibBuilder cluster(String content) {
+    return CibBuilder.nodes("m", "n")
         .resources(
             cloned("p", primitive("a"), "interleave=true"), cloned("q", content, "interleave=true"))
         .constraints(
@@ -25,7 +27,7 @@ class InterleavingTest {
 
   @Test
   void noMemberOfAGroupStartsWithoutItsPartner() {
-    GraphWords plan = cluster(group("g", primitive("b"), primitive("c"))).plan();
+    GraphWords plan = cluster(group("g", primitive("b"), primitive("c"))).to(Plans::graph);
     assertEquals(List.of("a:0_start_0 m", "b:1_start_0 m", "c:1_start_0 m"), plan.work());
   }
 
@@ -38,7 +40,7 @@ class InterleavingTest {
             .ran("m", "c", "start=0")
             .ran("n", "b", "start=0")
             .ran("n", "c", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("b_stop_0 n", "c_stop_0 n"), plan.work());
     assertTrue(plan.waits("b_stop_0 n", "c_stop_0 n"));
   }
@@ -54,18 +56,18 @@ class InterleavingTest {
             .ran("m", "a", "start=0")
             .ran("n", "b", "start=0")
             .ran("n", "z", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("b_stop_0 n", "z_stop_0 n"), plan.work());
   }
 
   @Test
   void anInstanceWithoutItsPartnerIsNotMonitored() {
     GraphWords plan =
-        cluster(TinyCib.watched("b"))
+        cluster(Resources.watched("b"))
             .ran("m", "a", "start=0")
             .ran("m", "b", "start=0")
             .ran("n", "b", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(
         List.of("b_monitor_10000 m", "b_stop_0 n", "q_stop_0", "q_stopped_0"),
         plan.actions().stream().filter(action -> !action.matches("q_(start|running)_0")).toList());
@@ -79,7 +81,7 @@ class InterleavingTest {
             .ran("m", "a", "start=0")
             .ran("m", "b", "start=0")
             .ran("n", "b", "start=0 promote=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals(List.of("b_demote_0 n", "b_stop_0 n"), plan.work());
   }

@@ -1,13 +1,15 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -27,8 +29,8 @@ class NotificationsTest {
   })
   void availableAreNodesThatWereNotFoundToBeOutOfTheQuestion(
       String discovery, boolean lost, String available) {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(cloned("c", primitive("a"), "notify=true"))
             .constraints(
@@ -36,7 +38,7 @@ class NotificationsTest {
                     .formatted(discovery))
             .ran("n", "a", "monitor=7")
             .ran("m", "a", "monitor=7");
-    GraphWords plan = (lost ? cib.lost("m") : cib).plan();
+    GraphWords plan = (lost ? cib.lost("m") : cib).to(Plans::graph);
     assertEquals(available, plan.attribute("a_start_0 n", AVAILABLE));
   }
 
@@ -45,7 +47,7 @@ class NotificationsTest {
   @CsvSource({"0, true", "-INFINITY, false"})
   void nobodyIsToldOfStartsOfWhichNoneCanBe(String score, boolean told) {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .resources(
                 cloned("d", primitive("b"), "interleave=true"),
                 cloned("c", primitive("a"), "notify=true", "interleave=true"))
@@ -56,7 +58,7 @@ class NotificationsTest {
             .ran("n", "a", "start=0")
             .ran("m", "b", "monitor=7")
             .ran("m", "a", "monitor=7")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.actions().contains("c_post_notify_running_0"), plan::toString);
     assertEquals(told, plan.actions().contains("a_pre_notify_start_0 n"), plan::toString);
     assertEquals(told, plan.actions().contains("a_post_notify_start_0 m"), plan::toString);
@@ -66,30 +68,30 @@ class NotificationsTest {
   @CsvSource({"host, 'm n'", "guest, ''"})
   void hostsAreToldOnlyWhereAttributesAreTheirs(String target, String hosts) {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .resources(
                 cloned("c", primitive("a"), "notify=true", "container-attribute-target=" + target))
-            .plan();
+            .to(Plans::graph);
     assertEquals(hosts, plan.attribute("a:0_start_0 m", "CRM_meta_notify_all_hosts"));
   }
 
   @Test
   void aClonedGroupIsToldOfAFencedMember() {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
-            .resources(cloned("c", TinyCib.group("g", primitive("a")), "notify=true"))
+            .resources(cloned("c", Resources.group("g", primitive("a")), "notify=true"))
             .ran("n", "a", "start=0")
             .ran("m", "a", "start=0")
             .lost("m")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_notified_0", "a_post_notify_stop_0 n"), plan::toString);
   }
 
   @Test
   void aNodeThatHasNotJoinedIsToldNothing() {
     GraphWords plan =
-        TinyCib.nodes("l", "m", "n")
+        CibBuilder.nodes("l", "m", "n")
             .fencing()
             .resources(cloned("c", primitive("a"), "notify=true"))
             .state("m", "in_ccm='true' crmd='online' join='pending' expected='member'")
@@ -97,7 +99,7 @@ class NotificationsTest {
             .ran("l", "a", "start=0")
             .ran("m", "a", "start=0")
             .ran("n", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.actions().contains("a_pre_notify_stop_0 l"), plan::toString);
     assertEquals(List.of(), plan.actions().stream().filter(a -> a.endsWith(" m")).toList());
   }
@@ -111,7 +113,7 @@ class NotificationsTest {
                 cloned("c", primitive("a"), "notify=true", "globally-unique=true", "clone-max=1"))
             .ran("n2", "a:0", "start=0")
             .ran("n10", "a:0", "start=0")
-            .plan();
+            .to(Plans::graph);
 
     assertEquals("n10", plan.attribute("a:0_stop_0 n2", "CRM_meta_notify_stop_uname"));
   }

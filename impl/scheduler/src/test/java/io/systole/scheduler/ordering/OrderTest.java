@@ -1,14 +1,15 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OrderTest {
 
-  private static TinyCib two() {
-    return TinyCib.nodes("n").resources(primitive("a"), primitive("b"));
+  private static CibBuilder two() {
+    return CibBuilder.nodes("n").resources(primitive("a"), primitive("b"));
   }
 
   private static String order(String attributes) {
@@ -31,7 +32,7 @@ class OrderTest {
     "symmetrical='false', true",
   })
   void whatComesThenStartsThen(String attributes, boolean waits) {
-    GraphWords plan = two().constraints(order(attributes)).plan();
+    GraphWords plan = two().constraints(order(attributes)).to(Plans::graph);
     assertEquals(waits, plan.waits("b_start_0 n", "a_start_0 n"));
     assertFalse(plan.waits("a_start_0 n", "b_start_0 n"));
   }
@@ -51,7 +52,7 @@ class OrderTest {
             .constraints(order(attributes))
             .ran("n", "a", "start=0 monitor/10000=1")
             .ran("n", "b", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals("[" + work + "]", plan.work().toString());
   }
 
@@ -64,10 +65,10 @@ class OrderTest {
   })
   void whatCannotStartHoldsUpWhatFollows(String attributes, String work) {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a", "target-role=Stopped"), primitive("b"))
             .constraints(order(attributes))
-            .plan();
+            .to(Plans::graph);
     assertEquals(work, plan.work().toString());
   }
 
@@ -78,7 +79,7 @@ class OrderTest {
             .constraints(order(""))
             .ran("n", "a", "start=0 monitor/10000=1")
             .ran("n", "b", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_stop_0 n", "b_stop_0 n"));
     assertTrue(plan.waits("b_start_0 n", "a_start_0 n"));
   }
@@ -86,7 +87,7 @@ class OrderTest {
   @Test
   void aGroupStartsInOrderAndItsEndsSurroundIt() {
     GraphWords plan =
-        TinyCib.nodes("n").resources(group("g", primitive("a"), primitive("b"))).plan();
+        CibBuilder.nodes("n").resources(group("g", primitive("a"), primitive("b"))).to(Plans::graph);
     assertTrue(plan.waits("b_start_0 n", "a_start_0 n"));
     assertTrue(plan.waits("a_start_0 n", "g_start_0"));
     assertTrue(plan.waits("g_running_0", "b_start_0 n"));
@@ -95,10 +96,10 @@ class OrderTest {
   @Test
   void aMemberThatIsKeptDownKeepsDownWhatFollowsInItsGroup() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(
                 group("g", primitive("a"), primitive("b", "target-role=Stopped"), primitive("c")))
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("a_start_0 n"), plan.work());
   }
 
@@ -107,7 +108,7 @@ class OrderTest {
   void anInstanceThatRestartsRestartsAllOfAnotherCloneUnlessInterleaved(
       boolean interleave, boolean restarts) {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .resources(
                 cloned("p", primitive("a"), "interleave=" + interleave),
                 cloned("q", primitive("b"), "interleave=" + interleave))
@@ -116,7 +117,7 @@ class OrderTest {
             .ran("m", "b", "start=0")
             .ran("n", "a", "start=0")
             .ran("n", "b", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("b_stop_0 m"));
     assertEquals(restarts, plan.work().contains("b_stop_0 n"));
     assertTrue(plan.waits("a_stop_0 m", "b_stop_0 m"));
@@ -125,12 +126,12 @@ class OrderTest {
   @Test
   void interleavedGroupsWaitForTheOtherGroupsEnd() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(
                 cloned("p", group("g", primitive("a")), "interleave=true"),
                 cloned("q", primitive("b"), "interleave=true"))
             .constraints("<rsc_order id='o' first='p' then='q'/>")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("b:0_start_0 n", "g:0_running_0"));
   }
 
@@ -143,13 +144,13 @@ class OrderTest {
                 "<operations><op id='b-m' name='monitor'"
                     + " interval='10s' on-fail='block'/></operations></primitive>");
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(group("g", primitive("a"), primitive("c")), stuck)
             .constraints(order(""))
             .ran("n", "a", "start=0")
             .ran("n", "c", "start=0")
             .ran("n", "b", "start=0 monitor/10000=1")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of(), plan.work());
   }
 
@@ -160,31 +161,31 @@ class OrderTest {
             + "<resource_ref id='a'/><resource_ref id='b'/></resource_set>"
             + "<resource_set id='s2'><resource_ref id='c'/></resource_set></rsc_order>";
     GraphWords one =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"), primitive("b", "target-role=Stopped"), primitive("c"))
             .constraints(sets)
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("a_start_0 n", "c_start_0 n"), one.work());
     GraphWords none =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(
                 primitive("a", "target-role=Stopped"),
                 primitive("b", "target-role=Stopped"),
                 primitive("c"))
             .constraints(sets)
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of(), none.work());
   }
 
   @Test
   void whatIsColocatedWithWhatCannotStartDoesNotStartEither() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("x", "target-role=Stopped"), primitive("a"), primitive("b"))
             .constraints(
                 "<rsc_order id='o' first='x' then='a'/>",
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY'/>")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of(), plan.work());
   }
 }

@@ -1,8 +1,9 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.testing.cibs.Resources;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Preferences;
@@ -52,7 +53,7 @@ class PropagationTest {
 
   /** The constraints have no cycle, and lead in either direction of the configuration. */
   private static Element cluster(Random random) {
-    TinyCib cib = TinyCib.nodes(NODES.toArray(String[]::new));
+    CibBuilder cib = CibBuilder.nodes(NODES.toArray(String[]::new));
     boolean backwards = random.nextBoolean();
     for (int i = 0; i < RESOURCES; i++) {
       addResource(cib, "r" + (backwards ? RESOURCES - 1 - i : i), random);
@@ -63,16 +64,16 @@ class PropagationTest {
     return cib.build();
   }
 
-  private static void addResource(TinyCib cib, String id, Random random) {
+  private static void addResource(CibBuilder cib, String id, Random random) {
     boolean isClone = random.nextBoolean();
     String inner = isClone ? id + "i" : id;
     List<String> members = random.nextInt(3) == 0 ? List.of(id + "a", id + "b") : List.of(inner);
     String role = "target-role=" + (random.nextInt(6) == 0 ? "Stopped" : "Started");
     String[] primitives =
-        members.stream().map(member -> TinyCib.watched(member, role)).toArray(String[]::new);
-    String content = members.size() > 1 ? TinyCib.group(inner, primitives) : primitives[0];
+        members.stream().map(member -> Resources.watched(member, role)).toArray(String[]::new);
+    String content = members.size() > 1 ? Resources.group(inner, primitives) : primitives[0];
     cib.resources(
-        isClone ? TinyCib.cloned(id, content, "interleave=" + (random.nextInt(3) > 0)) : content);
+        isClone ? Resources.cloned(id, content, "interleave=" + (random.nextInt(3) > 0)) : content);
     for (String node : isClone ? NODES : List.of(one(random, "m", "n"))) {
       String history = one(random, "monitor=7", "start=0", "start=0", "start=0 monitor/10000=1");
       members.forEach(member -> cib.ran(node, member, history));
@@ -83,7 +84,7 @@ class PropagationTest {
     }
   }
 
-  private static void addConstraints(TinyCib cib, String first, String then, Random random) {
+  private static void addConstraints(CibBuilder cib, String first, String then, Random random) {
     if (random.nextBoolean()) {
       String kind = one(random, "", "", "", "kind='Optional'", "symmetrical='false'");
       cib.constraints(

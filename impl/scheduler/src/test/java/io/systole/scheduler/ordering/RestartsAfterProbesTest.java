@@ -1,17 +1,18 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.order;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Nothing is known of {@code a}. What would restart for its start waits for its probes. */
 class RestartsAfterProbesTest {
 
-  private static TinyCib after(String id, String resource) {
-    return TinyCib.nodes("m", "n")
+  private static CibBuilder after(String id, String resource) {
+    return CibBuilder.nodes("m", "n")
         .resources(primitive("a"), resource)
         .constraints(
             "<rsc_order id='o' first='a' then='%s'/>".formatted(id),
@@ -34,7 +35,7 @@ class RestartsAfterProbesTest {
         after("g", group("g", primitive("b"), primitive("c")))
             .ran("n", "b", "start=0")
             .ran("n", "c", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("b_stop_0 n", "a_monitor_0 m"));
     assertTrue(plan.waits("c_stop_0 n", "a_monitor_0 m"));
   }
@@ -46,7 +47,7 @@ class RestartsAfterProbesTest {
         after("q", cloned("q", primitive("b"), "interleave=" + interleave))
             .ran("m", "b", "start=0")
             .ran("n", "b", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("b_stop_0 m", "a_monitor_0 m"));
     assertEquals(elsewhere, plan.waits("b_stop_0 n", "a_monitor_0 m"));
   }
@@ -54,23 +55,23 @@ class RestartsAfterProbesTest {
   @Test
   void aDemotionWaits() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"), cloned("q", primitive("b"), "promotable=true"))
             .status("n", "master-b", "10")
             .constraints("<rsc_order id='o' first='a' then='q' then-action='promote'/>")
             .ran("n", "b", "start=0 promote=0 monitor/10000=9")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("b_demote_0 n", "a_monitor_0 n"));
   }
 
   @Test
   void aStopForAnotherReasonDoesNotWait() {
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(primitive("a"), primitive("b"))
             .constraints("<rsc_order id='o' first='a' then='b' kind='Optional'/>")
             .ran("n", "b", "start=0 monitor/10000=1")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("b_stop_0 n"));
     assertFalse(plan.waits("b_stop_0 n", "a_monitor_0 n"));
   }
@@ -80,11 +81,11 @@ class RestartsAfterProbesTest {
     GraphWords plan =
         nodes("n")
             .resources(group("g", primitive("b")))
-            .running()
+            .to(Plans::running)
             .resources(primitive("a"))
             .constraints(order("a", "b", "kind=Optional"))
             .parameter("b", "p=1")
-            .plan();
+            .to(Plans::graph);
 
     assertTrue(plan.waits("b_start_0 n", "a_monitor_0 n"));
     assertFalse(plan.waits("b_stop_0 n", "a_monitor_0 n"));
@@ -99,7 +100,7 @@ class RestartsAfterProbesTest {
             .ran("m", "a", "start=0")
             .ran("m", "b", "start=0")
             .ran("n", "b", "monitor=7")
-            .explained()
+            .to(Plans::explained)
             .ordered();
     List<String> afterProbe =
         ordered.all().stream()

@@ -1,11 +1,12 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.monitored;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -109,7 +110,7 @@ class SingleStepsTest {
   @Test
   void aStopThatAnOrderAskedForIsAnnounced() {
     Unlinked plan =
-        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).running());
+        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
     plan.graph().flags.clear(plan.action("a:0_stop_0 n"), Flags.OPTIONAL);
 
     var _ = new Notifications(plan.graph()).add();
@@ -188,7 +189,7 @@ class SingleStepsTest {
   @Test
   void aRoundOfNotificationsThatIsNotNeededTellsNobody() {
     Unlinked plan =
-        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).running());
+        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
 
     var _ = new Notifications(plan.graph()).add();
 

@@ -1,16 +1,17 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.Constraints.order;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class UnchangedResourcesTest {
 
-  private static TinyCib atRest() {
+  private static CibBuilder atRest() {
     return nodes("m", "n")
         .resources(
             watched("a"),
@@ -31,12 +32,12 @@ class UnchangedResourcesTest {
             cloned("p", watched("e")),
             cloned("q", group("h", watched("f")), "notify=true"))
         .constraints(order("a", "b"), order("g", "p"), order("p", "q"))
-        .running();
+        .to(Plans::running);
   }
 
   /** The outermost resources that still have orderings. */
-  private static List<String> ordered(TinyCib cib) {
-    return UnchangedResources.ordersThatMatter(cib.explained().ordered().actions()).stream()
+  private static List<String> ordered(CibBuilder cib) {
+    return UnchangedResources.ordersThatMatter(cib.to(Plans::explained).ordered().actions()).stream()
         .map(order -> order.first().resource())
         .filter(Objects::nonNull)
         .map(resource -> resource.top().id())
@@ -72,59 +73,59 @@ class UnchangedResourcesTest {
 
   @Test
   void aColocationPassesOnThatAStartIsImpossible() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .resources(primitive("a"), primitive("b"), primitive("off", "target-role=Stopped"))
             .constraints(with("b", "a"))
-            .running()
+            .to(Plans::running)
             .constraints(order("off", "a"));
 
-    assertEquals(List.of("a_stop_0 n", "b_stop_0 n"), cib.plan().work());
+    assertEquals(List.of("a_stop_0 n", "b_stop_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void anInstanceWithoutItsPartnerStopsThoughNothingElseHappens() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("m", "n")
             .resources(
                 cloned("p", primitive("a"), "clone-max=1"),
                 cloned("q", primitive("b"), "interleave=true"))
-            .running()
+            .to(Plans::running)
             .constraints(order("p", "q"));
 
-    assertEquals(List.of("b_stop_0 n"), cib.plan().work());
+    assertEquals(List.of("b_stop_0 n"), cib.to(Plans::graph).work());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "g", "p"})
   void whatWaitsForAPromotionThatIsNotToBeHadStops(String first) {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .resources(
                 primitive("a"),
                 group("g", primitive("b")),
                 cloned("p", primitive("c"), "promotable=true"),
                 primitive("z"))
-            .running()
+            .to(Plans::running)
             .constraints(order(first, "z", "first-action=promote", "then-action=start"));
 
-    assertEquals(List.of("z_stop_0 n"), cib.plan().work());
+    assertEquals(List.of("z_stop_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void whatWaitsForACloneWithoutInstancesStops() {
-    TinyCib cib =
+    CibBuilder cib =
         nodes("n")
             .resources(cloned("p", primitive("a"), "clone-max=0"), primitive("z"))
-            .running()
+            .to(Plans::running)
             .constraints(order("p", "z"));
 
-    assertEquals(List.of("z_stop_0 n"), cib.plan().work());
+    assertEquals(List.of("z_stop_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test
   void allLinksAreThereWhenTheyAreAskedFor() {
-    OrderedActions brief = atRest().explained().ordered();
+    OrderedActions brief = atRest().to(Plans::explained).ordered();
 
     assertEquals(0, brief.effort().links());
     assertTrue(OrderedActions.withAllLinks(brief.actions()).effort().links() > 0);

@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.Plans;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.Objects;
 /** A cluster's actions without any link, so that a test sees what one step alone does. */
 record Unlinked(ActionGraph graph) {
 
-  static Unlinked of(TinyCib cib) {
-    return new Unlinked(new ActionGraph(cib.explained().ordered().actions(), List.of()));
+  static Unlinked of(CibBuilder cib) {
+    return new Unlinked(new ActionGraph(cib.to(Plans::explained).ordered().actions(), List.of()));
   }
 
   Resource resource(String id) {

@@ -1,10 +1,10 @@
 package io.systole.scheduler.preferences;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -20,13 +20,13 @@ class ConstraintReaderTest {
       "<tags><tag id='t'><obj_ref id='a'/><obj_ref id='b'/></tag>"
           + "<tag id='u'><obj_ref id='c'/><obj_ref id='d'/></tag></tags>";
 
-  private static TinyCib four() {
-    return TinyCib.nodes("n", "m")
+  private static CibBuilder four() {
+    return CibBuilder.nodes("n", "m")
         .resources(primitive("a"), primitive("b"), primitive("c"), primitive("d"))
         .also(TAGS);
   }
 
-  private static Preferences read(TinyCib cib) {
+  private static Preferences read(CibBuilder cib) {
     return Preferences.of(ClusterState.read(cib.build(), 0));
   }
 
@@ -150,7 +150,7 @@ class ConstraintReaderTest {
                 .formatted(set("sequential='false' require-all='false'", "a", "b"), set("", "c"))));
   }
 
-  private static String scores(TinyCib cib, String id) {
+  private static String scores(CibBuilder cib, String id) {
     ClusterState cluster = ClusterState.read(cib.build(), 0);
     Preferences preferences = Preferences.of(cluster);
     Resource resource = cluster.resource(id);
@@ -182,7 +182,7 @@ class ConstraintReaderTest {
 
   @Test
   void aRuleMayTakeItsScoreAndItsAttributeFromElsewhere() {
-    TinyCib cib =
+    CibBuilder cib =
         four()
             .attribute("n", "like-a", "7")
             .attribute("m", "like-a", "-3")
@@ -196,11 +196,11 @@ class ConstraintReaderTest {
 
   @Test
   void healthAndThresholdsAreScoresToo() {
-    TinyCib sick =
+    CibBuilder sick =
         four().option("node-health-strategy", "migrate-on-red").status("n", "#health-d", "red");
     assertEquals("m=0 n=-1000000", scores(sick, "a"));
-    TinyCib tired =
-        TinyCib.nodes("n", "m")
+    CibBuilder tired =
+        CibBuilder.nodes("n", "m")
             .resources(cloned("c", primitive("a", "migration-threshold=2")))
             .status("n", "fail-count-a#start_0", "2")
             .ran("n", "a", "start=1");

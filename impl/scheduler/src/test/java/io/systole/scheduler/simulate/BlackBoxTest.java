@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.testing.cibs.Generators;
 import static com.google.common.collect.ImmutableMap.toImmutableMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -74,7 +75,7 @@ class BlackBoxTest {
     List<String> different = new ArrayList<>();
     int compared = 0;
     for (long seed = 0; seed < CLUSTERS; seed++) {
-      Element cib = RandomCib.of(seed);
+      Element cib = Generators.COLD.draw(seed);
       if (keepsAnInterleavedCloneFromAnother(cib)) {
         continue;
       }

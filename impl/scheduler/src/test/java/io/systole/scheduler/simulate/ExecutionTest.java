@@ -1,5 +1,9 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.scheduler.PastFindings;
+import io.systole.testing.cibs.Trait;
+import io.systole.testing.cibs.CibGenerator;
+import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
@@ -19,6 +23,11 @@ import net.jqwik.api.Property;
 class ExecutionTest {
 
   private static final long NOW = 1_790_000_000L;
+
+  private static final CibGenerator ONLY_MANDATORY_COLOCATIONS =
+      Generators.COLD
+          .without(Trait.OPTIONAL_COLOCATIONS, Trait.ANTI_COLOCATIONS)
+          .with(25, Trait.COLOCATIONS);
 
   private static Plan plan(Element cib) {
     return Plan.of(cib, NOW, Origin.LIVE);
@@ -54,7 +63,11 @@ class ExecutionTest {
 
   @Property(tries = 150)
   void afterATransitionNothingIsLeftToDo(@ForAll long seed) {
-    Execution.Result started = execute(RandomCib.withoutWishes(seed));
+    assertComesToRest(ONLY_MANDATORY_COLOCATIONS.draw(seed));
+  }
+
+  private static void assertComesToRest(Element cib) {
+    Execution.Result started = execute(cib);
     assertEquals(GraphRunner.End.COMPLETE, started.end());
     assertEquals(List.of(), work(started.cib()), "after the first start");
     Execution.Result emptied = execute(withStandby(started.cib(), "n1"));
@@ -63,14 +76,14 @@ class ExecutionTest {
 
   @Example
   void aGroupAfterACloneWithInstancesThatCannotStartComesToRest() {
-    afterATransitionNothingIsLeftToDo(-5_794_441_529_784L);
+    assertComesToRest(PastFindings.groupAfterPartialClone());
   }
 
   @Property(tries = 50)
   void twoRunsSayTheSame(@ForAll long seed) {
     Request request = Request.execution(NOW);
-    Simulation.Outcome one = Simulation.run(RandomCib.of(seed), request);
-    Simulation.Outcome two = Simulation.run(RandomCib.of(seed), request);
+    Simulation.Outcome one = Simulation.run(Generators.COLD.draw(seed), request);
+    Simulation.Outcome two = Simulation.run(Generators.COLD.draw(seed), request);
     assertEquals(one.report(), two.report());
     assertEquals(one.output(), two.output());
     assertEquals(one.dot(true), two.dot(true));
@@ -80,7 +93,7 @@ class ExecutionTest {
   void nothingIsDoneTwice(@ForAll long seed) {
     Set<Executed> seen = new LinkedHashSet<>();
     Map<String, Integer> running = new LinkedHashMap<>();
-    for (Executed each : execute(RandomCib.of(seed)).executed()) {
+    for (Executed each : execute(Generators.COLD.draw(seed)).executed()) {
       assertEquals(true, seen.add(each), each.text());
       if (each instanceof Executed.ResourceAction a && a.task().equals("start")) {
         running.merge(a.resource() + " on " + a.node(), 1, Integer::sum);

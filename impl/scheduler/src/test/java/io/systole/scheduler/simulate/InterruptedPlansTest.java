@@ -1,5 +1,8 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.scheduler.PastFindings;
+import io.systole.testing.cibs.Suites;
+import io.systole.testing.cibs.Generators;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -28,23 +31,22 @@ class InterruptedPlansTest {
 
   @Property(tries = 100)
   void holdsForDrawnClusters(@ForAll long seed) {
-    assertEquals(List.of(), breaches(RandomCib.of(seed)));
+    assertEquals(List.of(), breaches(Generators.COLD.draw(seed)));
   }
 
   /** An instance has no partner on its node, and need not wait for one elsewhere. */
   @Test
   void holdsForInterleavedClonesWithAnOptionalOrder() {
-    assertEquals(List.of(), breaches(RandomCib.of(1380)));
+    assertEquals(List.of(), breaches(PastFindings.optionalOrderOfInterleavedClones()));
   }
 
   @Test
   void holdsForPacemakersRegressionSuite() throws Exception {
-    Path folder = SuiteTest.folder();
-    assumeTrue(Files.isDirectory(folder), () -> "there is no " + folder + "; see ci/suites");
+    Path folder = Suites.require("cts-scheduler");
     List<String> found = new ArrayList<>();
     for (Suite.Case one : new Suite(folder, 0).cases()) {
-      byte[] text = Files.readAllBytes(folder.resolve("xml").resolve(one.name() + ".xml"));
-      breaches(EffectiveCib.of(Xml.parse(text, XmlLimits.FILE))).stream()
+      Element cib = Suites.read(folder.resolve("xml").resolve(one.name() + ".xml"));
+      breaches(EffectiveCib.of(cib)).stream()
           .limit(2)
           .forEach(breach -> found.add(one.name() + ": " + breach));
     }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,7 +36,7 @@ class PlannerTest {
     for (int seed = 0; seed < 150; seed++) {
       Random random = new Random(seed);
       Planner planner = new Planner();
-      Cib cib = Cib.of(RandomCib.of(seed));
+      Cib cib = Cib.of(Generators.COLD.draw(seed));
       for (int step = 0; step < 12; step++) {
         Plan plan = planner.plan(cib.root(), NOW + step);
         Element parsed = Xml.parse(Xml.write(cib.root()));
@@ -54,7 +55,7 @@ class PlannerTest {
     int withFewer = 0;
     for (int seed = 0; seed < 150; seed++) {
       Random random = new Random(seed);
-      Element cib = executed(Plan.of(RandomCib.of(seed), NOW, Origin.LIVE));
+      Element cib = executed(Plan.of(Generators.COLD.draw(seed), NOW, Origin.LIVE));
       for (int step = 0; step < 6; step++) {
         Plan brief = Plan.of(cib, NOW, Origin.LIVE);
         OrderedActions full = OrderedActions.withAllLinks(brief.ordered().actions());
@@ -72,7 +73,7 @@ class PlannerTest {
     int passedOver = 0;
     for (int seed = 0; seed < 150; seed++) {
       Random random = new Random(seed);
-      Element cib = executed(Plan.of(RandomCib.of(seed), NOW, Origin.LIVE));
+      Element cib = executed(Plan.of(Generators.COLD.draw(seed), NOW, Origin.LIVE));
       for (int step = 0; step < 4; step++) {
         Plan brief = Plan.of(cib, NOW, Origin.LIVE);
         Plan full = Plan.of(withLocks(cib), NOW, Origin.LIVE);
@@ -110,7 +111,7 @@ class PlannerTest {
   @Test
   void theHistoriesOfOtherNodesAreNotReadAgain() throws Exception {
     Planner planner = new Planner();
-    Cib cib = Cib.of(executed(Plan.of(RandomCib.of(1), NOW, Origin.LIVE)));
+    Cib cib = Cib.of(executed(Plan.of(Generators.COLD.draw(1), NOW, Origin.LIVE)));
     ClusterState before = planner.plan(cib.root(), NOW).cluster();
     Cib failed = patched(cib, failed(before, primitives(before).getFirst(), 1));
     assertSame(onFirstNode(before), onFirstNode(planner.plan(failed.root(), NOW).cluster()));
@@ -141,7 +142,7 @@ class PlannerTest {
             .apply(cluster)
             .cib();
       }
-      case 2 -> replaced(cluster.cib(), "Dummy", "Delay");
+      case 2 -> replaced(cluster.cib(), "plain", "other");
       default -> executed(plan);
     };
   }

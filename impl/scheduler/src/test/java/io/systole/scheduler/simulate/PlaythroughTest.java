@@ -1,10 +1,10 @@
 package io.systole.scheduler.simulate;
 
-import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Origin;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.List;
@@ -37,7 +37,7 @@ final class PlaythroughTest {
   }
 
   private static Element wantedOn(int node) {
-    return TinyCib.nodes("n0", "n1", "n2", "n3")
+    return CibBuilder.nodes("n0", "n1", "n2", "n3")
         .resources(primitive("vm", "allow-migrate=true"))
         .constraints("<rsc_location id='wish' rsc='vm' score='100' node='n" + node + "'/>")
         .build();

@@ -1,16 +1,16 @@
 package io.systole.scheduler.simulate;
 
-import static io.systole.scheduler.Constraints.order;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ReasonsTest {
 
   private static final String OFF = "target-role=Stopped";
 
-  private static List<String> reasons(TinyCib cib) {
+  private static List<String> reasons(CibBuilder cib) {
     List<String> reasons = new ArrayList<>();
     for (Change change : Changes.of(Plan.of(cib.build(), 1_790_000_000L, Origin.LIVE))) {
       if (change instanceof Change.OfResource of) {
@@ -35,8 +35,8 @@ class ReasonsTest {
     return reasons;
   }
 
-  private static TinyCib chain(String first) {
-    return TinyCib.nodes("n")
+  private static CibBuilder chain(String first) {
+    return CibBuilder.nodes("n")
         .resources(first, primitive("b"), primitive("c"), primitive("d"))
         .ran("n", "a", "start=0")
         .ran("n", "b", "start=0")
@@ -53,7 +53,7 @@ class ReasonsTest {
       })
   void whatFollowsAStoppedOneTellsOfItsNeighbour(boolean plain, String expected) {
     String first = plain ? primitive("a", OFF) : cloned("A", primitive("a", OFF));
-    TinyCib cib =
+    CibBuilder cib =
         chain(first)
             .constraints(order(plain ? "a" : "A", "b"), order("b", "c"), with("c", "b"))
             .constraints(order("c", "d"), with("d", "c"));
@@ -63,7 +63,7 @@ class ReasonsTest {
 
   @Test
   void withoutAnOrderTheCompanyIsTheReason() {
-    TinyCib cib =
+    CibBuilder cib =
         chain(cloned("A", primitive("a", OFF)))
             .constraints(order("A", "b"), with("c", "b"), with("d", "c"));
     List<String> told = reasons(cib);
@@ -74,8 +74,8 @@ class ReasonsTest {
 
   @Test
   void aMemberThatIsRestartedNamesTheOneBeforeIt() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(group("g", primitive("a"), primitive("b"), primitive("c")))
             .ran("n", "a", "start=0 monitor/10000=1")
             .ran("n", "b", "start=0")
@@ -87,8 +87,8 @@ class ReasonsTest {
 
   @Test
   void anInstanceThatHasNoMatchStopsWithoutAReason() {
-    TinyCib cib =
-        TinyCib.nodes("n")
+    CibBuilder cib =
+        CibBuilder.nodes("n")
             .resources(
                 cloned("A", primitive("a", OFF), "interleave=true"),
                 cloned("B", primitive("b"), "interleave=true"))
@@ -101,7 +101,7 @@ class ReasonsTest {
   @Test
   void aLongChainIsFollowedToItsEnd() {
     int length = 3_000;
-    TinyCib cib = TinyCib.nodes("n").resources(primitive("r0", OFF)).ran("n", "r0", "start=0");
+    CibBuilder cib = CibBuilder.nodes("n").resources(primitive("r0", OFF)).ran("n", "r0", "start=0");
     for (int i = 1; i < length; i++) {
       cib.resources(primitive("r" + i))
           .constraints(order("r" + (i - 1), "r" + i))

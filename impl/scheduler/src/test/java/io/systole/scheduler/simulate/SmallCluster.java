@@ -1,7 +1,8 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.testing.cibs.Resources;
 import com.google.common.math.LongMath;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ record SmallCluster(Trouble trouble, List<Kind> kinds, List<Place> places, List<
   }
 
   Element cib() {
-    TinyCib cib = TinyCib.nodes("n1", "n2").fencing();
+    CibBuilder cib = CibBuilder.nodes("n1", "n2").fencing();
     IntStream.range(0, kinds.size()).forEach(resource -> add(cib, resource));
     IntStream.range(0, bonds.size()).forEach(bond -> cib.constraints(bond(bond)));
     return (switch (trouble) {
@@ -98,15 +99,15 @@ record SmallCluster(Trouble trouble, List<Kind> kinds, List<Place> places, List<
         .build();
   }
 
-  private void add(TinyCib cib, int resource) {
+  private void add(CibBuilder cib, int resource) {
     String id = "r" + resource;
     Kind kind = kinds.get(resource);
     String primitive =
-        TinyCib.watched(id, "allow-migrate=" + (kind == Kind.MIGRATING), "resource-stickiness=1");
+        Resources.watched(id, "allow-migrate=" + (kind == Kind.MIGRATING), "resource-stickiness=1");
     cib.resources(
         top(resource).equals(id)
             ? primitive
-            : TinyCib.cloned(top(resource), primitive, "promotable=" + (kind == Kind.PROMOTABLE)));
+            : Resources.cloned(top(resource), primitive, "promotable=" + (kind == Kind.PROMOTABLE)));
     for (String node : List.of("n1", "n2")) {
       String promoted =
           kind == Kind.PROMOTABLE && exclusiveOn(resource).contains(node) ? " promote=0" : "";

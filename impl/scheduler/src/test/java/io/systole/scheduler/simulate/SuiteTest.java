@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -82,13 +83,8 @@ class SuiteTest {
     }
   }
 
-  static Path folder() {
-    String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
-    Path here = Path.of("").toAbsolutePath();
-    while (here.getParent() != null && !Files.isDirectory(here.resolve("impl/scheduler"))) {
-      here = here.getParent();
-    }
-    return here.resolve(suites).resolve("cts-scheduler").normalize();
+  private static Path folder() {
+    return Suites.path("cts-scheduler");
   }
 
   private static final int CASES_PER_PART = 12;

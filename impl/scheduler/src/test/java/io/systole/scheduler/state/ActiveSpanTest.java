@@ -1,7 +1,8 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ class ActiveSpanTest {
   })
   void itBeginsWithAStartOrWhatImpliesOne(String history, int start, int stop, int recurring) {
     ClusterState cluster =
-        nodes("n").resources(primitive("a")).ran("n", "a", history).explained().cluster();
+        nodes("n").resources(primitive("a")).ran("n", "a", history).to(Plans::explained).cluster();
     ActiveSpan span =
         cluster
             .resources()

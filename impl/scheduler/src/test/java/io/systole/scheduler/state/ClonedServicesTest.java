@@ -1,12 +1,13 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,14 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Clones of system services are anonymous, even if they are configured as unique. */
 class ClonedServicesTest {
 
-  private static final String SERVICE = "<primitive id='s' class='%s' type='D'/>";
+  private static final String SERVICE = "<primitive id='s' class='%s' type='plain'/>";
 
   /** Returns the names under which the members are started. */
   private static List<String> started(String content, int instances) {
-    TinyCib cib =
-        TinyCib.nodes("n", "m", "o")
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m", "o")
             .resources(cloned("c", content, "globally-unique=true", "clone-max=" + instances));
-    return cib.plan().graph().synapses().stream()
+    return cib.to(Plans::graph).graph().synapses().stream()
         .map(Synapse::action)
         .filter(a -> a.is("rsc_op") && a.attribute("operation", "").equals("start"))
         .flatMap(a -> a.child("primitive").stream())

@@ -1,8 +1,8 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -11,7 +11,7 @@ import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.resources.BundleElements;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Planner;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Objects;
@@ -32,11 +32,11 @@ class DefinitionsTest {
 
   private final Planner planner = new Planner();
 
-  private GraphWords plan(TinyCib cib, long now) {
+  private GraphWords plan(CibBuilder cib, long now) {
     return new GraphWords(planner.plan(cib.build(), now).graph());
   }
 
-  private Definition definition(TinyCib cib, long now) {
+  private Definition definition(CibBuilder cib, long now) {
     return Objects.requireNonNull(planner.plan(cib.build(), now).cluster().resource("a"))
         .definition;
   }
@@ -45,13 +45,13 @@ class DefinitionsTest {
     return primitive.replace("</primitive>", content + "</primitive>");
   }
 
-  private static TinyCib running(String primitive) {
-    return TinyCib.nodes("n").resources(primitive).ran("n", "a", "start=0");
+  private static CibBuilder running(String primitive) {
+    return CibBuilder.nodes("n").resources(primitive).ran("n", "a", "start=0");
   }
 
   @Test
   void aChangeOfTheStatusKeepsThem() {
-    TinyCib cib = TinyCib.nodes("n").resources(primitive("a"));
+    CibBuilder cib = CibBuilder.nodes("n").resources(primitive("a"));
     assertSame(definition(cib, 0), definition(cib.ran("n", "a", "start=0"), 60));
   }
 
@@ -72,7 +72,7 @@ class DefinitionsTest {
           <nvpair id='p' name='target-role' value='Stopped'/>
         </meta_attributes>
         """;
-    TinyCib cib = running(with(later, primitive("a")));
+    CibBuilder cib = running(with(later, primitive("a")));
     assertEquals(List.of(), plan(cib, 0).work());
     assertEquals(List.of(), plan(cib, 1).work());
     assertEquals(List.of("a_stop_0 n"), plan(cib, 1_000_000).work());
@@ -87,7 +87,7 @@ class DefinitionsTest {
       })
   void theDelayUntilAnOriginIsComputedAgain(String origin) {
     String operation = "'10s'" + origin.formatted("1970-01-01 00:00:00Z") + "</op>";
-    TinyCib cib = running(watched("a").replace("'10s'/>", operation));
+    CibBuilder cib = running(watched("a").replace("'10s'/>", operation));
     assertEquals("7000", plan(cib, 3).attribute("a_monitor_10000 n", "CRM_meta_start_delay"));
     assertEquals("6000", plan(cib, 4).attribute("a_monitor_10000 n", "CRM_meta_start_delay"));
   }
@@ -96,8 +96,8 @@ class DefinitionsTest {
   @ValueSource(
       strings = {"%s", "<operations><op id='o' name='start' interval='0'>%s</op></operations>"})
   void parametersThatDependOnTheNodeAreComparedPerInstance(String place) {
-    TinyCib cib =
-        TinyCib.nodes("m", "n", "o")
+    CibBuilder cib =
+        CibBuilder.nodes("m", "n", "o")
             .resources(cloned("c", with(place.formatted(ON_N), primitive("a"))))
             .ran("m", "a", "start=0")
             .ran("n", "a", "start=0")
@@ -110,8 +110,8 @@ class DefinitionsTest {
     String address =
         "<instance_attributes id='i'><nvpair id='p' name='addr' value='%s'/></instance_attributes>"
             .formatted(BundleElements.HOST);
-    TinyCib cib =
-        TinyCib.nodes("m", "n")
+    CibBuilder cib =
+        CibBuilder.nodes("m", "n")
             .resources(primitive("box"), with(address, primitive("a", "container=box")));
     ClusterState cluster = ClusterState.read(cib.build(), 0);
     Resource resource = Objects.requireNonNull(cluster.resource("a"));

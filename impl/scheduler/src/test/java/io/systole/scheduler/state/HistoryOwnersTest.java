@@ -1,12 +1,13 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.nodes;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class HistoryOwnersTest {
 
   @Test
   void anInstanceThatIsNotActiveStaysFreeForTheNextNode() {
-    TinyCib cib =
+    CibBuilder cib =
         clone(primitive("a"))
             .ran("m", "a", "monitor=7")
             .ran("n", "a", STARTED)
@@ -28,7 +29,7 @@ class HistoryOwnersTest {
 
   @Test
   void theMembersOnOneNodeAreOneInstance() {
-    TinyCib cib = clone(group("g", primitive("a"), primitive("b")));
+    CibBuilder cib = clone(group("g", primitive("a"), primitive("b")));
     List.of("m", "n").forEach(node -> cib.ran(node, "a", STARTED).ran(node, "b", STARTED));
 
     assertEquals(List.of("a:0 m", "b:0 m", "a:1 n", "b:1 n"), active(cib));
@@ -36,7 +37,7 @@ class HistoryOwnersTest {
 
   @Test
   void aSecondHistoryOnOneNodeIsOfAnInstanceTooMany() {
-    TinyCib cib =
+    CibBuilder cib =
         clone(primitive("a"))
             .ran("m", "a:1", STARTED)
             .ran("m", "a:2", STARTED)
@@ -47,8 +48,8 @@ class HistoryOwnersTest {
 
   @Test
   void aMemberJoinsOneThatHasKeptItsNumber() {
-    String service = "<primitive id='s' class='lsb' type='D'/>";
-    TinyCib cib =
+    String service = "<primitive id='s' class='lsb' type='plain'/>";
+    CibBuilder cib =
         clone(group("g", primitive("a"), service), "globally-unique=true")
             .ran("m", "a:2", STARTED)
             .ran("m", "s", STARTED);
@@ -56,11 +57,11 @@ class HistoryOwnersTest {
     assertEquals(List.of("a:2 m", "s:2 m"), active(cib));
   }
 
-  private static TinyCib clone(String content, String... meta) {
+  private static CibBuilder clone(String content, String... meta) {
     return nodes("m", "n", "o").resources(cloned("c", content, meta));
   }
 
-  private static List<String> active(TinyCib cib) {
+  private static List<String> active(CibBuilder cib) {
     return ClusterState.read(cib.build(), 0).resources().stream()
         .filter(Resource::isPrimitive)
         .flatMap(

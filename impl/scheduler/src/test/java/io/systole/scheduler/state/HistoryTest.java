@@ -1,8 +1,10 @@
 package io.systole.scheduler.state;
 
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Xml;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -11,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoryTest {
 
-  private static ClusterState read(TinyCib cib, long now) {
+  private static ClusterState read(CibBuilder cib, long now) {
     return ClusterState.read(cib.build(), now);
   }
 
@@ -40,7 +42,7 @@ class HistoryTest {
   })
   void aHistoryTellsWhereAResourceIs(String entries, Role role, String where, boolean failed) {
     ClusterState cluster =
-        read(TinyCib.nodes("n").resources(TinyCib.watched("a")).ran("n", "a", entries), 0);
+        read(CibBuilder.nodes("n").resources(Resources.watched("a")).ran("n", "a", entries), 0);
     ResourceStatus status = resource(cluster, "a").status();
     assertEquals(role, status.role());
     assertEquals(where, status.running().stream().map(Node::name).collect(Collectors.joining(" ")));
@@ -59,8 +61,8 @@ class HistoryTest {
   void aHistoryTellsTheRole(String entries, Role role) {
     ClusterState cluster =
         read(
-            TinyCib.nodes("n")
-                .resources(TinyCib.cloned("c", TinyCib.primitive("a"), "promotable=true"))
+            CibBuilder.nodes("n")
+                .resources(Resources.cloned("c", Resources.primitive("a"), "promotable=true"))
                 .ran("n", "a", entries),
             0);
     assertEquals(role, resource(cluster, "a:0").status().role());
@@ -72,8 +74,8 @@ class HistoryTest {
       throws Exception {
     String demotion = "operation=\"demote\"";
     String cib =
-        TinyCib.nodes("n")
-            .resources(TinyCib.cloned("c", TinyCib.watched("a"), "promotable=true"))
+        CibBuilder.nodes("n")
+            .resources(Resources.cloned("c", Resources.watched("a"), "promotable=true"))
             .ran("n", "a", "monitor/10000=7! demote=0")
             .build()
             .toString()
@@ -92,8 +94,8 @@ class HistoryTest {
   void aFailureIsForgottenInTime(long now, boolean failed, long recheck) {
     ClusterState cluster =
         read(
-            TinyCib.nodes("n")
-                .resources(TinyCib.watched("a", "failure-timeout=60s"))
+            CibBuilder.nodes("n")
+                .resources(Resources.watched("a", "failure-timeout=60s"))
                 .status("n", "fail-count-a#monitor_10000", "1")
                 .status("n", "last-failure-a#monitor_10000", "1000")
                 .ran("n", "a", "start=0@900 monitor/10000=1@1000"),
@@ -106,11 +108,11 @@ class HistoryTest {
   @Test
   void aFailureThatBlocksIsNotForgotten() {
     String watched =
-        TinyCib.watched("a", "failure-timeout=60s")
+        Resources.watched("a", "failure-timeout=60s")
             .replace("interval=", "on-fail='block' interval=");
     ClusterState cluster =
         read(
-            TinyCib.nodes("n")
+            CibBuilder.nodes("n")
                 .resources(watched)
                 .status("n", "fail-count-a#monitor_10000", "1")
                 .status("n", "last-failure-a#monitor_10000", "1000")
@@ -137,7 +139,7 @@ class HistoryTest {
         "in_ccm='0' crmd='0' join='down' expected='down' | offline",
       })
   void aNodesStateIsJudgedBeforeItIsTrusted(String attributes, String judged) {
-    Node node = read(TinyCib.nodes("n", "m").fencing().state("n", attributes), 2000).node("n");
+    Node node = read(CibBuilder.nodes("n", "m").fencing().state("n", attributes), 2000).node("n");
     assertEquals(judged, condition(node));
   }
 
@@ -156,9 +158,9 @@ class HistoryTest {
   void instancesAreNumberedInTheOrderOfTheStatus() {
     ClusterState cluster =
         read(
-            TinyCib.nodes("n", "m")
+            CibBuilder.nodes("n", "m")
                 .fencing()
-                .resources(TinyCib.cloned("c", TinyCib.primitive("a")))
+                .resources(Resources.cloned("c", Resources.primitive("a")))
                 .lost("n")
                 .ran("n", "a", "start=0")
                 .ran("m", "a", "start=0"),

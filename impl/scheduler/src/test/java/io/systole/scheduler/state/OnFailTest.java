@@ -1,14 +1,15 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.connection;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,12 +26,12 @@ class OnFailTest {
   }
 
   private static GraphWords remote(String operation, String history) {
-    return TinyCib.nodes("n", "m")
+    return CibBuilder.nodes("n", "m")
         .fencing()
         .resources(with(connection("r"), operation))
         .connected("n", "r", history)
         .ran("m", "r", "monitor=7")
-        .plan();
+        .to(Plans::graph);
   }
 
   @ParameterizedTest
@@ -38,10 +39,10 @@ class OnFailTest {
   void aFailedDemotionIsTreatedAsTheMonitorOfThePromotedRoleSays(String onFail, boolean starts) {
     String monitor = "name='monitor' interval='10s' role='Promoted' on-fail='" + onFail + "'";
     GraphWords plan =
-        TinyCib.nodes("n")
+        CibBuilder.nodes("n")
             .resources(cloned("c", with(primitive("a"), monitor), "promotable=true"))
             .ran("n", "a", "start=0 promote=0 demote=1")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.work().contains("a_stop_0 n"), () -> plan.work().toString());
     assertEquals(starts, plan.work().contains("a_start_0 n"));
   }
@@ -71,11 +72,11 @@ class OnFailTest {
   @CsvSource({"stop", "standby", "Standby", "demote"})
   void aFailedStopIsFencedIfItsRemedyWouldBeAnotherStop(String onFail) {
     GraphWords plan =
-        TinyCib.nodes("n", "m")
+        CibBuilder.nodes("n", "m")
             .fencing()
             .resources(with(primitive("a"), "name='stop' interval='0' on-fail='" + onFail + "'"))
             .ran("m", "a", "start=0 stop=1")
-            .plan();
+            .to(Plans::graph);
     assertTrue(plan.waits("a_start_0 n", "stonith-m-reboot m"), () -> plan.work().toString());
   }
 
@@ -83,12 +84,12 @@ class OnFailTest {
   @CsvSource({"2", "5"})
   void aNodeWhereAProbeFindsAResourceUnusableIsAvoidedWithoutAStop(int result) {
     GraphWords plan =
-        TinyCib.nodes("m", "n")
+        CibBuilder.nodes("m", "n")
             .resources(primitive("a"), primitive("b"))
             .ran("m", "a", "monitor=" + result)
             .ran("m", "b", "monitor=" + result)
             .ran("n", "a", "start=0")
-            .plan();
+            .to(Plans::graph);
     assertEquals(List.of("b_start_0 n"), plan.work());
   }
 }

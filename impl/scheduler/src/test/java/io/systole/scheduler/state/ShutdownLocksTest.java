@@ -1,12 +1,13 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ShutdownLocksTest {
 
-  private static TinyCib leaving() {
-    return TinyCib.nodes("n", "m")
+  private static CibBuilder leaving() {
+    return CibBuilder.nodes("n", "m")
         .option("shutdown-lock", "true")
         .resources(primitive("a"), group("g", primitive("b")), cloned("c", primitive("d")))
         .status("n", "shutdown", "1000")
@@ -29,7 +30,7 @@ class ShutdownLocksTest {
 
   @Test
   void whatRunsOnANodeThatLeavesIsKeptForItUnlessItIsCloned() {
-    GraphWords plan = leaving().plan(1001);
+    GraphWords plan = leaving().to(Plans.graphAt(1001));
     assertEquals(
         List.of("a_stop_0 n", "b_stop_0 n", "d_start_0 m", "d_stop_0 n", "do_shutdown-n n"),
         plan.work());
@@ -43,12 +44,12 @@ class ShutdownLocksTest {
   @Test
   void withoutTheOptionItMoves() {
     assertEquals(
-        true, leaving().option("shutdown-lock", "false").plan(1001).work().contains("a_start_0 m"));
+        true, leaving().option("shutdown-lock", "false").to(Plans.graphAt(1001)).work().contains("a_start_0 m"));
   }
 
-  private static TinyCib gone(String n) {
-    TinyCib cib =
-        TinyCib.nodes("n", "m")
+  private static CibBuilder gone(String n) {
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m")
             .option("shutdown-lock", "true")
             .option("shutdown-lock-limit", "60s")
             .resources(primitive("a"))
@@ -67,7 +68,7 @@ class ShutdownLocksTest {
             + " a_lrm_delete_0 n, a_start_0 m | ''",
       })
   void aLockHoldsForItsTime(long now, String state, String work, String recheck) {
-    GraphWords plan = gone(state).plan(now);
+    GraphWords plan = gone(state).to(Plans.graphAt(now));
     assertEquals("[" + work + "]", plan.work().toString());
     assertEquals(recheck, plan.graph().attributes().getOrDefault("recheck-by", ""));
   }

@@ -1,7 +1,8 @@
 package io.systole.scheduler.state;
 
-import static io.systole.scheduler.TinyCib.primitive;
-import static io.systole.scheduler.TinyCib.watched;
+import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.Resources.primitive;
+import static io.systole.testing.cibs.Resources.watched;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +12,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class WrongClocksTest {
   void theTargetOfABrokenMigrationIsStopped(long seed) {
     random = new Random(seed);
     Element cib =
-        TinyCib.nodes("a", "b")
+        CibBuilder.nodes("a", "b")
             .resources(primitive("vm", "allow-migrate=true"))
             .ran("a", "vm", "start=0@" + date() + " migrate_to:a>b=1@" + date())
             .ran("b", "vm", "monitor=7@" + date())
@@ -64,7 +65,7 @@ class WrongClocksTest {
   void aFailureCountsForItsTimeoutAndNoLonger(long seed) {
     random = new Random(seed);
     long failed = date();
-    TinyCib cib = counted("start_0", "INFINITY", failed).ran("a", "db", "start=1@" + failed + "!");
+    CibBuilder cib = counted("start_0", "INFINITY", failed).ran("a", "db", "start=1@" + failed + "!");
     assertTrue(counts(cib.build(), 1000));
     Element stopped = cib.ran("a", "db", "stop=0@" + date()).build();
     assertTrue(counts(stopped, 1060));
@@ -83,9 +84,9 @@ class WrongClocksTest {
 
   @Test
   void aSecondFailureWithTheSameDateBeginsAnew() {
-    TinyCib first = counted("start_0", "1", 500).ran("a", "db", "start=1@500!");
+    CibBuilder first = counted("start_0", "1", 500).ran("a", "db", "start=1@500!");
     assertTrue(counts(first.build(), 0));
-    TinyCib second = counted("start_0", "2", 500).ran("a", "db", "stop=0@500 start=1@500!");
+    CibBuilder second = counted("start_0", "2", 500).ran("a", "db", "stop=0@500 start=1@500!");
     assertTrue(counts(second.build(), 100));
   }
 
@@ -93,8 +94,8 @@ class WrongClocksTest {
     return 10 + random.nextLong(YEAR_2200);
   }
 
-  private static TinyCib counted(String operation, String count, long date) {
-    return TinyCib.nodes("a", "b")
+  private static CibBuilder counted(String operation, String count, long date) {
+    return CibBuilder.nodes("a", "b")
         .resources(watched("db", "failure-timeout=60s"))
         .status("a", "fail-count-db#" + operation, count)
         .status("a", "last-failure-db#" + operation, Long.toString(date));
@@ -121,7 +122,7 @@ class WrongClocksTest {
     return element.is("lrm_rsc_op")
         ? element.with(
             "transition-key",
-            element.attribute("transition-key", "").replace("x", TransitionKey.uuid("x", 3)))
+            element.attribute("transition-key", "").replaceFirst("[^:]+$", TransitionKey.uuid("x", 3)))
         : element.withChildren(
             element.children().stream().map(WrongClocksTest::withEpochs).toList());
   }

@@ -1,14 +1,16 @@
 package io.systole.scheduler.underway;
 
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
 import static com.google.common.collect.MoreCollectors.onlyElement;
-import static io.systole.scheduler.Constraints.at;
-import static io.systole.scheduler.Constraints.ban;
-import static io.systole.scheduler.Constraints.order;
-import static io.systole.scheduler.Constraints.with;
-import static io.systole.scheduler.TinyCib.cloned;
-import static io.systole.scheduler.TinyCib.group;
-import static io.systole.scheduler.TinyCib.needing;
-import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Constraints.with;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.needing;
+import static io.systole.testing.cibs.Resources.primitive;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,7 +26,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.simulate.InterruptedPlan;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -38,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans beside one running operation. A call that waits for it has a star. */
 class LivePlanTest {
-  private final TinyCib cib = TinyCib.nodes("n1", "n2");
+  private final CibBuilder cib = CibBuilder.nodes("n1", "n2");
   private Element status = Element.of("status");
 
   @Test
@@ -70,7 +72,7 @@ class LivePlanTest {
   @ParameterizedTest
   @CsvSource({"n1, [b start n1*]", "n2, [b start n2]"})
   void aRivalWaitsOnlyOnTheSameNode(String node, String wanted) {
-    cib.resources(primitive("a")).running().set("a", "target-role=Stopped");
+    cib.resources(primitive("a")).to(Plans::running).set("a", "target-role=Stopped");
     during("a stop n1");
     cib.resources(primitive("b")).constraints(with("b", "a", "-INFINITY"), at("b", node));
     assertEquals(wanted, calls());
@@ -79,8 +81,8 @@ class LivePlanTest {
   @ParameterizedTest
   @CsvSource({"1, [b start n1*]", "2, [b start n1]"})
   void aStopHoldsItsCapacity(int room, String wanted) {
-    cib.option("placement-strategy", "utilization").room("n1", "cpu=" + room);
-    cib.resources(needing(primitive("a"), "cpu=1")).running().set("a", "target-role=Stopped");
+    cib.option("placement-strategy", "utilization").capacity("n1", "cpu=" + room);
+    cib.resources(needing(primitive("a"), "cpu=1")).to(Plans::running).set("a", "target-role=Stopped");
     during("a stop n1");
     cib.resources(needing(primitive("b"), "cpu=1"));
     assertEquals(wanted, calls());
@@ -108,7 +110,7 @@ class LivePlanTest {
     migrating();
     List<Intent> ledger =
         Lists.transform(LedgerSection.read(status), one -> one.at(Intent.Stage.DONE));
-    status = LedgerSection.with(cib.running().build().child("status").orElseThrow(), ledger);
+    status = LedgerSection.with(cib.to(Plans::running).build().child("status").orElseThrow(), ledger);
     assertEquals("[]", calls());
   }
 
@@ -146,7 +148,7 @@ class LivePlanTest {
     cib.fencing()
         .resources(primitive("vm", "remote-node=g", "allow-migrate=true"), primitive("app"))
         .constraints(at("app", "g"), at("vm", "n1", "10"), at("dev", "n1"));
-    cib.running().running().constraints(ban("vm", "n1"));
+    cib.to(Plans::running).to(Plans::running).constraints(ban("vm", "n1"));
     during("g stop n1");
     assertEquals(
         List.of(),
@@ -160,7 +162,7 @@ class LivePlanTest {
     cib.fencing()
         .resources(primitive("vm", "remote-node=g", "allow-migrate=true"), primitive("app"))
         .constraints(at("app", "g"), at("vm", "n1", "10"), at("dev", "n1"));
-    cib.running().running().constraints(ban("vm", "n1"));
+    cib.to(Plans::running).to(Plans::running).constraints(ban("vm", "n1"));
     during("vm stop n1");
     cib.parameter("vm", "memory=2");
 
@@ -175,16 +177,16 @@ class LivePlanTest {
 
   @Test
   void aGuestWhoseMachineWasDeletedHasAPlan() {
-    cib.resources(primitive("vm", "remote-node=g"), primitive("app")).running().running();
+    cib.resources(primitive("vm", "remote-node=g"), primitive("app")).to(Plans::running).to(Plans::running);
     Element before = cib.build().child("status").orElseThrow();
-    Element after = TinyCib.nodes("n1", "n2").build().withoutChildren(part -> part.is("status"));
+    Element after = CibBuilder.nodes("n1", "n2").build().withoutChildren(part -> part.is("status"));
 
     assertTrue(new InterruptedPlan(after.plus(before)).canEnd());
   }
 
   @Test
   void aGuestIsProbedBeforeItsMachineRestarts() {
-    cib.resources(primitive("vm", "remote-node=g")).constraints(at("vm", "n1")).running().running();
+    cib.resources(primitive("vm", "remote-node=g")).constraints(at("vm", "n1")).to(Plans::running).to(Plans::running);
     cib.resources(primitive("app")).parameter("vm", "memory=2");
 
     GraphWords plan = new GraphWords(new InterruptedPlan(cib.build()).graph());
@@ -196,7 +198,7 @@ class LivePlanTest {
   @ParameterizedTest
   @CsvSource({"0, monitor=7, *", "1, monitor=7, ''", "0, start=0 monitor/10000=1!, ''"})
   void aStartWaitsForAConnectionOnlyIfItsResourceMayBeThere(int fenced, String ran, String star) {
-    cib.resources(TinyCib.connection("r"), primitive("web"))
+    cib.resources(Resources.connection("r"), primitive("web"))
         .constraints(at("web", "n1"), at("r", "n1"))
         .connected("n1", "r", "stop=0")
         .state("r", "node_fenced='" + fenced + "'")
@@ -285,8 +287,8 @@ class LivePlanTest {
   /** A fencing and a clean-up both erase the history of n2. Only the probe shows which it was. */
   @Test
   void aRoundGoesOnOnlyAfterTheProbeOfAnInstanceThatMayBeLost() {
-    TinyCib three = TinyCib.nodes("n1", "n2", "n3");
-    three.resources(cloned("dbs", primitive("db"), "notify=true", "clone-max=2")).running();
+    CibBuilder three = CibBuilder.nodes("n1", "n2", "n3");
+    three.resources(cloned("dbs", primitive("db"), "notify=true", "clone-max=2")).to(Plans::running);
     Element before =
         new InterruptedPlan(three.change("value='2'", "value='3'").build())
             .during("db pre-start n1");
@@ -346,7 +348,7 @@ class LivePlanTest {
   void aNodeLeavesOnlyAfterItsStopsAndKeepsTheirLocks() {
     cib.option("shutdown-lock", "true")
         .resources(primitive("db"))
-        .running()
+        .to(Plans::running)
         .status("n1", "shutdown", "1");
     during("db stop n1");
     assertEquals("[]", calls());
@@ -356,7 +358,7 @@ class LivePlanTest {
   @ParameterizedTest
   @CsvSource({"quorum, 2", "ticket, 2", "standby, 0"})
   void aProtectiveStopAndThoseBeforeItAreUrgent(String cause, int urgent) {
-    cib.resources(group("g", primitive("fs"), primitive("db"))).running();
+    cib.resources(group("g", primitive("fs"), primitive("db"))).to(Plans::running);
     switch (cause) {
       case "quorum" -> cib.withoutQuorum("stop");
       case "ticket" -> cib.constraints("<rsc_ticket id='t' rsc='fs' ticket='site'/>");
@@ -371,14 +373,14 @@ class LivePlanTest {
   private void migrating() {
     cib.resources(primitive("vm", "allow-migrate=true"))
         .constraints(at("vm", "n1", "10"))
-        .running()
+        .to(Plans::running)
         .constraints(ban("vm", "n1"));
     during("vm migrate_to n1");
   }
 
   private void promoting(String call) {
     cib.resources(cloned("dbs", primitive("db"), "notify=true", "promotable=true"))
-        .running()
+        .to(Plans::running)
         .status("n1", "master-db", "10");
     during(call);
   }

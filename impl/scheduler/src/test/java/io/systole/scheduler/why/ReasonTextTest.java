@@ -1,9 +1,11 @@
 package io.systole.scheduler.why;
 
+import io.systole.testing.cibs.Resources;
+import io.systole.scheduler.Plans;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.TinyCib;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.ActionReason.Consequence;
 import io.systole.scheduler.state.Resource;
@@ -16,7 +18,7 @@ class ReasonTextTest {
 
   private final Resource db =
       requireNonNull(
-          Why.find(TinyCib.nodes("n").resources(TinyCib.primitive("db")).explained(), "db"));
+          Why.find(CibBuilder.nodes("n").resources(Resources.primitive("db")).to(Plans::explained), "db"));
 
   @ParameterizedTest
   @CsvSource(

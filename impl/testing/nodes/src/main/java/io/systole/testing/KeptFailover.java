@@ -1,5 +1,6 @@
 package io.systole.testing;
 
+import io.systole.testing.cibs.SampleCluster;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.options.OptionValues;

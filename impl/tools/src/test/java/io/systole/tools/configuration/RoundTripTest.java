@@ -14,7 +14,7 @@ import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.Cib;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
-import io.systole.testing.Suites;
+import io.systole.testing.cibs.Suites;
 import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;

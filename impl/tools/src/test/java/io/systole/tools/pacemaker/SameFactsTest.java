@@ -13,7 +13,7 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.cib.values.Score;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
-import io.systole.testing.Suites;
+import io.systole.testing.cibs.Suites;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.Terminal;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.testing.LoneNode;
-import io.systole.testing.SampleCluster;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.xml.Xml;

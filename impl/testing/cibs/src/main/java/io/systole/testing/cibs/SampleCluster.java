@@ -1,4 +1,4 @@
-package io.systole.testing;
+package io.systole.testing.cibs;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,9 +1,6 @@
-package io.systole.scheduler;
+package io.systole.testing.cibs;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-
-/** Constraints in few words, for tests. Further attributes are given as {@code name=value}. */
+/** Writes constraints for a {@link CibBuilder}. Further attributes are given as {@code name=value}. */
 public final class Constraints {
 
   private Constraints() {}
@@ -15,7 +12,7 @@ public final class Constraints {
 
   public static String at(String resource, String node, String score, String... more) {
     return "<rsc_location id='%s-at-%s' rsc='%s' node='%s' score='%s'%s/>"
-        .formatted(resource, node, resource, node, score, attributes(more));
+        .formatted(resource, node, resource, node, score, Pairs.attributes(more));
   }
 
   public static String ban(String resource, String node) {
@@ -29,18 +26,11 @@ public final class Constraints {
 
   public static String with(String dependent, String primary, String score, String... more) {
     return "<rsc_colocation id='%s-with-%s' rsc='%s' with-rsc='%s' score='%s'%s/>"
-        .formatted(dependent, primary, dependent, primary, score, attributes(more));
+        .formatted(dependent, primary, dependent, primary, score, Pairs.attributes(more));
   }
 
   public static String order(String first, String then, String... more) {
     return "<rsc_order id='%s-then-%s' first='%s' then='%s'%s/>"
-        .formatted(first, then, first, then, attributes(more));
-  }
-
-  /** Pairs as the attributes of an element, each after a space. */
-  static String attributes(String... pairs) {
-    return Arrays.stream(pairs)
-        .map(pair -> " " + pair.replaceFirst("=", "='") + "'")
-        .collect(Collectors.joining());
+        .formatted(first, then, first, then, Pairs.attributes(more));
   }
 }

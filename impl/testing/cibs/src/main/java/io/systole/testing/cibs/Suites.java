@@ -1,5 +1,9 @@
-package io.systole.testing;
+package io.systole.testing.cibs;
 
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,15 +18,25 @@ public final class Suites {
 
   /** A file or folder of the data. Skips the test if it is not there. */
   public static Path require(String name) {
-    Path path =
-        Path.of("../..")
-            .toAbsolutePath()
-            .resolve(System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared"))
-            .resolve(name)
-            .normalize();
+    Path path = path(name);
     Assumptions.assumeTrue(
         Files.exists(path), () -> "SKIPPED: there is no " + path + "; see ci/suites");
     return path;
+  }
+
+  /** The place of a file or folder of the data. A relative one starts at the checkout's top. */
+  public static Path path(String name) {
+    Path top = Path.of("").toAbsolutePath();
+    while (top.getParent() != null && !Files.isDirectory(top.resolve("impl/testing"))) {
+      top = top.getParent();
+    }
+    return top.resolve(System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared"))
+        .resolve(name)
+        .normalize();
+  }
+
+  public static Element read(Path file) throws IOException, XmlException {
+    return Xml.parse(Files.readAllBytes(file), XmlLimits.FILE);
   }
 
   /** The CIBs of the scheduler's regression suite, by name. */

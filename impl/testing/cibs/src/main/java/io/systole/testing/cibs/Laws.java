@@ -1,12 +1,9 @@
-package io.systole.testing;
+package io.systole.testing.cibs;
 
 import com.google.common.collect.Iterables;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
-import io.systole.xml.XmlLimits;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -40,8 +37,8 @@ public final class Laws {
   /** One of {@link #cibs}. Skips the test if it belongs to a missing suite. */
   public static Element cib(String name) throws IOException, XmlException {
     return name.startsWith("seed ")
-        ? TroubledCib.drawn(Long.parseLong(name.substring(5)))
-        : Xml.parse(Files.readAllBytes(Suites.require(name)), XmlLimits.FILE);
+        ? Generators.TROUBLED.draw(Long.parseLong(name.substring(5)))
+        : Suites.read(Suites.require(name));
   }
 
   /**

@@ -1,16 +1,19 @@
-package io.systole.admin;
+package io.systole.testing.cibs;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes CIBs of two online nodes from short texts. */
-public final class Cibs {
+/**
+ * A short notation for the XML of a CIB. {@code <p>} is a primitive with the agent {@code
+ * ocf:test:plain}. The attributes of {@code <meta>}, {@code <params>}, {@code <use>} and {@code
+ * <options>} are the pairs of a set. Missing ids are made up.
+ */
+public final class ShortXml {
 
   /** A rule that holds only in the year 2090. */
   public static final String LATER =
@@ -18,15 +21,6 @@ public final class Cibs {
 
   public static final String ON_N1 =
       "<rule score='0'><expression attribute='#uname' operation='eq' value='n1'/></rule>";
-
-  private static final String FRAME =
-      """
-      <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1' dc-uuid='1'>
-      <configuration>SECTIONS</configuration><status>
-      <node_state id='1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'/>
-      <node_state id='2' uname='n2' in_ccm='true' crmd='online' join='member' expected='member'/>
-      </status></cib>
-      """;
 
   private static final ImmutableMap<String, String> SETS =
       ImmutableMap.of(
@@ -41,27 +35,22 @@ public final class Cibs {
 
   private int ids;
 
-  private Cibs(int lastId) {
+  private ShortXml(int lastId) {
     ids = lastId;
   }
 
   /**
-   * A CIB with resources and other sections. {@code <p>} is a primitive. The attributes of {@code
-   * <meta>}, {@code <params>}, {@code <use>} and {@code <options>} are the pairs of a set. Missing
-   * ids are made up.
+   * A CIB of the nodes n1 and n2. The words LATER and ON_N1 stand for those rules. Access lists are
+   * enabled if a section has some.
    */
-  public static Element of(String resources, String... sections) {
-    String text = "<resources>" + resources + "</resources>" + String.join("", sections);
-    for (String usual :
-        List.of(
-            "<nodes><node id='1' uname='n1'/><node id='2' uname='n2'/></nodes>",
-            "<crm_config><options id='cib-bootstrap-options' stonith-enabled='false' enable-acl='"
-                + text.contains("<acls>")
-                + "'/></crm_config>",
-            "<constraints></constraints>")) {
-      text += text.contains(usual.substring(0, usual.indexOf('>'))) ? "" : usual;
-    }
-    return xml(FRAME.replace("SECTIONS", text.replace("LATER", LATER).replace("ON_N1", ON_N1)));
+  public static Element cib(String resources, String... sections) {
+    String further = String.join("", sections);
+    return CibBuilder.nodes("n1", "n2")
+        .versioned()
+        .option("enable-acl", Boolean.toString(further.contains("<acls>")))
+        .resources(withRules(resources))
+        .also(withRules(further))
+        .build();
   }
 
   public static String constraints(String all) {
@@ -89,11 +78,24 @@ public final class Cibs {
 
   /** A CIB, or a part whose made-up ids no CIB has. */
   public static Element xml(String text) {
+    return expand(text, text.startsWith("<cib") ? 0 : 1000);
+  }
+
+  /** Parses XML as it is, without this notation. */
+  public static Element parse(String text) {
     try {
-      return new Cibs(text.startsWith("<cib") ? 0 : 1000).expanded(Xml.parse(text));
+      return Xml.parse(text);
     } catch (XmlException e) {
-      throw new AssertionError(text, e);
+      throw new IllegalArgumentException("a test's XML is not well-formed: " + text, e);
     }
+  }
+
+  static Element expand(String text, int lastId) {
+    return new ShortXml(lastId).expanded(parse(text));
+  }
+
+  private static String withRules(String text) {
+    return text.replace("LATER", LATER).replace("ON_N1", ON_N1);
   }
 
   private Element expanded(Element given) {
@@ -102,8 +104,9 @@ public final class Cibs {
             given.is("p") ? "primitive" : SETS.getOrDefault(given.name(), given.name()));
     boolean set = SETS.containsKey(given.name());
     if ((set || !given.attributes().isEmpty())
+        && !given.has("id")
         && !given.has("id-ref")
-        && !given.name().matches("cib|podman|network")) {
+        && !given.name().matches("cib|podman|docker|network")) {
       result.attribute("id", "auto" + ++ids);
     }
     if ((given.is("p") && !given.has("template")) || given.is("template")) {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.systole.testing.cibs;
+
+import org.jspecify.annotations.NullMarked;
