@@ -1,6 +1,5 @@
 package io.systole.admin;
 
-import io.systole.testing.cibs.ShortXml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,6 +30,7 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;

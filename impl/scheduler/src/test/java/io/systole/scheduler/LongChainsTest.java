@@ -1,9 +1,9 @@
 package io.systole.scheduler;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -90,6 +90,8 @@ class LongChainsTest {
   }
 
   private static long startsOnFirstNode(CibBuilder cib) {
-    return cib.to(Plans::graph).work().stream().filter(action -> action.endsWith("_start_0 m")).count();
+    return cib.to(Plans::graph).work().stream()
+        .filter(action -> action.endsWith("_start_0 m"))
+        .count();
   }
 }

@@ -1,12 +1,12 @@
 package io.systole.scheduler;
 
-import io.systole.testing.cibs.CibBuilder;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +68,8 @@ class RecoveryScopeTest {
                     + "<resource_set id='s1'><resource_ref id='both'/></resource_set>"
                     + "<resource_set id='s2' sequential='false'>"
                     + "<resource_ref id='a'/><resource_ref id='b'/></resource_set></rsc_colocation>");
-    assertEquals(List.of("a_start_0 n", "b_start_0 n", "both_start_0 n"), cib.to(Plans::graph).work());
+    assertEquals(
+        List.of("a_start_0 n", "b_start_0 n", "both_start_0 n"), cib.to(Plans::graph).work());
   }
 
   @Test

@@ -1,13 +1,11 @@
 package io.systole.scheduler;
 
-import io.systole.testing.cibs.Generators;
-import io.systole.testing.cibs.Resources;
-import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.testing.cibs.Generators;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -88,11 +85,10 @@ class SchedulerPropertiesTest {
         }
       }
     }
-    return
-        graph.synapses().stream()
-            .filter(s -> !done.contains(s.actionId()))
-            .map(SchedulerPropertiesTest::name)
-            .toList();
+    return graph.synapses().stream()
+        .filter(s -> !done.contains(s.actionId()))
+        .map(SchedulerPropertiesTest::name)
+        .toList();
   }
 
   /** An instance whose peers are notified, and that might migrate from a node that shuts down. */

@@ -1,111 +1,52 @@
 package io.systole.scheduler;
 
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import io.systole.xml.XmlException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SchedulerTest {
 
-  private static final String NODES =
-      "<nodes><node id='1' uname='a' type='member'/><node id='2' uname='b' type='member'/></nodes>";
+  private final CibBuilder cib = CibBuilder.nodes("a", "b").fencing().resources(primitive("r"));
 
-  /** The digest of an operation without parameters; without one it would count as changed. */
-  private static final String NO_PARAMETERS = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
-
-  private static final String FENCING = "<primitive id='f' class='stonith' type='fence_x'/>";
-
-  private static String online(String id, String name, String history) {
-    return "<node_state id='%s' uname='%s' in_ccm='true' crmd='online' join='member' expected='member'>"
-            .formatted(id, name)
-        + "<lrm id='%s'><lrm_resources>%s</lrm_resources></lrm></node_state>"
-            .formatted(id, history);
-  }
-
-  private static String lost(String id, String name, String history) {
-    return online(id, name, history).replace("in_ccm='true'", "in_ccm='false'");
-  }
-
-  private static String ran(String resource, String task, int rc, int call) {
-    int target = task.equals("monitor") ? 7 : 0;
-    return "<lrm_rsc_op id='%s_%s_0' operation='%s' interval='0' call-id='%d' rc-code='%d'"
-            .formatted(resource, task, task, call, rc)
-        + " op-status='0' transition-key='1:1:%d:x' op-digest='%s'/>"
-            .formatted(target, NO_PARAMETERS);
-  }
-
-  private static String history(String resource, String type, String operations) {
-    return "<lrm_resource id='%s' class='ocf' provider='p' type='%s'>%s</lrm_resource>"
-        .formatted(resource, type, operations);
-  }
-
-  private static List<String> actions(String resources, String status) throws XmlException {
-    Element cib =
-        Xml.parse(
-            "<cib have-quorum='1' dc-uuid='1'><configuration><crm_config/>"
-                + NODES
-                + "<resources>"
-                + FENCING
-                + resources
-                + "</resources><constraints/></configuration><status>"
-                + status
-                + "</status></cib>");
-    return Scheduler.schedule(cib, 0).graph().synapses().stream()
+  private List<String> actions() {
+    return Scheduler.schedule(cib.build(), 0).graph().synapses().stream()
         .map(Synapse::action)
-        .filter(a -> !a.attribute("operation_key", "").startsWith("f_"))
+        .filter(a -> !a.attribute("operation_key", "").startsWith("dev_"))
         .map(a -> a.attribute("operation_key", "") + " " + a.attribute("on_node", "-"))
         .sorted()
         .toList();
   }
 
   @Test
-  void looksEverywhereBeforeItStarts() throws XmlException {
-    assertEquals(
-        List.of("r_monitor_0 a", "r_monitor_0 b", "r_start_0 b"),
-        actions(
-            "<primitive id='r' class='ocf' provider='p' type='t'/>",
-            online("1", "a", "") + online("2", "b", "")));
+  void looksEverywhereBeforeItStarts() {
+    assertEquals(List.of("r_monitor_0 a", "r_monitor_0 b", "r_start_0 b"), actions());
   }
 
   @Test
-  void leavesAloneWhatRuns() throws XmlException {
-    String known = history("r", "t", ran("r", "monitor", 7, 1));
-    String running = history("r", "t", ran("r", "start", 0, 1));
-    assertEquals(
-        List.of(),
-        actions(
-            "<primitive id='r' class='ocf' provider='p' type='t'/>",
-            online("1", "a", known) + online("2", "b", running)));
+  void leavesAloneWhatRuns() {
+    cib.ran("a", "r", "monitor=7").ran("b", "r", "start=0");
+    assertEquals(List.of(), actions());
   }
 
   @Test
-  void fencesALostNodeAndThenRecovers() throws XmlException {
-    String known = history("r", "t", ran("r", "monitor", 7, 1));
-    String running = history("r", "t", ran("r", "start", 0, 1));
-    assertEquals(
-        List.of("r_start_0 a", "r_stop_0 -", "stonith-b-reboot b"),
-        actions(
-            "<primitive id='r' class='ocf' provider='p' type='t'/>",
-            online("1", "a", known) + lost("2", "b", running)));
+  void fencesALostNodeAndThenRecovers() {
+    cib.ran("a", "r", "monitor=7").ran("b", "r", "start=0");
+    cib.state("b", "in_ccm='false' crmd='online' join='member' expected='member'");
+    assertEquals(List.of("r_start_0 a", "r_stop_0 -", "stonith-b-reboot b"), actions());
   }
 
   @Test
-  void twoRunsGiveTheSameBytes() throws XmlException {
-    Element cib =
-        Xml.parse(
-            "<cib have-quorum='1'><configuration><crm_config/>"
-                + NODES
-                + "<resources><clone id='c'><primitive id='r' class='ocf' provider='p' type='t'/>"
-                + "</clone></resources></configuration><status>"
-                + online("1", "a", "")
-                + online("2", "b", "")
-                + "</status></cib>");
+  void twoRunsGiveTheSameBytes() {
+    Element withClone = cib.resources(cloned("c", primitive("instance"))).build();
     assertEquals(
-        Xml.write(Scheduler.schedule(cib, 0).graphXml()),
-        Xml.write(Scheduler.schedule(cib, 0).graphXml()));
+        Xml.write(Scheduler.schedule(withClone, 0).graphXml()),
+        Xml.write(Scheduler.schedule(withClone, 0).graphXml()));
   }
 }

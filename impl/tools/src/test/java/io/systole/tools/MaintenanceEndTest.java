@@ -1,12 +1,11 @@
 package io.systole.tools;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.actions.MaintenanceEnd;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
-import io.systole.xml.XmlException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

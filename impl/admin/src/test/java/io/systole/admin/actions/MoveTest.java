@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.plan.Course;
 import io.systole.admin.status.Running;
 import io.systole.scheduler.Origin;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.systole.admin.change;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;

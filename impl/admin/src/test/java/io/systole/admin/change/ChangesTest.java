@@ -1,7 +1,5 @@
 package io.systole.admin.change;
 
-import static io.systole.testing.cibs.ShortXml.acls;
-import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.file;
@@ -15,6 +13,8 @@ import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,7 +24,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Range;
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.ReportedFailure;
@@ -42,6 +41,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.acl.CibUser;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -201,7 +201,8 @@ final class ChangesTest {
     assertEquals(
         Set.of("a", "b", "k", "c"), cluster.apply(_ -> "nothing").expectation().resources());
     assertEquals(Set.of("b"), saved(TWO).apply(meta("b", "priority=1")).expectation().resources());
-    assertEquals(Set.of("a", "b"), saved("").apply(file(ShortXml.cib(TWO))).expectation().resources());
+    assertEquals(
+        Set.of("a", "b"), saved("").apply(file(ShortXml.cib(TWO))).expectation().resources());
   }
 
   @Test

@@ -1,7 +1,5 @@
 package io.systole.admin.change;
 
-import static io.systole.testing.cibs.ShortXml.acls;
-import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.options;
@@ -9,6 +7,8 @@ import static io.systole.admin.Requests.pairs;
 import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -1,18 +1,17 @@
 package io.systole.admin.change;
 
-import static io.systole.testing.cibs.ShortXml.acls;
-import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.meta;
 import static io.systole.admin.Requests.place;
 import static io.systole.admin.Requests.role;
 import static io.systole.admin.SimulatedCluster.running;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ReportedFailure;
@@ -20,6 +19,7 @@ import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.status.Running;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,8 @@ final class WaitTest {
   void aClusterWithoutNodesHasNotFormed() throws Exception {
     assertTrue(Outcome.hasFormed(cluster.root()));
     assertTrue(Outcome.hasFormed(Element.of("cib")));
-    assertTrue(Outcome.hasFormed(ShortXml.cib("", acls()).withoutChildren(part -> part.is("status"))));
+    assertTrue(
+        Outcome.hasFormed(ShortXml.cib("", acls()).withoutChildren(part -> part.is("status"))));
     assertFalse(Outcome.hasFormed(cluster.root().withoutChildren(part -> part.is("status"))));
   }
 

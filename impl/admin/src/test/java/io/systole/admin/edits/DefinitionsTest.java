@@ -1,6 +1,5 @@
 package io.systole.admin.edits;
 
-import static io.systole.testing.cibs.ShortXml.acls;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.meta;
@@ -10,6 +9,7 @@ import static io.systole.admin.Requests.parameters;
 import static io.systole.admin.Requests.settings;
 import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.acls;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

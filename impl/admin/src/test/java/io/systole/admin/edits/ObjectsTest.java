@@ -13,10 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.status.Running;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.systole.admin.edits;
 
-import static io.systole.testing.cibs.ShortXml.acls;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.file;
@@ -13,15 +12,16 @@ import static io.systole.admin.Requests.role;
 import static io.systole.admin.Requests.settings;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.acls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.settings.EffectiveSettings;
+import io.systole.testing.cibs.ShortXml;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,5 @@
 package io.systole.admin.edits;
 
-import static io.systole.testing.cibs.ShortXml.acls;
-import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.cloning;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
@@ -12,6 +10,8 @@ import static io.systole.admin.Requests.rename;
 import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.acls;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;

@@ -1,6 +1,5 @@
 package io.systole.admin.file;
 
-import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.attributes;
 import static io.systole.admin.Requests.file;
 import static io.systole.admin.Requests.restart;
@@ -8,6 +7,7 @@ import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,7 +16,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.BusyCib;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.Ungroup;
@@ -25,6 +24,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +121,8 @@ final class GoingBackTest {
     String off = "<meta target-role='Stopped'/>";
     SimulatedCluster cluster = running("<p id='a'/><p id='b'/><p id='c'>" + off + "</p>");
     Apply next =
-        guarded(ShortXml.cib("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
+        guarded(
+            ShortXml.cib("<group id='g'><p id='a'/></group><p id='b'>" + off + "</p><p id='c'/>"));
     assertEquals(List.of("g"), cluster.apply(next).result().revert().orElseThrow().services());
     assertEquals(Optional.empty(), cluster.apply(guarded(cluster.root())).result().revert());
   }
@@ -131,10 +132,16 @@ final class GoingBackTest {
     SimulatedCluster cluster = new SimulatedCluster(ShortXml.cib(""));
     long before = Instant.now().plus(LIMIT).getEpochSecond();
     long first =
-        cluster.apply(guarded(ShortXml.cib("<p id='a'/>"))).result().revert().orElseThrow().deadline();
+        cluster
+            .apply(guarded(ShortXml.cib("<p id='a'/>")))
+            .result()
+            .revert()
+            .orElseThrow()
+            .deadline();
     assertTrue(before <= first && first <= Instant.now().plus(LIMIT).getEpochSecond());
     assertTrue(
-        cluster.apply(guarded(ShortXml.cib(""))).result().revert().orElseThrow().deadline() > first);
+        cluster.apply(guarded(ShortXml.cib(""))).result().revert().orElseThrow().deadline()
+            > first);
   }
 
   @ParameterizedTest

@@ -1,6 +1,5 @@
 package io.systole.admin.laws;
 
-import static io.systole.testing.cibs.ShortXml.acls;
 import static io.systole.admin.Requests.creation;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.file;
@@ -13,9 +12,9 @@ import static io.systole.admin.Requests.words;
 import static io.systole.admin.SimulatedCluster.LIMIT;
 import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.SimulatedCluster.saved;
+import static io.systole.testing.cibs.ShortXml.acls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
@@ -29,6 +28,7 @@ import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.admin.plan.Step;
 import io.systole.cib.CibEdit;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

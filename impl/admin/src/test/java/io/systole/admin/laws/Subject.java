@@ -1,15 +1,15 @@
 package io.systole.admin.laws;
 
-import io.systole.testing.cibs.Generators;
 import com.google.common.collect.Lists;
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.state.Node;
+import io.systole.testing.cibs.Generators;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.testing.cibs.Suites;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -86,7 +86,8 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
           case 0 -> ShortXml.acls("write /cib", "deny //nvpair[@name='password']");
           case 1 -> ShortXml.acls("write /cib", "deny //resources//*[@id='" + other + "']");
           default ->
-              ShortXml.acls("write " + top, "write //constraints", "write //nodes", "read /cib/status");
+              ShortXml.acls(
+                  "write " + top, "write //constraints", "write //nodes", "read /cib/status");
         };
     cluster.interfere(new CibEdit.Replace("acls", ShortXml.xml(lists)));
     cluster.interfere(

@@ -1,11 +1,10 @@
 package io.systole.admin.nodes;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.testing.cibs.CibBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.simulate.Services;
-import io.systole.xml.XmlException;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.systole.admin.nodes;
 
-import static io.systole.testing.cibs.ShortXml.constraints;
 import static io.systole.admin.Requests.constraint;
 import static io.systole.admin.Requests.delete;
 import static io.systole.admin.Requests.words;
@@ -9,6 +8,7 @@ import static io.systole.admin.SimulatedCluster.running;
 import static io.systole.admin.nodes.FolderCluster.CONF;
 import static io.systole.admin.nodes.FolderCluster.THREE;
 import static io.systole.admin.nodes.FolderCluster.refused;
+import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

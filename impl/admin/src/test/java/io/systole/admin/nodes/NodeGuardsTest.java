@@ -16,7 +16,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
@@ -24,6 +23,7 @@ import io.systole.admin.status.Running;
 import io.systole.admin.view.CibView;
 import io.systole.cib.CibEdit;
 import io.systole.node.config.DefaultConfiguration;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

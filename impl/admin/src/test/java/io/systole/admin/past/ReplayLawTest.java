@@ -1,7 +1,5 @@
 package io.systole.admin.past;
 
-import io.systole.testing.cibs.CibGenerator;
-import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +21,8 @@ import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotName;
 import io.systole.scheduler.Origin;
+import io.systole.testing.cibs.CibGenerator;
+import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Laws;
 import io.systole.xml.Element;
 import java.io.IOException;

@@ -1,10 +1,5 @@
 package io.systole.admin.report;
 
-import io.systole.cib.history.RunningOperations;
-import io.systole.testing.cibs.Histories;
-import io.systole.testing.cibs.Trait;
-import io.systole.testing.cibs.CibGenerator;
-import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,12 +9,17 @@ import io.systole.admin.access.SavedCib;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.Redaction;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.testing.cibs.CibGenerator;
+import io.systole.testing.cibs.Generators;
+import io.systole.testing.cibs.Histories;
 import io.systole.testing.cibs.Laws;
 import io.systole.testing.cibs.SampleCluster;
+import io.systole.testing.cibs.Trait;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static io.systole.admin.Requests.pairs;
 import static io.systole.admin.SimulatedCluster.saved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.cib.resources.SetKind;
+import io.systole.testing.cibs.ShortXml;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.json.RecordJson;
@@ -33,6 +32,7 @@ import io.systole.scheduler.simulate.Simulation;
 import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.Laws;
 import io.systole.testing.cibs.SampleCluster;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -209,7 +209,8 @@ class RestrictedLawTest {
                               ShortXml.xml(
                                   "<acl_permission id='c' kind='read' xpath='/cib/configuration'/>"))
                           .plus(
-                              ShortXml.xml("<acl_permission id='s' kind='read' xpath='/cib/status'/>"));
+                              ShortXml.xml(
+                                  "<acl_permission id='s' kind='read' xpath='/cib/status'/>"));
                   case "cluster_property_set" ->
                       one.plus(
                           Element.of(

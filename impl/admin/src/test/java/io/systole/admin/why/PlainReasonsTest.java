@@ -3,7 +3,6 @@ package io.systole.admin.why;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Iterables;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.actions.Restart;
@@ -15,6 +14,7 @@ import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.Laws;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.testing.cibs.TableCib;
 import io.systole.xml.Element;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.systole.cib.schema;
 
-import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
+import io.systole.testing.cibs.Suites;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The table finds the same with few nodes and with so many that it has an index. */
 class ActionTableTest {
   private final ClusterState cluster =
-      nodes("a", "b", "c", "d", "e", "f", "g").resources(primitive("r")).to(Plans::explained).cluster();
+      nodes("a", "b", "c", "d", "e", "f", "g")
+          .resources(primitive("r"))
+          .to(Plans::explained)
+          .cluster();
   private final Resource resource = cluster.resources().getFirst();
   private final Action.Name start = Action.Name.of(resource, "start", 0);
   private final ActionTable table = new ActionTable(1, cluster.nodes().size());
@@ -73,7 +76,8 @@ class ActionTableTest {
 
   @Test
   void anActionIsFoundThatComesAfterOneWasPlaced() {
-    Plan plan = nodes("h", "i", "j", "k", "l", "m", "n").resources(primitive("a")).to(Plans::explained);
+    Plan plan =
+        nodes("h", "i", "j", "k", "l", "m", "n").resources(primitive("a")).to(Plans::explained);
     List<Node> all = plan.cluster().nodes();
     Action.Name name = Action.Name.of(plan.cluster().resources().getFirst(), "stop", 0);
     TaskActions stops = new TaskActions("stop", 0, all.size());

@@ -1,7 +1,5 @@
 package io.systole.scheduler.actions;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
@@ -10,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Origin;
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +53,10 @@ class ActionsTest {
     GraphWords plan = CibBuilder.nodes("n").resources(watched("a")).to(Plans::graph);
     assertTrue(plan.waits("a_monitor_10000 n", "a_start_0 n"));
     GraphWords quiet =
-        CibBuilder.nodes("n").resources(watched("a")).ran("n", "a", "start=0 monitor/10000=0").to(Plans::graph);
+        CibBuilder.nodes("n")
+            .resources(watched("a"))
+            .ran("n", "a", "start=0 monitor/10000=0")
+            .to(Plans::graph);
     assertEquals(List.of(), quiet.actions());
   }
 
@@ -88,7 +91,10 @@ class ActionsTest {
                 "<instance_attributes id='i'><nvpair id='x' name='x' value='1'/>"
                     + "</instance_attributes><operations>");
     GraphWords plan =
-        CibBuilder.nodes("n").resources(changed).ran("n", "a", "start=0 monitor/10000=0").to(Plans::graph);
+        CibBuilder.nodes("n")
+            .resources(changed)
+            .ran("n", "a", "start=0 monitor/10000=0")
+            .to(Plans::graph);
     assertEquals(List.of("a_monitor_10000 n", "a_start_0 n", "a_stop_0 n"), plan.actions());
   }
 
@@ -182,7 +188,8 @@ class ActionsTest {
             .constraints("<rsc_location id='l' rsc='a' node='n' score='INFINITY'/>")
             .ran("n", "a", "start=0");
     assertEquals(
-        List.of("a_monitor_0 m"), cib.to(Plans::graph).actions().isEmpty() ? cib.to(Plans::graph).probes() : List.of());
+        List.of("a_monitor_0 m"),
+        cib.to(Plans::graph).actions().isEmpty() ? cib.to(Plans::graph).probes() : List.of());
   }
 
   @ParameterizedTest
@@ -214,7 +221,8 @@ class ActionsTest {
             .ran("n", "a", "start=0 promote=0")
             .ran("n", "b", "start=0");
     assertEquals(List.of(), cib.to(Plans::graph).work());
-    assertEquals(List.of("a_demote_0 n", "b_stop_0 n"), cib.withoutQuorum("demote").to(Plans::graph).work());
+    assertEquals(
+        List.of("a_demote_0 n", "b_stop_0 n"), cib.withoutQuorum("demote").to(Plans::graph).work());
   }
 
   @Test
@@ -252,7 +260,8 @@ class ActionsTest {
   void maintenanceEndsAMonitorAlsoIfTheAgentWasChanged() {
     GraphWords plan =
         CibBuilder.nodes("n")
-            .resources(Resources.watched("a", "maintenance=true").replace("type='plain'", "type='E'"))
+            .resources(
+                Resources.watched("a", "maintenance=true").replace("type='plain'", "type='E'"))
             .ran("n", "a", "start=0 monitor/10000=0")
             .to(Plans::graph);
     assertEquals(List.of("cancel a_monitor_10000 n"), plan.actions());

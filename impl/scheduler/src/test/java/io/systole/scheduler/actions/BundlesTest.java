@@ -1,9 +1,7 @@
 package io.systole.scheduler.actions;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
-import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,8 +11,10 @@ import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.Scheduler;
 import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -37,7 +37,8 @@ class BundlesTest {
 
   @Test
   void aContainerIsStartedThenReachedThenUsed() {
-    GraphWords plan = CibBuilder.nodes("n").resources(bundle("replicas='1'", primitive("p"))).to(Plans::graph);
+    GraphWords plan =
+        CibBuilder.nodes("n").resources(bundle("replicas='1'", primitive("p"))).to(Plans::graph);
     assertTrue(plan.waits("b-0_start_0 n", "b-podman-0_start_0 n"));
     assertTrue(plan.waits("p:0_start_0 b-0", "b-0_start_0 n"));
     assertTrue(plan.waits("b-clone_start_0", "b-podman-0_monitor_0 n"));
@@ -48,7 +49,9 @@ class BundlesTest {
   @Test
   void replicasAreSpreadAndEachHasItsInstance() {
     GraphWords plan =
-        CibBuilder.nodes("n", "m").resources(bundle("replicas='2'", primitive("p"))).to(Plans::graph);
+        CibBuilder.nodes("n", "m")
+            .resources(bundle("replicas='2'", primitive("p")))
+            .to(Plans::graph);
     assertEquals(
         List.of(
             "b-0_start_0 m",
@@ -128,7 +131,8 @@ class BundlesTest {
         text = text.replaceAll(" op-digest=\"[0-9a-f]*\"", " op-digest=\"" + digest(action) + "\"");
       }
     }
-    text = text.replace("provider=\"test\" type=\"plain\"", "provider=\"heartbeat\" type=\"podman\"");
+    text =
+        text.replace("provider=\"test\" type=\"plain\"", "provider=\"heartbeat\" type=\"podman\"");
     return new GraphWords(Scheduler.schedule(Xml.parse(text), 0).graph());
   }
 
@@ -161,7 +165,8 @@ class BundlesTest {
 
   @Test
   void whatCannotStartInAReplicaTellsOfItsConnection() {
-    Plan plan = nodes("n").resources(Resources.bundle("b", primitive("a"))).lost("n").to(Plans::explained);
+    Plan plan =
+        nodes("n").resources(Resources.bundle("b", primitive("a"))).lost("n").to(Plans::explained);
 
     assertEquals(
         List.of("unrunnable b-0 start"),

@@ -1,11 +1,11 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
-import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,10 +28,15 @@ class ClonePointsTest {
   void theyFollowWhatTheInstancesMustDo() {
     assertEquals(List.of("start", "running"), needed(cluster()));
     assertEquals(
-        List.of("promote", "promoted"), needed(cluster().to(Plans::running).status("m", "master-a", "5")));
+        List.of("promote", "promoted"),
+        needed(cluster().to(Plans::running).status("m", "master-a", "5")));
     assertEquals(
         List.of("stop", "stopped", "demote", "demoted"),
-        needed(cluster().status("m", "master-a", "5").to(Plans::running).set("c", "target-role=Stopped")));
+        needed(
+            cluster()
+                .status("m", "master-a", "5")
+                .to(Plans::running)
+                .set("c", "target-role=Stopped")));
   }
 
   @Test

@@ -1,13 +1,12 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.Resources.monitored;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,7 +51,8 @@ class FencingTest {
             .ran(important, "db", "start=0");
     List.of(lost.split(" ", -1)).forEach(cib::lost);
     assertEquals(
-        delay, cib.to(Plans::graph).attribute("stonith-b-reboot b", "CRM_meta_priority_fencing_delay"));
+        delay,
+        cib.to(Plans::graph).attribute("stonith-b-reboot b", "CRM_meta_priority_fencing_delay"));
   }
 
   @ParameterizedTest

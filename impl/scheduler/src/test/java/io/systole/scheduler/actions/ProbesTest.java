@@ -1,15 +1,15 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,10 @@ class ProbesTest {
   @Test
   void aNodeThatAsksForAllProbesAgainGetsOnlyThatOrder() {
     GraphWords plan =
-        nodes("n").resources(primitive("a")).status("n", "probe_complete", "false").to(Plans::graph);
+        nodes("n")
+            .resources(primitive("a"))
+            .status("n", "probe_complete", "false")
+            .to(Plans::graph);
 
     assertEquals(List.of(), plan.probes());
     assertEquals("true", plan.attribute("probe_complete-n n", "CRM_meta_op_no_wait"));

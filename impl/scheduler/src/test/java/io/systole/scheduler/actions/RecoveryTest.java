@@ -1,18 +1,18 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.monitored;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,8 @@ class RecoveryTest {
 
   @Test
   void aNodeIsNotFencedWhileNothingIsManaged() {
-    CibBuilder cib = nodes("n").fencing().resources(primitive("a")).to(Plans::running).ran("n", "a", "stop=1");
+    CibBuilder cib =
+        nodes("n").fencing().resources(primitive("a")).to(Plans::running).ran("n", "a", "stop=1");
 
     assertEquals(List.of(), cib.attribute("n", "maintenance", "true").to(Plans::graph).work());
   }
@@ -32,7 +33,11 @@ class RecoveryTest {
   @Test
   void amongNodesOfEqualPriorityNoFencingIsDelayed() {
     GraphWords plan =
-        nodes("m", "n").fencing().option("priority-fencing-delay", "10s").lost("n").to(Plans::graph);
+        nodes("m", "n")
+            .fencing()
+            .option("priority-fencing-delay", "10s")
+            .lost("n")
+            .to(Plans::graph);
 
     assertEquals("0", plan.attribute("stonith-n-reboot n", "CRM_meta_priority_fencing_delay"));
   }
@@ -55,7 +60,8 @@ class RecoveryTest {
   void anUnmanagedResourceIsMonitoredAlthoughItShouldStop() {
     CibBuilder cib = nodes("n").resources(watched("a", "is-managed=false", "target-role=Stopped"));
 
-    assertEquals(List.of("a_monitor_10000 n"), cib.ran("n", "a", "start=0").to(Plans::graph).actions());
+    assertEquals(
+        List.of("a_monitor_10000 n"), cib.ran("n", "a", "start=0").to(Plans::graph).actions());
   }
 
   @Test

@@ -1,13 +1,13 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
-import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.Constraints;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Constraints;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 

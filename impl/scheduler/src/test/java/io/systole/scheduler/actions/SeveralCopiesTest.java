@@ -1,14 +1,14 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
-import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Resources.connection;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.preferences.Relation;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,9 @@ class UnfencingTest {
   }
 
   private static List<String> unfencings(CibBuilder cib) {
-    return cib.to(Plans::graph).work().stream().filter(action -> action.startsWith("stonith-")).toList();
+    return cib.to(Plans::graph).work().stream()
+        .filter(action -> action.startsWith("stonith-"))
+        .toList();
   }
 
   @Test
@@ -77,7 +79,10 @@ class UnfencingTest {
   @Test
   void whatIsRecoveredFromAPromotionStartsAfterUnfencing() {
     GraphWords plan =
-        cluster(primitive("a")).constraints(ban("a", "n")).ran("m", "a", "promote=1").to(Plans::graph);
+        cluster(primitive("a"))
+            .constraints(ban("a", "n"))
+            .ran("m", "a", "promote=1")
+            .to(Plans::graph);
 
     assertTrue(plan.waits("a_start_0 m", "stonith-m-on m"));
   }

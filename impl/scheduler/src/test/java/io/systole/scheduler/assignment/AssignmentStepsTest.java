@@ -1,12 +1,11 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -88,7 +88,11 @@ class AssignmentStepsTest {
 
   @Test
   void theInstanceOnTheNodeWithFewerComesFirst() {
-    Plan plan = nodes("m", "n").resources(cloned("c", primitive("a"))).to(Plans::running).to(Plans::explained);
+    Plan plan =
+        nodes("m", "n")
+            .resources(cloned("c", primitive("a")))
+            .to(Plans::running)
+            .to(Plans::explained);
     AssignmentBuilder assignment = unassigned(plan);
     Colocations colocations = new Colocations(plan.preferences());
     InstanceOrder order =
@@ -127,7 +131,8 @@ class AssignmentStepsTest {
 
   @Test
   void aGroupWithoutMembersWishesWhatItsLocationsSay() {
-    Plan plan = nodes("n").resources(group("g")).constraints(at("g", "n", "7")).to(Plans::explained);
+    Plan plan =
+        nodes("n").resources(group("g")).constraints(at("g", "n", "7")).to(Plans::explained);
     ColocationScores scores =
         new ColocationScores(unassigned(plan), new Colocations(plan.preferences()));
 

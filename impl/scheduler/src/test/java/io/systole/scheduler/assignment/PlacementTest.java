@@ -1,17 +1,17 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
+import static io.systole.scheduler.assignment.Places.places;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
-import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.assignment.Assignment.Step;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,7 +152,8 @@ class PlacementTest {
         "globally-unique=true clone-max=3 clone-node-max=2 | a:0=m a:1=n a:2=m",
       })
   void instancesAreSpread(String meta, String places) {
-    CibBuilder cib = CibBuilder.nodes("n", "m").resources(cloned("c", primitive("a"), meta.split(" ")));
+    CibBuilder cib =
+        CibBuilder.nodes("n", "m").resources(cloned("c", primitive("a"), meta.split(" ")));
     assertEquals(places, places(cib));
   }
 
@@ -237,11 +238,14 @@ class PlacementTest {
 
   @Test
   void onlyAnExplainedAssignmentKeepsTheScoresOfItsSteps() {
-    CibBuilder cib = CibBuilder.nodes("n").resources(cloned("c", primitive("a"), "promotable=true"));
+    CibBuilder cib =
+        CibBuilder.nodes("n").resources(cloned("c", primitive("a"), "promotable=true"));
 
     assertEquals(
         List.of(Step.CLONE, Step.CLONE, Step.PRIMITIVE, Step.PROMOTION),
-        cib.to(Plans::explained).assignment().lines().stream().map(Assignment.ScoreLine::step).toList());
+        cib.to(Plans::explained).assignment().lines().stream()
+            .map(Assignment.ScoreLine::step)
+            .toList());
     assertEquals(List.of(), assign(cib).lines());
   }
 

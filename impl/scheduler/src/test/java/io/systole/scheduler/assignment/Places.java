@@ -1,11 +1,11 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
 import io.systole.scheduler.Plan;
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import io.systole.testing.cibs.CibBuilder;
 
 /** An assignment in few words. */
 final class Places {

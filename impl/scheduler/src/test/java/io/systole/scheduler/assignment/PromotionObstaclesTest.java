@@ -1,18 +1,18 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
+import static io.systole.scheduler.assignment.Places.places;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
-import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -107,7 +107,8 @@ class PromotionObstaclesTest {
 
   @Test
   void anUnmanagedInstanceIsNotPromoted() {
-    CibBuilder cib = promotable().to(Plans::running).set("k", "is-managed=false").status("n", "master-a", "10");
+    CibBuilder cib =
+        promotable().to(Plans::running).set("k", "is-managed=false").status("n", "master-a", "10");
 
     assertFalse(causes(cib).contains("PROMOTED"), causes(cib));
   }

@@ -1,6 +1,5 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

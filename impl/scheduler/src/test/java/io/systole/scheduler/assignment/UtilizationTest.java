@@ -1,20 +1,20 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
+import static io.systole.scheduler.assignment.Places.places;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.needing;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
-import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Plan;
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.Resource;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

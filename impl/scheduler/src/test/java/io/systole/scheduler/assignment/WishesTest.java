@@ -1,15 +1,15 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.scheduler.Plans;
+import static io.systole.scheduler.assignment.Places.places;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
-import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,9 @@ class WishesTest {
   }
 
   private static long on(String node, CibBuilder cib) {
-    return cib.to(Plans::graph).work().stream().filter(action -> action.endsWith(" " + node)).count();
+    return cib.to(Plans::graph).work().stream()
+        .filter(action -> action.endsWith(" " + node))
+        .count();
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.systole.scheduler.display;
 
-import io.systole.testing.cibs.Resources;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,8 +8,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.scheduler.Origin;
-import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
@@ -270,7 +270,9 @@ final class ClusterDisplayTest {
     sections.add(Section.FAILURES);
     details.add(Detail.INACTIVE);
     CibBuilder cib =
-        CibBuilder.nodes("n1", "n2").resources(Resources.primitive("db")).ran("n1", "db", "monitor=2");
+        CibBuilder.nodes("n1", "n2")
+            .resources(Resources.primitive("db"))
+            .ran("n1", "db", "monitor=2");
     assertTrue(shown(cib).contains("Stopped (Invalid parameter)"), () -> shown(cib));
     assertFalse(shown(cib).contains("Failed Resource Actions"));
     assertTrue(shown(cib.ran("n2", "db", "monitor=5")).contains("Failed Resource Actions"));

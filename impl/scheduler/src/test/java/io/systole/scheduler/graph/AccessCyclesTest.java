@@ -1,6 +1,5 @@
 package io.systole.scheduler.graph;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.order;
 import static io.systole.testing.cibs.Resources.cloned;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +76,8 @@ class AccessCyclesTest {
         CibBuilder.nodes("m", "n")
             .option("fencing-enabled", "true")
             .resources(
-                primitive("dev", "provides=unfencing").replace("'ocf' provider='test'", "'stonith'"),
+                primitive("dev", "provides=unfencing")
+                    .replace("'ocf' provider='test'", "'stonith'"),
                 cloned("disks", primitive("disk")),
                 cloned("mounts", primitive("mount")))
             .constraints(order("disks", "mounts"))

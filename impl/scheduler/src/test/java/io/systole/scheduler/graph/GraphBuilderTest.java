@@ -1,12 +1,12 @@
 package io.systole.scheduler.graph;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +58,8 @@ class GraphBuilderTest {
 
   @Test
   void whatIsImportantIsUrgent() {
-    GraphWords plan = CibBuilder.nodes("n").resources(primitive("a", "priority=7")).to(Plans::graph);
+    GraphWords plan =
+        CibBuilder.nodes("n").resources(primitive("a", "priority=7")).to(Plans::graph);
     assertEquals(7, plan.graph().synapses().stream().mapToInt(Synapse::priority).max().orElse(-1));
   }
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.Action;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Constraints.order;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,9 @@ class BlockedCloneStartsTest {
   @MethodSource("followers")
   void whatFollowsTheCloneIsLeftAlone(String follower) {
     assertEquals(List.of(), followedBy(follower).to(Plans::running).to(Plans::graph).work());
-    assertEquals(List.of(), followedBy(follower).set("q", "notify=true").to(Plans::running).to(Plans::graph).work());
+    assertEquals(
+        List.of(),
+        followedBy(follower).set("q", "notify=true").to(Plans::running).to(Plans::graph).work());
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.testing.cibs.CibBuilder;
 import io.systole.testing.cibs.Constraints;
 import io.systole.testing.cibs.Resources;
-import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,7 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
@@ -9,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,15 +1,15 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
-import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.CibBuilder.nodes;
+import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

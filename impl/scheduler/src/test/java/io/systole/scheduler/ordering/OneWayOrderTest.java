@@ -1,14 +1,14 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.order;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,10 @@ class OneWayOrderTest {
   @Test
   void aGroupThatRunsLetsOthersFollow() {
     GraphWords plan =
-        groupAfterWhatCannotStart("start").ran("n", "a", "start=0").ran("n", "b", "start=0").to(Plans::graph);
+        groupAfterWhatCannotStart("start")
+            .ran("n", "a", "start=0")
+            .ran("n", "b", "start=0")
+            .to(Plans::graph);
     assertEquals(List.of("z_start_0 n"), plan.work());
   }
 

@@ -1,6 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,9 @@ class OrderTest {
   @Test
   void aGroupStartsInOrderAndItsEndsSurroundIt() {
     GraphWords plan =
-        CibBuilder.nodes("n").resources(group("g", primitive("a"), primitive("b"))).to(Plans::graph);
+        CibBuilder.nodes("n")
+            .resources(group("g", primitive("a"), primitive("b")))
+            .to(Plans::graph);
     assertTrue(plan.waits("b_start_0 n", "a_start_0 n"));
     assertTrue(plan.waits("a_start_0 n", "g_start_0"));
     assertTrue(plan.waits("g_running_0", "b_start_0 n"));

@@ -1,13 +1,13 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.testing.cibs.Resources;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

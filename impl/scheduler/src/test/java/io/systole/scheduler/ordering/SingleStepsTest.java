@@ -1,10 +1,9 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.monitored;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -110,7 +110,8 @@ class SingleStepsTest {
   @Test
   void aStopThatAnOrderAskedForIsAnnounced() {
     Unlinked plan =
-        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
+        Unlinked.of(
+            nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
     plan.graph().flags.clear(plan.action("a:0_stop_0 n"), Flags.OPTIONAL);
 
     var _ = new Notifications(plan.graph()).add();
@@ -189,7 +190,8 @@ class SingleStepsTest {
   @Test
   void aRoundOfNotificationsThatIsNotNeededTellsNobody() {
     Unlinked plan =
-        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
+        Unlinked.of(
+            nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
 
     var _ = new Notifications(plan.graph()).add();
 

@@ -1,16 +1,16 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.Plans;
+import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Constraints.order;
 import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
-import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +37,8 @@ class UnchangedResourcesTest {
 
   /** The outermost resources that still have orderings. */
   private static List<String> ordered(CibBuilder cib) {
-    return UnchangedResources.ordersThatMatter(cib.to(Plans::explained).ordered().actions()).stream()
+    return UnchangedResources.ordersThatMatter(cib.to(Plans::explained).ordered().actions())
+        .stream()
         .map(order -> order.first().resource())
         .filter(Objects::nonNull)
         .map(resource -> resource.top().id())

@@ -1,9 +1,9 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.Plans;
-import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.Objects;
 

@@ -4,9 +4,9 @@ import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.CibBuilder;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
+import io.systole.testing.cibs.CibBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.testing.cibs.Generators;
 import static com.google.common.collect.ImmutableMap.toImmutableMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.systole.testing.cibs.Generators;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.scheduler.PastFindings;
-import io.systole.testing.cibs.Trait;
-import io.systole.testing.cibs.CibGenerator;
-import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.PastFindings;
 import io.systole.scheduler.Plan;
+import io.systole.testing.cibs.CibGenerator;
+import io.systole.testing.cibs.Generators;
+import io.systole.testing.cibs.Trait;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

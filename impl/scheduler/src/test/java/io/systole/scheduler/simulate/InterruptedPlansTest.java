@@ -1,18 +1,14 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.scheduler.PastFindings;
-import io.systole.testing.cibs.Suites;
-import io.systole.testing.cibs.Generators;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.PastFindings;
+import io.systole.testing.cibs.Generators;
+import io.systole.testing.cibs.Suites;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
-import io.systole.xml.XmlLimits;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

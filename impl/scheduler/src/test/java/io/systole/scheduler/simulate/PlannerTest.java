@@ -1,6 +1,5 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.testing.cibs.Generators;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +16,7 @@ import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.RecordedHistory;
 import io.systole.scheduler.state.Resource;
+import io.systole.testing.cibs.Generators;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

@@ -101,7 +101,8 @@ class ReasonsTest {
   @Test
   void aLongChainIsFollowedToItsEnd() {
     int length = 3_000;
-    CibBuilder cib = CibBuilder.nodes("n").resources(primitive("r0", OFF)).ran("n", "r0", "start=0");
+    CibBuilder cib =
+        CibBuilder.nodes("n").resources(primitive("r0", OFF)).ran("n", "r0", "start=0");
     for (int i = 1; i < length; i++) {
       cib.resources(primitive("r" + i))
           .constraints(order("r" + (i - 1), "r" + i))

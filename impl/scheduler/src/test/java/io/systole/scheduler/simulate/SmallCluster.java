@@ -1,8 +1,8 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.testing.cibs.Resources;
 import com.google.common.math.LongMath;
 import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +107,8 @@ record SmallCluster(Trouble trouble, List<Kind> kinds, List<Place> places, List<
     cib.resources(
         top(resource).equals(id)
             ? primitive
-            : Resources.cloned(top(resource), primitive, "promotable=" + (kind == Kind.PROMOTABLE)));
+            : Resources.cloned(
+                top(resource), primitive, "promotable=" + (kind == Kind.PROMOTABLE)));
     for (String node : List.of("n1", "n2")) {
       String promoted =
           kind == Kind.PROMOTABLE && exclusiveOn(resource).contains(node) ? " promote=0" : "";

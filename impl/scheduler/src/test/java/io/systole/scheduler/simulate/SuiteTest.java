@@ -1,6 +1,5 @@
 package io.systole.scheduler.simulate;
 
-import io.systole.testing.cibs.Suites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.io.Resources;
+import io.systole.testing.cibs.Suites;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.io.UncheckedIOException;

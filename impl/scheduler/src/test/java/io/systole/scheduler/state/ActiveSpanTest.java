@@ -1,10 +1,10 @@
 package io.systole.scheduler.state;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.CibBuilder.nodes;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.scheduler.Plans;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

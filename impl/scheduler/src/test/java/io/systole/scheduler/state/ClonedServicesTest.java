@@ -1,12 +1,12 @@
 package io.systole.scheduler.state;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;

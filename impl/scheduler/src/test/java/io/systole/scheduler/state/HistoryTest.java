@@ -1,10 +1,9 @@
 package io.systole.scheduler.state;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Xml;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

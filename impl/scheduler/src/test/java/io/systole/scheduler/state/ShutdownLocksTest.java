@@ -1,12 +1,12 @@
 package io.systole.scheduler.state;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,12 @@ class ShutdownLocksTest {
   @Test
   void withoutTheOptionItMoves() {
     assertEquals(
-        true, leaving().option("shutdown-lock", "false").to(Plans.graphAt(1001)).work().contains("a_start_0 m"));
+        true,
+        leaving()
+            .option("shutdown-lock", "false")
+            .to(Plans.graphAt(1001))
+            .work()
+            .contains("a_start_0 m"));
   }
 
   private static CibBuilder gone(String n) {

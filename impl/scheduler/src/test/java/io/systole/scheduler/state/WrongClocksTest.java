@@ -1,6 +1,5 @@
 package io.systole.scheduler.state;
 
-import io.systole.scheduler.Plans;
 import static io.systole.testing.cibs.Resources.primitive;
 import static io.systole.testing.cibs.Resources.watched;
 import static java.util.Objects.requireNonNull;
@@ -65,7 +64,8 @@ class WrongClocksTest {
   void aFailureCountsForItsTimeoutAndNoLonger(long seed) {
     random = new Random(seed);
     long failed = date();
-    CibBuilder cib = counted("start_0", "INFINITY", failed).ran("a", "db", "start=1@" + failed + "!");
+    CibBuilder cib =
+        counted("start_0", "INFINITY", failed).ran("a", "db", "start=1@" + failed + "!");
     assertTrue(counts(cib.build(), 1000));
     Element stopped = cib.ran("a", "db", "stop=0@" + date()).build();
     assertTrue(counts(stopped, 1060));
@@ -122,7 +122,9 @@ class WrongClocksTest {
     return element.is("lrm_rsc_op")
         ? element.with(
             "transition-key",
-            element.attribute("transition-key", "").replaceFirst("[^:]+$", TransitionKey.uuid("x", 3)))
+            element
+                .attribute("transition-key", "")
+                .replaceFirst("[^:]+$", TransitionKey.uuid("x", 3)))
         : element.withChildren(
             element.children().stream().map(WrongClocksTest::withEpochs).toList());
   }

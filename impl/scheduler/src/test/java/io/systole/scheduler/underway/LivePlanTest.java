@@ -1,7 +1,5 @@
 package io.systole.scheduler.underway;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.ban;
@@ -26,8 +24,10 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.GraphWords;
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.simulate.InterruptedPlan;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -82,7 +82,9 @@ class LivePlanTest {
   @CsvSource({"1, [b start n1*]", "2, [b start n1]"})
   void aStopHoldsItsCapacity(int room, String wanted) {
     cib.option("placement-strategy", "utilization").capacity("n1", "cpu=" + room);
-    cib.resources(needing(primitive("a"), "cpu=1")).to(Plans::running).set("a", "target-role=Stopped");
+    cib.resources(needing(primitive("a"), "cpu=1"))
+        .to(Plans::running)
+        .set("a", "target-role=Stopped");
     during("a stop n1");
     cib.resources(needing(primitive("b"), "cpu=1"));
     assertEquals(wanted, calls());
@@ -110,7 +112,8 @@ class LivePlanTest {
     migrating();
     List<Intent> ledger =
         Lists.transform(LedgerSection.read(status), one -> one.at(Intent.Stage.DONE));
-    status = LedgerSection.with(cib.to(Plans::running).build().child("status").orElseThrow(), ledger);
+    status =
+        LedgerSection.with(cib.to(Plans::running).build().child("status").orElseThrow(), ledger);
     assertEquals("[]", calls());
   }
 
@@ -177,7 +180,9 @@ class LivePlanTest {
 
   @Test
   void aGuestWhoseMachineWasDeletedHasAPlan() {
-    cib.resources(primitive("vm", "remote-node=g"), primitive("app")).to(Plans::running).to(Plans::running);
+    cib.resources(primitive("vm", "remote-node=g"), primitive("app"))
+        .to(Plans::running)
+        .to(Plans::running);
     Element before = cib.build().child("status").orElseThrow();
     Element after = CibBuilder.nodes("n1", "n2").build().withoutChildren(part -> part.is("status"));
 
@@ -186,7 +191,10 @@ class LivePlanTest {
 
   @Test
   void aGuestIsProbedBeforeItsMachineRestarts() {
-    cib.resources(primitive("vm", "remote-node=g")).constraints(at("vm", "n1")).to(Plans::running).to(Plans::running);
+    cib.resources(primitive("vm", "remote-node=g"))
+        .constraints(at("vm", "n1"))
+        .to(Plans::running)
+        .to(Plans::running);
     cib.resources(primitive("app")).parameter("vm", "memory=2");
 
     GraphWords plan = new GraphWords(new InterruptedPlan(cib.build()).graph());
@@ -288,7 +296,9 @@ class LivePlanTest {
   @Test
   void aRoundGoesOnOnlyAfterTheProbeOfAnInstanceThatMayBeLost() {
     CibBuilder three = CibBuilder.nodes("n1", "n2", "n3");
-    three.resources(cloned("dbs", primitive("db"), "notify=true", "clone-max=2")).to(Plans::running);
+    three
+        .resources(cloned("dbs", primitive("db"), "notify=true", "clone-max=2"))
+        .to(Plans::running);
     Element before =
         new InterruptedPlan(three.change("value='2'", "value='3'").build())
             .during("db pre-start n1");

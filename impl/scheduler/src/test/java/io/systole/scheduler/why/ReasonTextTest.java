@@ -1,14 +1,14 @@
 package io.systole.scheduler.why;
 
-import io.systole.testing.cibs.Resources;
-import io.systole.scheduler.Plans;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.cibs.CibBuilder;
+import io.systole.scheduler.Plans;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.ActionReason.Consequence;
 import io.systole.scheduler.state.Resource;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.testing.cibs.Resources;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,9 @@ class ReasonTextTest {
 
   private final Resource db =
       requireNonNull(
-          Why.find(CibBuilder.nodes("n").resources(Resources.primitive("db")).to(Plans::explained), "db"));
+          Why.find(
+              CibBuilder.nodes("n").resources(Resources.primitive("db")).to(Plans::explained),
+              "db"));
 
   @ParameterizedTest
   @CsvSource(

@@ -1,6 +1,5 @@
 package io.systole.testing;
 
-import io.systole.testing.cibs.SampleCluster;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.options.OptionValues;
@@ -10,6 +9,7 @@ import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.scheduler.Planner;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.systole.testing.cibs;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -163,9 +165,10 @@ public final class CibBuilder {
   /**
    * Appends results to the history of a resource on a node.
    *
-   * @param entries oldest first, each as {@code task[/interval][:source>target]=rc[@seconds][~][!]},
-   *     for example {@code start=0 monitor/10000=7}. With {@code ~} all parameters can be reloaded.
-   *     With {@code !} the entry is the last failure.
+   * @param entries oldest first, each as {@code
+   *     task[/interval][:source>target]=rc[@seconds][~][!]}, for example {@code start=0
+   *     monitor/10000=7}. With {@code ~} all parameters can be reloaded. With {@code !} the entry
+   *     is the last failure.
    * @param attributes pairs that are set on each of these entries
    */
   public CibBuilder ran(String node, String resource, String entries, String... attributes) {
@@ -258,7 +261,8 @@ public final class CibBuilder {
             Map.entry("resources", String.join("", resources)),
             Map.entry("constraints", String.join("", constraints)))) {
       if (!further.contains("<" + section.getKey())) {
-        text.append("<%1$s>%2$s</%1$s>".formatted(section.getKey(), section.getValue()));
+        text.append(
+            lenientFormat("<%s>%s</%s>", section.getKey(), section.getValue(), section.getKey()));
       }
     }
     return ShortXml.expand(text + further + "</configuration>", 0);
@@ -266,7 +270,8 @@ public final class CibBuilder {
 
   private String optionSet() {
     Map<String, String> all = new LinkedHashMap<>();
-    all.put(root.containsKey("validate-with") ? "stonith-enabled" : "fencing-enabled", "" + fencing);
+    all.put(
+        root.containsKey("validate-with") ? "stonith-enabled" : "fencing-enabled", "" + fencing);
     all.putAll(options);
     return Pairs.set(
         "cluster_property_set",

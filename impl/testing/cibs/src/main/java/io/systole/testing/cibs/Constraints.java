@@ -1,6 +1,10 @@
 package io.systole.testing.cibs;
 
-/** Writes constraints for a {@link CibBuilder}. Further attributes are given as {@code name=value}. */
+import static com.google.common.base.Strings.lenientFormat;
+
+/**
+ * Writes constraints for a {@link CibBuilder}. Further attributes are given as {@code name=value}.
+ */
 public final class Constraints {
 
   private Constraints() {}
@@ -11,8 +15,9 @@ public final class Constraints {
   }
 
   public static String at(String resource, String node, String score, String... more) {
-    return "<rsc_location id='%s-at-%s' rsc='%s' node='%s' score='%s'%s/>"
-        .formatted(resource, node, resource, node, score, Pairs.attributes(more));
+    return lenientFormat(
+        "<rsc_location id='%s-at-%s' rsc='%s' node='%s' score='%s'%s/>",
+        resource, node, resource, node, score, Pairs.attributes(more));
   }
 
   public static String ban(String resource, String node) {
@@ -25,12 +30,14 @@ public final class Constraints {
   }
 
   public static String with(String dependent, String primary, String score, String... more) {
-    return "<rsc_colocation id='%s-with-%s' rsc='%s' with-rsc='%s' score='%s'%s/>"
-        .formatted(dependent, primary, dependent, primary, score, Pairs.attributes(more));
+    return lenientFormat(
+        "<rsc_colocation id='%s-with-%s' rsc='%s' with-rsc='%s' score='%s'%s/>",
+        dependent, primary, dependent, primary, score, Pairs.attributes(more));
   }
 
   public static String order(String first, String then, String... more) {
-    return "<rsc_order id='%s-then-%s' first='%s' then='%s'%s/>"
-        .formatted(first, then, first, then, Pairs.attributes(more));
+    return lenientFormat(
+        "<rsc_order id='%s-then-%s' first='%s' then='%s'%s/>",
+        first, then, first, then, Pairs.attributes(more));
   }
 }

@@ -1,5 +1,7 @@
 package io.systole.testing.cibs;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 
 /** Draws the constraints of one CIB. Orders lead to later resources, so they have no cycle. */
@@ -45,16 +47,26 @@ final class DrawnConstraints {
   }
 
   private String move(String id) {
-    return "<rsc_location id='cli-prefer-%1$s' rsc='%1$s' node='%2$s' score='INFINITY'/>"
-        .formatted(id, nodes.get(dice.below(Trait.MOVES, nodes.size())));
+    return lenientFormat(
+        "<rsc_location id='cli-prefer-%s' rsc='%s' node='%s' score='INFINITY'/>",
+        id, id, nodes.get(dice.below(Trait.MOVES, nodes.size())));
   }
 
   private String location(String id) {
     String node = nodes.get(dice.below(Trait.LOCATIONS, nodes.size()));
     String score =
         dice.pick(
-            Trait.LOCATIONS, "INFINITY", "100", "70", "10", "1", "-10", "-100", "-1000000", "-INFINITY");
-    return "<rsc_location rsc='%s' node='%s' score='%s'/>".formatted(id, node, score);
+            Trait.LOCATIONS,
+            "INFINITY",
+            "100",
+            "70",
+            "10",
+            "1",
+            "-10",
+            "-100",
+            "-1000000",
+            "-INFINITY");
+    return lenientFormat("<rsc_location rsc='%s' node='%s' score='%s'/>", id, node, score);
   }
 
   private String order(int then) {
@@ -70,9 +82,9 @@ final class DrawnConstraints {
         dice.has(Trait.ONE_WAY_ORDERS)
             ? " symmetrical='false'"
             : dice.pick(Trait.ORDERS, "", " symmetrical='true'");
-    return "<rsc_order first='%s' then='%s'%s%s/>"
-        .formatted(
-            resources.get(dice.below(Trait.ORDERS, then)), resources.get(then), kind, symmetry);
+    return lenientFormat(
+        "<rsc_order first='%s' then='%s'%s%s/>",
+        resources.get(dice.below(Trait.ORDERS, then)), resources.get(then), kind, symmetry);
   }
 
   private String colocation(int dependent, Trait trait, String... scores) {
@@ -82,10 +94,10 @@ final class DrawnConstraints {
     int candidates = dice.has(Trait.COLOCATION_CYCLES) ? resources.size() : dependent;
     return candidates == 0
         ? ""
-        : "<rsc_colocation rsc='%s' with-rsc='%s' score='%s'/>"
-            .formatted(
-                resources.get(dependent),
-                resources.get(dice.below(trait, candidates)),
-                dice.pick(trait, scores));
+        : lenientFormat(
+            "<rsc_colocation rsc='%s' with-rsc='%s' score='%s'/>",
+            resources.get(dependent),
+            resources.get(dice.below(trait, candidates)),
+            dice.pick(trait, scores));
   }
 }

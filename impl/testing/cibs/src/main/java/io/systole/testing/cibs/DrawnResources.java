@@ -1,5 +1,7 @@
 package io.systole.testing.cibs;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,13 +49,13 @@ final class DrawnResources {
             + dice.text(Trait.ORDERED_CLONES, " ordered='true'")
             + dice.text(Trait.NOTIFY, " notify='true'")
             + dice.text(Trait.CLONE_MAX, " clone-max='1'", " clone-max='2'", " clone-max='3'");
-    return "<clone id='%s'>%s%s</clone>"
-        .formatted(
-            id,
-            meta(meta) + sets.ofResource(),
-            dice.has(Trait.CLONED_GROUPS)
-                ? group(id + "g", promotable)
-                : primitive(id + "p", promotable));
+    return lenientFormat(
+        "<clone id='%s'>%s%s</clone>",
+        id,
+        meta(meta) + sets.ofResource(),
+        dice.has(Trait.CLONED_GROUPS)
+            ? group(id + "g", promotable)
+            : primitive(id + "p", promotable));
   }
 
   private String group(String id, boolean promotable) {
@@ -61,7 +63,7 @@ final class DrawnResources {
     for (String member : List.of("x", "y", "z").subList(0, 1 + dice.below(Trait.GROUPS, 3))) {
       content.append(primitive(id + member, promotable));
     }
-    return "<group id='%s'>%s</group>".formatted(id, content);
+    return lenientFormat("<group id='%s'>%s</group>", id, content);
   }
 
   private String primitive(String id, boolean promotable) {
@@ -71,15 +73,16 @@ final class DrawnResources {
             + dice.text(Trait.UNMANAGED, " is-managed='false'")
             + dice.text(Trait.MIGRATION, " allow-migrate='true'")
             + dice.text(
-                Trait.STICKINESS, " resource-stickiness='" + dice.below(Trait.STICKINESS, 200) + "'")
+                Trait.STICKINESS,
+                " resource-stickiness='" + dice.below(Trait.STICKINESS, 200) + "'")
             + dice.text(Trait.PRIORITIES, " priority='1'", " priority='2'")
             + dice.text(Trait.MULTIPLE_ACTIVE, " multiple-active='block'");
     String parameters = passwords ? "<params password='" + password(dice) + "' port='1'/>" : "";
-    return "<p id='%s'%s>%s</p>"
-        .formatted(
-            id,
-            dice.text(Trait.TEMPLATES, " template='model'"),
-            meta(meta) + parameters + sets.ofResource() + operations());
+    return lenientFormat(
+        "<p id='%s'%s>%s</p>",
+        id,
+        dice.text(Trait.TEMPLATES, " template='model'"),
+        meta(meta) + parameters + sets.ofResource() + operations());
   }
 
   private String operations() {

@@ -41,11 +41,14 @@ final class DrawnSets {
     String interval = dice.pick(Trait.MONITORS, "10s", "10s", "10s", "10s", "7s", "8s");
     String timeout = dice.pick(Trait.MONITORS, "", " timeout='20s'");
     return orReference(
-        "operations", "operations", "><op name='monitor' interval='" + interval + "'" + timeout + "/>");
+        "operations",
+        "operations",
+        "><op name='monitor' interval='" + interval + "'" + timeout + "/>");
   }
 
   private String parameters() {
-    String pairs = dice.pick(Trait.ATTRIBUTE_SETS, "fake='1'", "fake='2' state='3'", "password='x'");
+    String pairs =
+        dice.pick(Trait.ATTRIBUTE_SETS, "fake='1'", "fake='2' state='3'", "password='x'");
     return orReference("params", "params", content(pairs, ShortXml.ON_N1));
   }
 

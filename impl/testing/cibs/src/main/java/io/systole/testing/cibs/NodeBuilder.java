@@ -1,5 +1,7 @@
 package io.systole.testing.cibs;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,23 +47,23 @@ final class NodeBuilder {
         set("instance_attributes", "-p", attributes)
             + String.join("", attributeSets)
             + set("utilization", "-u", capacity);
-    return remote ? "" : "<node id='%s' uname='%s'>%s</node>".formatted(id, name, sets);
+    return remote ? "" : lenientFormat("<node id='%s' uname='%s'>%s</node>", id, name, sets);
   }
 
   Element status() {
     String sets = set("instance_attributes", "-t", transients) + String.join("", transientSets);
     Element result =
         ShortXml.parse(
-            "<node_state id='%s' uname='%s' %s %s>%s</node_state>"
-                .formatted(
-                    id,
-                    name,
-                    remote ? "remote_node='true'" : "",
-                    state,
-                    sets.isEmpty()
-                        ? ""
-                        : "<transient_attributes id='%s'>%s</transient_attributes>"
-                            .formatted(id, sets)));
+            lenientFormat(
+                "<node_state id='%s' uname='%s' %s %s>%s</node_state>",
+                id,
+                name,
+                remote ? "remote_node='true'" : "",
+                state,
+                sets.isEmpty()
+                    ? ""
+                    : lenientFormat(
+                        "<transient_attributes id='%s'>%s</transient_attributes>", id, sets)));
     return histories.section(id).map(result::plus).orElse(result);
   }
 

@@ -1,5 +1,6 @@
 package io.systole.testing.cibs;
 
+import static com.google.common.base.Strings.lenientFormat;
 import static java.util.stream.Collectors.joining;
 
 import java.util.LinkedHashMap;
@@ -25,15 +26,16 @@ final class Pairs {
   }
 
   static String set(String tag, String id, String... pairs) {
-    return "<%1$s id='%2$s'>%3$s</%1$s>".formatted(tag, id, elements(id, pairs));
+    return lenientFormat("<%s id='%s'>%s</%s>", tag, id, elements(id, pairs), tag);
   }
 
   /** The pairs as {@code nvpair} elements, whose ids begin with the owner's. */
   static String elements(String owner, String... pairs) {
     return Stream.of(pairs)
         .map(pair ->
-            "<nvpair id='%s-%s' name='%s' value='%s'/>"
-                .formatted(owner, name(pair).replace('#', '.'), name(pair), value(pair)))
+            lenientFormat(
+                "<nvpair id='%s-%s' name='%s' value='%s'/>",
+                owner, name(pair).replace('#', '.'), name(pair), value(pair)))
         .collect(joining());
   }
 

@@ -1,5 +1,7 @@
 package io.systole.testing.cibs;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 /**
  * Writes resources for a {@link CibBuilder}. Primitives have the agent {@code ocf:test:plain} and
  * no parameters. Further attributes are given as {@code name=value}.
@@ -23,17 +25,18 @@ public final class Resources {
   }
 
   public static String group(String id, String... members) {
-    return "<group id='%s'>%s%s</group>".formatted(id, meta(id), String.join("", members));
+    return lenientFormat("<group id='%s'>%s%s</group>", id, meta(id), String.join("", members));
   }
 
   public static String cloned(String id, String content, String... meta) {
-    return "<clone id='%s'>%s%s</clone>".formatted(id, meta(id, meta), content);
+    return lenientFormat("<clone id='%s'>%s%s</clone>", id, meta(id, meta), content);
   }
 
   /** A bundle, with the attributes of its container engine. */
   public static String bundle(String id, String content, String... engine) {
-    return "<bundle id='%s'>%s<podman image='i'%s/><network control-port='9'/>%s</bundle>"
-        .formatted(id, meta(id), Pairs.attributes(engine), content);
+    return lenientFormat(
+        "<bundle id='%s'>%s<podman image='i'%s/><network control-port='9'/>%s</bundle>",
+        id, meta(id), Pairs.attributes(engine), content);
   }
 
   /** Adds utilization to a primitive. */
@@ -63,7 +66,7 @@ public final class Resources {
   }
 
   private static String withAgent(String id, String agent, String... meta) {
-    return "<primitive id='%s' %s>%s</primitive>".formatted(id, agent, meta(id, meta));
+    return lenientFormat("<primitive id='%s' %s>%s</primitive>", id, agent, meta(id, meta));
   }
 
   private static String meta(String id, String... pairs) {

@@ -2,6 +2,7 @@ package io.systole.testing.cibs;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -32,6 +33,10 @@ public final class ShortXml {
           "utilization",
           "options",
           "cluster_property_set");
+
+  private static final ImmutableSet<String> WITHOUT_ID =
+      ImmutableSet.of("cib", "podman", "docker", "network");
+  private static final ImmutableSet<String> OF_THE_SET = ImmutableSet.of("id", "id-ref", "score");
 
   private int ids;
 
@@ -106,7 +111,7 @@ public final class ShortXml {
     if ((set || !given.attributes().isEmpty())
         && !given.has("id")
         && !given.has("id-ref")
-        && !given.name().matches("cib|podman|docker|network")) {
+        && !WITHOUT_ID.contains(given.name())) {
       result.attribute("id", "auto" + ++ids);
     }
     if ((given.is("p") && !given.has("template")) || given.is("template")) {
@@ -116,7 +121,7 @@ public final class ShortXml {
     given
         .attributes()
         .forEach((name, value) -> {
-          if (set && !name.matches("id|id-ref|score")) {
+          if (set && !OF_THE_SET.contains(name)) {
             result.child(Element.of("nvpair", "id", "auto" + ++ids, "name", name, "value", value));
           } else {
             result.attribute(name, value);

@@ -45,6 +45,14 @@ final class CibGeneratorTest {
     assertFalse(occurs(trait, generator.without(trait), 10));
   }
 
+  /** Without {@code systole.all}, the laws see only the first six troubled CIBs. */
+  @Test
+  void theSampleOfTheLawsHasEachOfItsTraits() {
+    for (Trait trait : Generators.TROUBLED.percents().keySet()) {
+      assertTrue(occurs(trait, Generators.TROUBLED, 6), trait::name);
+    }
+  }
+
   private static boolean occurs(Trait trait, CibGenerator generator, int seeds) {
     Pattern sign = Pattern.compile(sign(trait));
     return LongStream.range(0, seeds)
