@@ -15,9 +15,9 @@ import io.systole.admin.access.SavedCib;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.console.Console;
 import io.systole.console.Settings;
+import io.systole.testing.cibs.Suites;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,9 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -74,18 +72,10 @@ class ConsoleSavedCibsTest {
     if (named != null) {
       return Splitter.on(',').splitToStream(named).map(Path::of).toList();
     }
-    Path suite =
-        Path.of("..")
-            .resolve(System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared"))
-            .resolve("cts-scheduler/xml");
-    Assumptions.assumeTrue(
-        Files.exists(suite), () -> "SKIPPED: there is no " + suite + "; see ci/suites");
-    try (Stream<Path> files = Files.list(suite)) {
-      return files
-          .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
-          .limit(LARGEST)
-          .toList();
-    }
+    return Suites.cibs().stream()
+        .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
+        .limit(LARGEST)
+        .toList();
   }
 
   @ParameterizedTest

@@ -30,6 +30,7 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,12 +68,12 @@ public class SimulatedCluster extends Session {
 
   /** A cluster at rest; see {@link Cibs#of}. */
   public static SimulatedCluster running(String resources, String... sections) {
-    return new SimulatedCluster(Cibs.of(resources, sections)).atRest();
+    return new SimulatedCluster(ShortXml.cib(resources, sections)).atRest();
   }
 
   /** A CIB on which no cluster acts. */
   public static SimulatedCluster saved(String resources, String... sections) {
-    SimulatedCluster cluster = new SimulatedCluster(Cibs.of(resources, sections));
+    SimulatedCluster cluster = new SimulatedCluster(ShortXml.cib(resources, sections));
     cluster.live = false;
     return cluster;
   }

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Cibs;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.plan.Course;
 import io.systole.admin.status.Running;
 import io.systole.scheduler.Origin;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +35,7 @@ final class MoveTest {
   void aBanEndsAfterItsTime(String text, long seconds) throws Exception {
     SimulatedCluster cluster =
         SimulatedCluster.running(
-            "<p id='a'/>", Cibs.constraints("<rsc_location rsc='a' node='n1' score='5'/>"));
+            "<p id='a'/>", ShortXml.constraints("<rsc_location rsc='a' node='n1' score='5'/>"));
     cluster.apply(ResourceControl.moveAway("a", term(text)));
     long end = now.getEpochSecond() + seconds;
     assertEquals(

@@ -13,6 +13,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.io.Resources;
+import io.systole.testing.cibs.Suites;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,13 +83,8 @@ class SuiteTest {
     }
   }
 
-  static Path folder() {
-    String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
-    Path here = Path.of("").toAbsolutePath();
-    while (here.getParent() != null && !Files.isDirectory(here.resolve("impl/scheduler"))) {
-      here = here.getParent();
-    }
-    return here.resolve(suites).resolve("cts-scheduler").normalize();
+  private static Path folder() {
+    return Suites.path("cts-scheduler");
   }
 
   private static final int CASES_PER_PART = 12;

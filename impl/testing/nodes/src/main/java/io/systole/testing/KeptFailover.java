@@ -9,6 +9,7 @@ import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.scheduler.Planner;
+import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
