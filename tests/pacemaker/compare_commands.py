@@ -120,8 +120,7 @@ def main() -> int:
     results = run_all(runnable, options.bin.resolve(), options.suite)
     for result in results:
         if options.show == name_of(result.case):
-            print(f"{options.show} {result.case['name']}", *result.diff, sep="
-")
+            print(f"{options.show} {result.case['name']}", *result.diff, sep="\n")
     found = {name_of(result.case): result.problems for result in results}
     return differences.judge(found, LIST, options.write)
 

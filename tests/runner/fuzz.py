@@ -22,7 +22,9 @@ SHRUNK = re.compile(r"again: ci/test-one (.*)")
 TARGETS = {
     "simulator": "ClusterSimulationTest#schedulesOfEachThemeKeepAllPromises",
     "parsers": "DocumentFuzzTest,ConversationFuzzTest",
-    "laws": "@LAWS@",
+    "laws": ",".join((
+        "SchedulerPropertiesTest", "ExecutionTest", "InterruptedPlansTest#holdsForDrawnClusters",
+        "ActionLawsTest#onDrawnCibs", "BatchLawTest")),
     "properties": "*Test -Dsurefire.includeJUnit5Engines=jqwik",
     "slow-operations": "SweepTest,OutagesTest",
 }

@@ -18,6 +18,12 @@
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-testing-seeds</artifactId>
+      <version>${project.version}</version>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-xml</artifactId>
       <version>${project.version}</version>
     </dependency>

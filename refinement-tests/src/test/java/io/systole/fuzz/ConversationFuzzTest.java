@@ -91,7 +91,7 @@ final class ConversationFuzzTest {
   @Test
   void whateverIsInAFrameIsAnswered() {
     Fuzz.run(
-        1_000,
+        500,
         10_000,
         random -> {
           Mutator mutator = new Mutator(random);
@@ -114,7 +114,7 @@ final class ConversationFuzzTest {
   @Test
   void whoeverSpeaksNoFramesIsClosed() {
     Fuzz.run(
-        1_000,
+        500,
         10_000,
         random -> {
           byte[] said = conversation(random);

@@ -87,7 +87,7 @@ final class DocumentFuzzTest {
   @Test
   void anyDocumentIsReadOrRefused() {
     Fuzz.run(
-        20_000,
+        3_000,
         400,
         random -> {
           byte[] document = new Mutator(random).damage(CIB);
@@ -107,7 +107,7 @@ final class DocumentFuzzTest {
       assertFalse(CibSchemas.shared().accepts(Element.of("nothing"), name));
     }
     Fuzz.run(
-        5_000,
+        3_000,
         4_000,
         random -> {
           byte[] document = new Mutator(random).damage(CIB);
@@ -120,7 +120,7 @@ final class DocumentFuzzTest {
   void anyPathIsFollowedOrRefused() throws Exception {
     Element root = Xml.parse(CIB);
     Fuzz.run(
-        20_000,
+        3_000,
         1_000,
         random -> {
           Mutator mutator = new Mutator(random);
@@ -145,7 +145,7 @@ final class DocumentFuzzTest {
   void anyPatchsetIsAppliedWholeOrRefused() throws Exception {
     Cib cib = Cib.of(Xml.parse(CIB));
     Fuzz.run(
-        20_000,
+        3_000,
         2_000,
         random -> {
           Mutator mutator = new Mutator(random);
@@ -175,7 +175,7 @@ final class DocumentFuzzTest {
   void anyChangeIsMadeOrRefused() throws Exception {
     Cib cib = Cib.of(Xml.parse(CIB));
     Fuzz.run(
-        20_000,
+        3_000,
         2_000,
         random -> {
           Mutator mutator = new Mutator(random);

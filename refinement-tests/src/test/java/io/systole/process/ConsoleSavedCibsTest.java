@@ -2,7 +2,6 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.seeds.Seeds;
 import com.google.common.base.Splitter;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
@@ -16,6 +15,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.testing.cibs.Suites;
+import io.systole.testing.seeds.Seeds;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the start of a daemon of the image, before it reads its configuration. */
-@Timeout(60)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class StartTest {
 
   /** A search for a provider of some service opens all jars, which takes longer than the rest. */

@@ -118,7 +118,7 @@ class ArchitectureTest {
                   "node",
                   "admin"))
           .put("daemons", BELOW_DAEMONS)
-          .put("simulation", below("daemons", BELOW_DAEMONS))
+          .put("simulation", below("testing.seeds", below("daemons", BELOW_DAEMONS)))
           .put("conformance", ImmutableList.of("kernel", "xml", "cib", "protocol", "cluster"))
           .put("tools", BELOW_TOOLS)
           .put("demo", below("tools", BELOW_TOOLS))

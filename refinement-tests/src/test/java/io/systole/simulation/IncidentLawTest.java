@@ -17,6 +17,7 @@ import io.systole.node.journal.JournalEntry;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
+import io.systole.testing.seeds.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ class IncidentLawTest {
   private static final long TOLERANCE_MILLIS = 1500;
 
   static LongStream seeds() {
-    return Boolean.getBoolean("systole.all") ? LongStream.range(0, 39) : LongStream.of(0, 23);
+    return Seeds.ALL ? LongStream.range(0, 39) : LongStream.of(0, 23);
   }
 
   @ParameterizedTest

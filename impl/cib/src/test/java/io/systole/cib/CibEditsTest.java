@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.EditResult.Kind;
 import io.systole.cib.acl.CibUser;
@@ -323,7 +324,7 @@ final class CibEditsTest {
 
   /** Copying the parent for each element would take hours. */
   @Test
-  @Timeout(60)
+  @ExtendWith(OneProcessorMinute.class)
   void manyElementsAreCreatedAndMergedAtOnce() {
     Element.Builder many = Element.builder("nodes");
     for (int i = 0; i < 200_000; i++) {

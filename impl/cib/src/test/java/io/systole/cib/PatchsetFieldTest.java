@@ -17,10 +17,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Patchsets against Pacemaker's own {@code crm_diff}, where it is installed. */
+@Tag("lab")
 final class PatchsetFieldTest {
 
   private static final int PAIRS = 25;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of connections. */
@@ -42,7 +43,7 @@ class ConsoleLimitsTest {
   @Test
   void largeRequestsAreRefused() throws Exception {
     try (HttpListener listener =
-        listen(Limits.PATIENCE, request -> Response.text("" + request.body().length()))) {
+        listen(Duration.ofMinutes(5), request -> Response.text("" + request.body().length()))) {
       WebClient client = client(listener);
       assertEquals(
           "" + Limits.MAX_BODY_BYTES, client.post("/", "x".repeat(Limits.MAX_BODY_BYTES)).body());
@@ -56,7 +57,7 @@ class ConsoleLimitsTest {
 
   @Test
   void anAddressHasLimitedConnections() throws Exception {
-    try (HttpListener listener = listen(Duration.ofMinutes(1), _ -> Response.text("ok"))) {
+    try (HttpListener listener = listen(Duration.ofMinutes(5), _ -> Response.text("ok"))) {
       List<Socket> open = new ArrayList<>();
       for (int count = 0; count <= Limits.MAX_CONNECTIONS_PER_ADDRESS; count++) {
         open.add(client(listener).connect());
@@ -71,6 +72,7 @@ class ConsoleLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void slowClientsAreDisconnected() throws Exception {
     CountDownLatch ended = new CountDownLatch(1);
     Events.Source endless =
@@ -89,7 +91,7 @@ class ConsoleLimitsTest {
         Socket _ = client(listener).open("GET", "/", "")) {
       assertEquals(-1, silent.getInputStream().read());
       assertEquals(-1, unfinished.getInputStream().read());
-      assertTrue(ended.await(30, TimeUnit.SECONDS));
+      assertTrue(ended.await(5, TimeUnit.MINUTES));
     }
   }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,7 +41,14 @@ class SecretLawTest {
           "tool --password " + MARK);
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.cibs.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#ofSuite")
+  @Tag("slow")
+  void noOutputHasItInTheSuite(String name, @TempDir Path folder) throws Exception {
+    noOutputHasIt(name, folder);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.systole.testing.cibs.Laws#drawn")
   void noOutputHasIt(String name, @TempDir Path folder) throws Exception {
     Element plain = EffectiveCib.of(Laws.cib(name));
     Element cib = Laws.rewritten(plain, SecretLawTest::marked);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.testing.cibs.Generators;
+import io.systole.testing.seeds.Cases;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -14,9 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /**
  * Properties of the plan for any cluster. The clusters are drawn from a seed: a few nodes in all
@@ -37,17 +36,26 @@ class SchedulerPropertiesTest {
         + synapse.action().attribute("on_node", "");
   }
 
-  @Property(tries = TRIES)
-  void twoRunsGiveTheSameBytes(@ForAll long seed) {
-    assertEquals(
-        Xml.write(schedule(Generators.DISTURBED.draw(seed)).toXml()),
-        Xml.write(schedule(Generators.DISTURBED.draw(seed)).toXml()));
+  @Test
+  void twoRunsGiveTheSameBytes() {
+    Cases.check(
+        TRIES,
+        10 * TRIES,
+        random -> {
+          Element cib = Generators.DISTURBED.draw(random);
+          assertEquals(Xml.write(schedule(cib).toXml()), Xml.write(schedule(cib).toXml()));
+        });
   }
 
-  @Property(tries = TRIES)
-  void theOrderOfNodesInTheConfigurationDoesNotMatter(@ForAll long seed) {
-    Element cib = Generators.DISTURBED.draw(seed);
-    assertEquals(names(schedule(cib)), names(schedule(reversed(cib))));
+  @Test
+  void theOrderOfNodesInTheConfigurationDoesNotMatter() {
+    Cases.check(
+        TRIES,
+        10 * TRIES,
+        random -> {
+          Element cib = Generators.DISTURBED.draw(random);
+          assertEquals(names(schedule(cib)), names(schedule(reversed(cib))));
+        });
   }
 
   private static Element reversed(Element element) {
@@ -66,9 +74,14 @@ class SchedulerPropertiesTest {
     return names;
   }
 
-  @Property(tries = TRIES)
-  void everyActionCanBeReached(@ForAll long seed) {
-    assertEquals(List.of(), unreachable(Generators.DISTURBED.draw(seed)), "seed " + seed);
+  @Test
+  void everyActionCanBeReached() {
+    Cases.check(
+        TRIES,
+        10 * TRIES,
+        random -> {
+          assertEquals(List.of(), unreachable(Generators.DISTURBED.draw(random)));
+        });
   }
 
   /** The actions that wait for each other. */
@@ -92,46 +105,59 @@ class SchedulerPropertiesTest {
   }
 
   /** An instance whose peers are notified, and that might migrate from a node that shuts down. */
-  @Example
+  @Test
   void notificationsDoNotWaitForAMigration() {
     assertEquals(List.of(), unreachable(PastFindings.migrationOfNotifiedInstance()));
   }
 
-  @Example
+  @Test
   void anOrderedCloneDoesNotWaitForAMigration() {
     assertEquals(List.of(), unreachable(PastFindings.migrationInOrderedClone()));
   }
 
-  @Property(tries = TRIES)
-  void nothingIsStartedTwice(@ForAll long seed) {
-    Map<String, List<String>> starts = new LinkedHashMap<>();
-    for (Synapse synapse : schedule(Generators.DISTURBED.draw(seed)).synapses()) {
-      Element action = synapse.action();
-      if (action.is("rsc_op") && action.attribute("operation", "").equals("start")) {
-        String key =
-            action.attribute("internal_operation_key", action.attribute("operation_key", ""));
-        starts.computeIfAbsent(key, k -> new ArrayList<>()).add(action.attribute("on_node", ""));
-      }
-    }
-    starts.forEach((key, nodes) -> assertEquals(1, nodes.size(), key + " on " + nodes));
+  @Test
+  void nothingIsStartedTwice() {
+    Cases.check(
+        TRIES,
+        10 * TRIES,
+        random -> {
+          Map<String, List<String>> starts = new LinkedHashMap<>();
+          for (Synapse synapse : schedule(Generators.DISTURBED.draw(random)).synapses()) {
+            Element action = synapse.action();
+            if (action.is("rsc_op") && action.attribute("operation", "").equals("start")) {
+              String key =
+                  action.attribute("internal_operation_key", action.attribute("operation_key", ""));
+              starts
+                  .computeIfAbsent(key, k -> new ArrayList<>())
+                  .add(action.attribute("on_node", ""));
+            }
+          }
+          starts.forEach((key, nodes) -> assertEquals(1, nodes.size(), key + " on " + nodes));
+        });
   }
 
-  @Property(tries = TRIES)
-  void nothingStartsBeforeTheFencingThatItNeeds(@ForAll long seed) {
-    GraphDocument graph = schedule(Generators.DISTURBED.draw(seed));
-    GraphWords plan = new GraphWords(graph);
-    List<String> fencings = plan.work().stream().filter(a -> a.startsWith("stonith-")).toList();
-    for (Synapse synapse : graph.synapses()) {
-      Element action = synapse.action();
-      boolean starts =
-          action.is("rsc_op")
-              && action.attribute("operation", "").equals("start")
-              && !action.attribute("operation_key", "").startsWith("dev_");
-      if (starts) {
-        String start =
-            action.attribute("operation_key", "") + " " + action.attribute("on_node", "");
-        fencings.forEach(f -> assertTrue(plan.waits(start, f), start + " before " + f));
-      }
-    }
+  @Test
+  void nothingStartsBeforeTheFencingThatItNeeds() {
+    Cases.check(
+        TRIES,
+        10 * TRIES,
+        random -> {
+          GraphDocument graph = schedule(Generators.DISTURBED.draw(random));
+          GraphWords plan = new GraphWords(graph);
+          List<String> fencings =
+              plan.work().stream().filter(a -> a.startsWith("stonith-")).toList();
+          for (Synapse synapse : graph.synapses()) {
+            Element action = synapse.action();
+            boolean starts =
+                action.is("rsc_op")
+                    && action.attribute("operation", "").equals("start")
+                    && !action.attribute("operation_key", "").startsWith("dev_");
+            if (starts) {
+              String start =
+                  action.attribute("operation_key", "") + " " + action.attribute("on_node", "");
+              fencings.forEach(f -> assertTrue(plan.waits(start, f), start + " before " + f));
+            }
+          }
+        });
   }
 }

@@ -1,8 +1,8 @@
 package io.systole.simulation;
 
-import io.systole.testing.seeds.Shrinker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.testing.seeds.Shrinker;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

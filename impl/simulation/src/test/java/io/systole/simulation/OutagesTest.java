@@ -19,7 +19,8 @@ class OutagesTest {
 
   static LongStream seeds() {
     int kinds = Site.Quorum.values().length;
-    return LongStream.concat(Seeds.range(kinds, 20 * kinds), LongStream.of(EARLY_RETURN)).distinct();
+    return LongStream.concat(Seeds.range(kinds, 20 * kinds), LongStream.of(EARLY_RETURN))
+        .distinct();
   }
 
   @ParameterizedTest

@@ -2,11 +2,10 @@ package io.systole.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.testing.seeds.Seeds;
 import com.google.common.collect.ImmutableSet;
+import io.systole.testing.seeds.Seeds;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,8 @@ class SweepTest {
 
   @Test
   void noPlayHasAFinding() {
-    List<Play> plays = Sweep.sample(Seeds.count(PLAYS_PER_SCENARIO, Integer.MAX_VALUE), Seeds.FIRST);
+    List<Play> plays =
+        Sweep.sample(Seeds.count(PLAYS_PER_SCENARIO, Integer.MAX_VALUE), Seeds.FIRST);
     expectNoFindings(plays.stream().map(play -> () -> play.run(ImmutableSet.of())));
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,7 @@ final class ClusterClientTest {
   }
 
   @Test
+  @Tag("slow")
   void aChangeWhoseFencingDoesNotComeEndsWithTheCause() {
     refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
     state = state.with("synchronised", "false");
@@ -93,7 +95,7 @@ final class ClusterClientTest {
   }
 
   @Test
-  @Timeout(30)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void anAgentsChangeWaitsUntilItsOperationEnds() throws Exception {
     refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
     state = state.with("synchronised", "false");
@@ -130,7 +132,7 @@ final class ClusterClientTest {
       BlockingQueue<String> seen = new LinkedBlockingQueue<>();
       client.watchCib(cib -> seen.add(cib.id()), () -> {});
       assertEquals("present", seen.poll());
-      assertEquals("next", seen.poll(1, TimeUnit.MINUTES));
+      assertEquals("next", seen.poll(5, TimeUnit.MINUTES));
       client.close();
     }
   }

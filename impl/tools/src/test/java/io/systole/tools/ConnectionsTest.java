@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a command leaves no connections behind in its process. */
-@Timeout(60)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ConnectionsTest {
 
   @TempDir private Path folder = Path.of("unset");
@@ -27,7 +27,7 @@ final class ConnectionsTest {
       assertEquals(ExitCode.OK, answer.code(), answer::text);
       assertFalse(readers("test").isEmpty(), "the node's own client reads on a thread of its own");
       for (Thread reader : readers("systole")) {
-        assertTrue(reader.join(Duration.ofSeconds(10)), () -> reader + " still reads");
+        assertTrue(reader.join(Duration.ofMinutes(5)), () -> reader + " still reads");
       }
     }
   }

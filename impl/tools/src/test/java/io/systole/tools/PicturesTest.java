@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -137,6 +138,7 @@ final class PicturesTest {
   }
 
   @Test
+  @Tag("slow")
   void theCibsOfTheRegressionSuiteAreDrawnOrTooLarge() throws Exception {
     Path file = folder.resolve("plan.svg");
     List<Path> all = Suites.cibs();

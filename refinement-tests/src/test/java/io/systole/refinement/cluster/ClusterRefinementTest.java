@@ -9,7 +9,6 @@ import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.BrokenPromise;
 import io.systole.simulation.ClusterStep;
@@ -18,6 +17,7 @@ import io.systole.simulation.FaultOptions;
 import io.systole.simulation.Sabotage;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
+import io.systole.testing.seeds.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClusterRefinementTest {
 
-  private static final int LEAST_RUNS = Integer.getInteger("systole.cluster.seeds", Seeds.count(7, 40));
+  private static final int LEAST_RUNS =
+      Integer.getInteger("systole.cluster.seeds", Seeds.count(7, 40));
 
   /** Further runs are made until each kind of step has come up, but no more than so many. */
   private static final int MAX_RUNS = Math.max(LEAST_RUNS, 40);

@@ -1,6 +1,5 @@
 package io.systole.refinement.controller;
 
-import io.systole.refinement.spec.GraphTests;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.conformance.binding.Names;
@@ -35,11 +34,10 @@ import io.systole.refinement.alphabet.AlphabetComposition;
 import io.systole.refinement.alphabet.AlphabetComposition.Subject;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** Each machine of the controller has the graphs of its specification. */
 class ControllerGraphTest implements GraphTests {

@@ -6,12 +6,12 @@ import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
+import io.systole.testing.seeds.Seeds;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ControllerTraceTest {
 
-  private static final int SEEDS = Integer.getInteger("systole.controller.seeds", Seeds.count(7, 40));
+  private static final int SEEDS =
+      Integer.getInteger("systole.controller.seeds", Seeds.count(7, 40));
 
   /** Some decisions are rare. Further runs are made until each has come up, but no more than so. */
   private static final int MAX_SEEDS = SEEDS + 200;

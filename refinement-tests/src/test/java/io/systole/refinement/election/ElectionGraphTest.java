@@ -1,17 +1,15 @@
 package io.systole.refinement.election;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The election's machine and its specification have one graph. */
 class ElectionGraphTest implements GraphTests {
 
   @Override
   public Stream<GraphCheck> protocols() {
-    return Stream.of(GraphCheck.of(
-        "election", bounds -> new ElectionComposition(ElectionBounds.of(bounds))));
+    return Stream.of(
+        GraphCheck.of("election", bounds -> new ElectionComposition(ElectionBounds.of(bounds))));
   }
 }

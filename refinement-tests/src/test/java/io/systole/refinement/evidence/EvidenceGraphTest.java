@@ -1,10 +1,8 @@
 package io.systole.refinement.evidence;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The machine with the engine's rule, and the specification of evidence, have one graph. */
 class EvidenceGraphTest implements GraphTests {

@@ -1,10 +1,8 @@
 package io.systole.refinement.join;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The join's machine and its specification have the same graphs. */
 class JoinGraphTest implements GraphTests {

@@ -1,12 +1,10 @@
 package io.systole.refinement.leadership;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The controllers' leadership state and its specification have the same graph. */
 class LeadershipGraphTest implements GraphTests {

@@ -1,17 +1,15 @@
 package io.systole.refinement.messaging;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The process groups and their specification have one graph. */
 class MessagingGraphTest implements GraphTests {
 
   @Override
   public Stream<GraphCheck> protocols() {
-    return Stream.of(GraphCheck.of(
-        "messaging", bounds -> new MessagingComposition(MessagingBounds.of(bounds))));
+    return Stream.of(
+        GraphCheck.of("messaging", bounds -> new MessagingComposition(MessagingBounds.of(bounds))));
   }
 }

@@ -1,10 +1,8 @@
 package io.systole.refinement.monitors;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The monitors and their specification have one graph. */
 class MonitorsGraphTest implements GraphTests {

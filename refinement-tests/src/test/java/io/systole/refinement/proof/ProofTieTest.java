@@ -13,8 +13,8 @@ import io.systole.conformance.tlc.TlcException;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Mutant;
 import io.systole.refinement.manifest.Mutants;
-import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
+import io.systole.testing.seeds.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +107,8 @@ class ProofTieTest {
     List<DynamicTest> tests = new ArrayList<>();
     tests.add(dynamicTest(subject.smallest(), () -> smallest(subject, proof, tie)));
     tests.add(dynamicTest("mutant " + subject.mutant(), () -> findsMutant(subject, proof)));
-    for (String model : Iterables.concat(subject.small(), Seeds.ALL ? subject.large() : List.of())) {
+    for (String model :
+        Iterables.concat(subject.small(), Seeds.ALL ? subject.large() : List.of())) {
       tests.add(dynamicTest(model, () -> tied(subject, model, tie)));
     }
     if (Seeds.ALL) {

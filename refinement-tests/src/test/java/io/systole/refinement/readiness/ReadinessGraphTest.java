@@ -1,10 +1,8 @@
 package io.systole.refinement.readiness;
 
-import io.systole.refinement.spec.GraphTests;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The machines beside a replica's log have the graphs of their specification. */
 class ReadinessGraphTest implements GraphTests {

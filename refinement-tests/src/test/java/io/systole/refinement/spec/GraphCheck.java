@@ -2,13 +2,11 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.refinement.alphabet.AlphabetComposition.Subject;
-import io.systole.refinement.alphabet.AlphabetComposition;
-import org.junit.jupiter.api.function.Executable;
-import java.util.Comparator;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
+import io.systole.refinement.alphabet.AlphabetComposition;
+import io.systole.refinement.alphabet.AlphabetComposition.Subject;
 import io.systole.refinement.checked.Check;
 import io.systole.refinement.checked.CheckFailedException;
 import io.systole.refinement.checked.Inputs;
@@ -26,9 +24,8 @@ import io.systole.refinement.manifest.ModelRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +34,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Compares the code's graphs with those of a specification, one test per model. Further tests check
@@ -134,7 +132,9 @@ public final class GraphCheck implements Check.Graphs {
     }
     if (Specs.wantsAll() && KEPT.isEmpty()) {
       tests.add(
-          test("coverage", () -> Specs.covers(manifest, Coverage.ofGraphs(manifest, graphs.values()))));
+          test(
+              "coverage",
+              () -> Specs.covers(manifest, Coverage.ofGraphs(manifest, graphs.values()))));
       for (Check guard : Specs.checks(manifest, Check.OfGuard.class)) {
         tests.add(test(guard.name(), () -> StoredResults.of(guard, this)));
       }

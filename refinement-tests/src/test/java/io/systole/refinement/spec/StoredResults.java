@@ -2,20 +2,14 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.testing.seeds.Seeds;
-import com.google.common.base.Suppliers;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.refinement.checked.Check;
 import io.systole.refinement.checked.CheckFailedException;
 import io.systole.refinement.checked.CheckedFile;
 import io.systole.refinement.checked.Result;
-import io.systole.refinement.manifest.Manifest;
+import io.systole.testing.seeds.Seeds;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Gives a test the result of a check: from {@code checked.json}, or from a run of TLC. */
 final class StoredResults {
@@ -51,9 +45,7 @@ final class StoredResults {
 
   static String stale(Check check) {
     String protocol = check.manifest().protocol();
-    return id(check)
-        + " is not checked with its present inputs: run ci/models "
-        + protocol;
+    return id(check) + " is not checked with its present inputs: run ci/models " + protocol;
   }
 
   static String wrong(Check check) {

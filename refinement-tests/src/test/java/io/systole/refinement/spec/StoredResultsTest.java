@@ -1,33 +1,24 @@
 package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.systole.refinement.checked.TlcGraphs;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Maps;
 import io.systole.refinement.checked.Check;
 import io.systole.refinement.checked.CheckedFile;
 import io.systole.refinement.checked.Checks;
+import io.systole.refinement.checked.TlcGraphs;
 import io.systole.refinement.manifest.Manifest;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.TestFactory;
 
 /** The stored results of TLC are current, and TLC confirms one of each protocol. */
 class StoredResultsTest {

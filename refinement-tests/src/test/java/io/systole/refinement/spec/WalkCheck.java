@@ -2,8 +2,6 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.stream.IntStream;
-import io.systole.testing.seeds.Seeds;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
@@ -17,6 +15,7 @@ import io.systole.refinement.graph.Composition;
 import io.systole.refinement.manifest.Coverage;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.trace.RandomWalk;
+import io.systole.testing.seeds.Seeds;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Walks a protocol's machines at random, far beyond its models, and holds each step against the
@@ -105,7 +105,9 @@ public record WalkCheck<S, E, F>(
   /** A sixth of the walks. A run that asks for a count makes all, as does a mutation test. */
   private static int least(int count) {
     boolean all =
-        Seeds.ALL || !GraphCheck.KEPT.isEmpty() || System.getProperty("systole.trace.walks") != null;
+        Seeds.ALL
+            || !GraphCheck.KEPT.isEmpty()
+            || System.getProperty("systole.trace.walks") != null;
     return all ? count : Math.ceilDiv(count, 6);
   }
 

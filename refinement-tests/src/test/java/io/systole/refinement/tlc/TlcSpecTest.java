@@ -12,12 +12,14 @@ import io.systole.conformance.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A counter from 0 to 3 that may also stay, with claims of which some are wrong. */
+@Tag("slow")
 class TlcSpecTest {
 
   private static final String COUNTER =

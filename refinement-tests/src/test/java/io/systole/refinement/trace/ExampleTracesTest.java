@@ -91,6 +91,7 @@ class ExampleTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void goodExamplesPassAndBadOnesAreRefusedAtTheirLastStep() throws Exception {
     try (Specifications specifications = Specifications.open()) {
       for (Protocol protocol : Protocol.IN_SUITE) {

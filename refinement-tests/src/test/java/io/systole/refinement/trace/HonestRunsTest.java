@@ -1,7 +1,6 @@
 package io.systole.refinement.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -9,7 +8,6 @@ import io.systole.conformance.run.RunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
 import io.systole.protocol.controller.ControllerEffect;
-import io.systole.testing.seeds.Seeds;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.SimulationOptions;

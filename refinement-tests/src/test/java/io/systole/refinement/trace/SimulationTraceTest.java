@@ -2,7 +2,6 @@ package io.systole.refinement.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
@@ -37,11 +36,11 @@ import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
 import io.systole.refinement.cib.RunningReplicas;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.testing.seeds.Seeds;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.SimulatedCib;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
+import io.systole.testing.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -76,7 +75,8 @@ class SimulationTraceTest {
           .collect(ImmutableList.toImmutableList());
 
   private static final long FIRST = Long.getLong("systole.trace.seed", 4);
-  private static final int LEAST_RUNS = Integer.getInteger("systole.trace.seeds", Seeds.count(7, 40));
+  private static final int LEAST_RUNS =
+      Integer.getInteger("systole.trace.seeds", Seeds.count(7, 40));
 
   /** Further runs are made until each machine has taken enough steps, but no more than so many. */
   private static final int MAX_RUNS = Math.max(LEAST_RUNS, 40);
@@ -115,9 +115,7 @@ class SimulationTraceTest {
   @BeforeAll
   static void run() {
     for (int i = 0; i < MAX_RUNS; i++) {
-      if (RUNS.size() < LEAST_RUNS
-          || !hasEnoughSteps(2)
-          || !hasEnoughSteps(3)) {
+      if (RUNS.size() < LEAST_RUNS || !hasEnoughSteps(2) || !hasEnoughSteps(3)) {
         RUNS.add(Run.of(FIRST + i));
       }
     }

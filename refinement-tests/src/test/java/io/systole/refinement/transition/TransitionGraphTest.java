@@ -1,6 +1,5 @@
 package io.systole.refinement.transition;
 
-import io.systole.refinement.spec.GraphTests;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
@@ -11,12 +10,11 @@ import io.systole.cib.graph.Synapse;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.NodeName;
 import io.systole.refinement.spec.GraphCheck;
+import io.systole.refinement.spec.GraphTests;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /** The transition has the states and the edges of {@code MCTransition}, and no others. */
 public class TransitionGraphTest implements GraphTests {
@@ -25,8 +23,8 @@ public class TransitionGraphTest implements GraphTests {
 
   @Override
   public Stream<GraphCheck> protocols() {
-    return Stream.of(GraphCheck.of(
-        "transition", bounds -> new TransitionComposition(graphs(), offered())));
+    return Stream.of(
+        GraphCheck.of("transition", bounds -> new TransitionComposition(graphs(), offered())));
   }
 
   public static ImmutableList<ImmutableSortedSet<String>> offered() {

@@ -6,6 +6,7 @@ import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
 import io.systole.cib.CibVersion;
+import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -32,8 +33,10 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
     }
     Element before = target.cib();
     Sum sum = sum(target, before);
+    // Edits that undo each other can leave an empty set, which the preview would not show.
+    Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
-        own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), sum.cib()));
+        own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
     // An edit may ask where a resource runs, so it must not see the effects of the stop.
     ChangeStep.Rewrite afterStop =
         cib -> withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());

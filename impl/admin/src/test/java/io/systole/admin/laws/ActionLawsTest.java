@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
+import io.systole.testing.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,8 +20,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class ActionLawsTest {
 
-  private static final boolean ALL = Boolean.getBoolean("systole.all");
-
   /** A CIB with more elements gets a fencing, and a drawn share of the other actions. */
   private static final int SMALL = 70;
 
@@ -30,17 +29,18 @@ final class ActionLawsTest {
 
   @Test
   void onDrawnCibs() throws Exception {
-    check(Subject.drawn(ALL ? 100 : 12));
+    check(Subject.drawn(Seeds.count(12, 100)));
     assertTrue(
-        Stream.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")
-            .filter(action -> action.matches(ACTIONS))
-            .allMatch(counts::contains),
+        Subject.isNarrowed()
+            || Stream.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")
+                .filter(action -> action.matches(ACTIONS))
+                .allMatch(counts::contains),
         counts::toString);
   }
 
   @Test
   void onTheRegressionSuite() throws Exception {
-    check(Subject.ofSuite(ALL ? 1 : 150));
+    check(Subject.ofSuite(Seeds.count(150, 1)));
   }
 
   private void check(Stream<Subject> subjects) throws Exception {
@@ -65,7 +65,12 @@ final class ActionLawsTest {
             }
           }
         } catch (AssertionError | RuntimeException e) {
-          faults.add(deed.text() + (restricted ? " as alice: " : ": ") + e + " " + subject.again());
+          faults.add(
+              deed.text()
+                  + (restricted ? " as alice: " : ": ")
+                  + e
+                  + " "
+                  + subject.again(deed.text()));
           System.out.println(faults.getLast());
         }
       }

@@ -14,6 +14,7 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
 import io.systole.admin.change.Rights;
 import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Laws on drawn actions: for several edits as one change, and for the forecast of rights. */
 @Tag("slow")
 final class BatchLawTest {
-  private static final int CIBS = Boolean.getBoolean("systole.all") ? 200 : 20;
+  private static final int CIBS = Seeds.count(20, 200);
 
   /** Counts the changes that reach the cluster. */
   private static final class Counting extends SimulatedCluster {
@@ -51,11 +52,12 @@ final class BatchLawTest {
         seen.add(check(subject, deeds.subList(0, 2 + subject.random().nextInt(2))));
       }
     }
-    assertTrue(seen.count("one change") > CIBS / 2 && seen.count("refused") > 0, seen::toString);
+    boolean varied = seen.count("one change") > CIBS / 2 && seen.count("refused") > 0;
+    assertTrue(varied || Subject.isNarrowed(), seen::toString);
   }
 
   private static String check(Subject subject, List<Deed> deeds) throws AdminException {
-    String name = deeds.stream().map(Deed::text).toList() + " " + subject.again();
+    String name = deeds.stream().map(Deed::text).toList() + " " + subject.again("");
     Counting cluster = new Counting(subject.cib());
     Batch batch =
         new Batch(deeds.stream().<Action<?>>map(Deed::action).toList(), SimulatedCluster.LIMIT);
@@ -75,18 +77,9 @@ final class BatchLawTest {
     assertEquals(List.of(), ConfigurationDiff.between(expected, cluster.root()).lines(), name);
     assertEquals(
         preview.difference(), ConfigurationDiff.between(subject.cib(), cluster.root()), name);
-    // A known defect: if edits add a setting and remove it again, its new set stays behind empty.
-    // The preview shows no difference, but the batch writes that set.
-    boolean leavesEmptySet = emptySets(cluster.root()) > emptySets(subject.cib());
-    boolean writes = !preview.difference().isEmpty() || leavesEmptySet;
+    boolean writes = !preview.difference().isEmpty();
     assertEquals(preview.steps().isEmpty() ? writes ? 1 : 0 : 2, cluster.changes, name);
     return preview.steps().isEmpty() ? "one change" : "a stop first";
-  }
-
-  private static long emptySets(Element cib) {
-    return cib.descendants()
-        .filter(one -> one.is("meta_attributes") && !one.has("id-ref") && one.children().isEmpty())
-        .count();
   }
 
   @Test
@@ -102,10 +95,10 @@ final class BatchLawTest {
           assertThrows(
               AdminException.class,
               () -> cluster.preview(deed.action()),
-              deed.text() + " " + subject.again());
+              deed.text() + " " + subject.again(""));
         }
       }
     }
-    assertEquals(3, seen.elementSet().size(), seen::toString);
+    assertTrue(seen.elementSet().size() == 3 || Subject.isNarrowed(), seen::toString);
   }
 }

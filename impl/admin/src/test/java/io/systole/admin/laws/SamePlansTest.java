@@ -19,6 +19,7 @@ import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
 import io.systole.cib.CibException;
 import io.systole.scheduler.Origin;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,10 +43,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An action leads to the same plan as the same command of Pacemaker or pcs, where that has its
  * effect.
  */
+@Tag("lab")
 final class SamePlansTest {
 
   private static final Path PROGRAMS = Path.of("/usr/sbin");
-  private static final boolean ALL = Boolean.getBoolean("systole.all");
 
   @TempDir private Path folder;
   private final Multiset<String> counts = TreeMultiset.create();
@@ -53,13 +55,13 @@ final class SamePlansTest {
   @CsvSource({"crm_, crm_resource, 1", "pcs, pcs, 12"})
   void onTheRegressionSuite(String prefix, String program, int every) throws Exception {
     assumeInstalled(program);
-    compare(Subject.ofSuite(ALL ? every : every * 150), prefix);
+    compare(Subject.ofSuite(Seeds.ALL ? every : every * 150), prefix);
   }
 
   @Test
   void onDrawnCibs() throws Exception {
     assumeInstalled("crm_resource");
-    compare(Subject.drawn(ALL ? 60 : 4), "crm_");
+    compare(Subject.drawn(Seeds.count(4, 60)), "crm_");
     assertTrue(counts.contains("compared"));
   }
 
@@ -76,7 +78,7 @@ final class SamePlansTest {
       Deed deed = deeds.get(subject.random().nextInt(deeds.size()));
       Set<String> difference = difference(subject.cib(), deed);
       if (!difference.isEmpty()) {
-        faults.add(deed.peer() + " " + subject.again() + ": " + difference);
+        faults.add(deed.peer() + " " + subject.again("") + ": " + difference);
         System.out.println(faults.getLast());
       }
     }

@@ -11,6 +11,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.testing.cibs.Suites;
+import io.systole.testing.seeds.Cases;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.List;
@@ -21,8 +23,6 @@ import java.util.stream.Stream;
 
 /** A CIB with drawn actions. The same name and {@code -Dsystole.seed} give the same ones. */
 record Subject(String name, Element cib, Deeds deeds, Random random) {
-
-  private static final long SEED = Long.getLong("systole.seed", 0);
 
   static Stream<Subject> drawn(int count) {
     return IntStream.range(0, count)
@@ -47,17 +47,21 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
         });
   }
 
-  /** The options that repeat a failure. */
-  String again() {
-    return "-Dsystole.all=true -Dsystole.seed="
-        + SEED
-        + " -Dsystole.only="
-        + name
-        + " ("
-        + deeds.id()
-        + ", "
-        + deeds.node()
-        + ")";
+  /**
+   * The command that repeats a failure on this CIB. It ends its line.
+   *
+   * @param deed the only action to check, or empty
+   */
+  String again(String deed) {
+    String properties =
+        "-Dsystole.all=true -Dsystole.seed=" + Seeds.FIRST + " -Dsystole.only=" + name;
+    String action = deed.isEmpty() ? "" : " -Dsystole.actions=" + deed.replaceAll("\\W", ".");
+    return "(%s, %s); %s\n".formatted(deeds.id(), deeds.node(), Cases.again(properties + action));
+  }
+
+  /** Whether {@code -Dsystole.only} has chosen some CIBs. A law then demands no variety. */
+  static boolean isNarrowed() {
+    return System.getProperty("systole.only") != null;
   }
 
   private static boolean isChosen(String name) {
@@ -65,7 +69,7 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
   }
 
   private static Random random(String name) {
-    return new Random(new SplittableRandom(SEED * 31 + name.hashCode()).nextLong());
+    return new Random(new SplittableRandom(Seeds.FIRST * 31 + name.hashCode()).nextLong());
   }
 
   /** Three of four clusters are at rest. A CIB without a resource or node has no actions. */

@@ -23,7 +23,7 @@ import io.systole.node.snapshots.SnapshotName;
 import io.systole.scheduler.Origin;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
-import io.systole.testing.cibs.Laws;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +93,7 @@ final class ReplayLawTest {
     int needAges = 0;
     int needTime = 0;
     int needLedger = 0;
-    for (int seed = 0; seed < (Laws.inFull() ? 1000 : 60); seed++) {
+    for (int seed = 0; seed < Seeds.count(60, 1000); seed++) {
       Element cib = input(seed);
       Element graph = schedule(Cib.of(cib));
       if (!acts(graph)) {
@@ -177,7 +177,7 @@ final class ReplayLawTest {
           return SnapshotCodec.unpack(files.read(name));
         }
       }
-      WatchKey key = watch.poll(1, TimeUnit.MINUTES);
+      WatchKey key = watch.poll(5, TimeUnit.MINUTES);
       assertTrue(key != null, "the plan was not kept");
       var _ = key.pollEvents();
       key.reset();

@@ -20,13 +20,14 @@ import io.systole.testing.cibs.Histories;
 import io.systole.testing.cibs.Laws;
 import io.systole.testing.cibs.SampleCluster;
 import io.systole.testing.cibs.Trait;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,17 +38,13 @@ final class MaskedInputLawTest {
   private static final CibGenerator SETTLED =
       Generators.TIME_DEPENDENT.without(Trait.FAILURE_TIMEOUT, Trait.PENDING_OPERATIONS);
 
-  static IntStream seeds() {
-    return IntStream.range(0, Laws.inFull() ? 500 : 30);
-  }
-
-  static Stream<String> cibs() throws IOException {
-    return Laws.cibs().filter(name -> !name.startsWith("seed "));
+  static LongStream seeds() {
+    return Seeds.range(30, 500);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void hidingInventsNoRestartAndHidesNone(int seed) throws Exception {
+  void hidingInventsNoRestartAndHidesNone(long seed) throws Exception {
     for (CibGenerator generator : List.of(SETTLED, Generators.TIME_DEPENDENT)) {
       Element real = RunningOperations.inLedger(generator.draw(seed));
       Element masked = masked(real, _ -> false);
@@ -65,7 +62,8 @@ final class MaskedInputLawTest {
 
   /** These names are common in the suite, so that many of its digests have to be replaced. */
   @ParameterizedTest
-  @MethodSource("cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#ofSuite")
+  @Tag("slow")
   void theSuiteGivesTheSameSteps(String name) throws Exception {
     Element real = Laws.cib(name);
     Element masked = masked(real, hidden -> hidden.matches("ip|ipaddr|login|fake|device|config"));

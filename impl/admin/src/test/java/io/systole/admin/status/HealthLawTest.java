@@ -15,6 +15,7 @@ import io.systole.testing.cibs.Laws;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,10 +41,14 @@ class HealthLawTest {
       ".*/(expire-non-blocked-failure|failcount-block|stop-failure-no-fencing"
           + "|ticket-(group|primitive|promoted)-(9|21)).xml";
 
+  static Stream<String> cibs() throws IOException {
+    return Stream.concat(Laws.drawn(), Laws.ofSuite().filter(name -> !name.matches(CHANGED_SINCE)));
+  }
+
   @ParameterizedTest
-  @MethodSource("io.systole.testing.cibs.Laws#cibs")
+  @MethodSource("cibs")
+  @Tag("lab")
   void theInstancesAreThoseOfPacemaker(String name, @TempDir Path folder) throws Exception {
-    Assumptions.assumeFalse(name.matches(CHANGED_SINCE), "SKIPPED: Pacemaker has changed");
     Element cib = EffectiveCib.of(Laws.cib(name)).without("execution-date");
     Element status = pacemaker(cib, folder);
     ImmutableListMultimap<String, Element> listed =
@@ -149,7 +155,7 @@ class HealthLawTest {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {
-      assertTrue(process.waitFor(1, TimeUnit.MINUTES));
+      assertTrue(process.waitFor(5, TimeUnit.MINUTES));
     } finally {
       process.destroyForcibly();
     }

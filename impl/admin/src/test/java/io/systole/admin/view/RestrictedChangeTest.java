@@ -91,7 +91,7 @@ class RestrictedChangeTest {
             _ -> {});
     assertEquals(Optional.of("alice"), node.ask("<query/>").attribute("update-user"));
     Outcome outcome =
-        Outcome.await(alice, done.expectation().with(List.of("payroll")), Duration.ofSeconds(30));
+        Outcome.await(alice, done.expectation().with(List.of("payroll")), Duration.ofMinutes(5));
     assertEquals(
         List.of(new Outcome.Service("web", true, ImmutableList.of(Visibility.HIDDEN))),
         outcome.services());

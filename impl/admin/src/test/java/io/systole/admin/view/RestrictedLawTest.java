@@ -46,6 +46,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,7 +55,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RestrictedLawTest {
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.cibs.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#ofSuite")
+  @Tag("slow")
+  void everySecondServiceIsHiddenInTheSuite(String name) throws Exception {
+    everySecondServiceIsHidden(name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.systole.testing.cibs.Laws#drawn")
   void everySecondServiceIsHidden(String name) throws Exception {
     Element given = EffectiveCib.of(Laws.cib(name));
     List<ClusterStatus.Resource> services = ClusterStatus.of(given).resources();

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,7 +81,14 @@ final class PlainReasonsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.systole.testing.cibs.Laws#cibs")
+  @MethodSource("io.systole.testing.cibs.Laws#ofSuite")
+  @Tag("slow")
+  void noReasonIsJargonAndOnlyReasonsDifferInTheSuite(String name) throws Exception {
+    noReasonIsJargonAndOnlyReasonsDiffer(name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.systole.testing.cibs.Laws#drawn")
   void noReasonIsJargonAndOnlyReasonsDiffer(String name) throws Exception {
     Element cib = Laws.cib(name);
     Plan plan = Forecast.explained(cib, SavedCib.now(cib), Origin.SAVED);

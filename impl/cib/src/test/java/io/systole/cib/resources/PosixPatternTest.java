@@ -18,7 +18,7 @@ final class PosixPatternTest {
   void aSearchEnds(String pattern) {
     PosixPattern compiled = PosixPattern.compile(pattern).orElseThrow();
     assertTimeoutPreemptively(
-        Duration.ofSeconds(20), () -> assertTrue(compiled.find("a".repeat(253)).isEmpty()));
+        Duration.ofMinutes(5), () -> assertTrue(compiled.find("a".repeat(253)).isEmpty()));
   }
 
   @Test

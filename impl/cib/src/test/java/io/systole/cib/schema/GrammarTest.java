@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.OneProcessorMinute;
+import org.junit.jupiter.api.extension.ExtendWith;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.xml.Element;
@@ -58,7 +60,7 @@ final class GrammarTest {
 
   /** To read a number of a million digits would take minutes. */
   @Test
-  @Timeout(60)
+  @ExtendWith(OneProcessorMinute.class)
   void aLongNumberIsJudgedQuickly() throws XmlException {
     Element cib = cib("pacemaker-4.0", "", "");
     Element location =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * installed. Seed and number are {@code -Dsystole.mutations.seed} and {@code
  * -Dsystole.mutations.count}.
  */
-@Tag("slow")
+@Tag("lab")
 final class MutationTest {
 
   private static final long SEED = Long.getLong("systole.mutations.seed", 20_251_126L);

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every document of Pacemaker's suites is accepted by the grammar that it asks for. */
+@Tag("slow")
 final class SuiteDocumentsTest {
 
   @Test

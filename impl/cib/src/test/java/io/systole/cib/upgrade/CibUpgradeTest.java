@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,7 @@ final class CibUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2.10-to-3.0", "3.10-to-4.0"})
+  @Tag("slow")
   void theFieldsCasesUpgradeToTheExpectedMeaning(String step) throws IOException, XmlException {
     Path cases = Suites.require("cts-schemas").resolve(step);
     List<String> faults = new ArrayList<>();

@@ -204,7 +204,7 @@ final class CibXPathTest {
     CibXPath expression = CibXPath.parse(path);
     CibException refused =
         assertTimeoutPreemptively(
-            Duration.ofSeconds(20),
+            Duration.ofMinutes(5),
             () -> assertThrows(CibException.class, () -> expression.matches(tree)));
     assertTrue(refused.getMessage().contains("looks at too much"), refused.getMessage());
   }

@@ -1,9 +1,12 @@
 package io.systole.scheduler.simulate;
 
-import static com.google.common.collect.ImmutableMap.toImmutableMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import com.google.common.io.Resources;
 import io.systole.testing.cibs.Generators;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -12,8 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,17 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares whole simulations with Pacemaker's own tool, where it is installed: the same status, the
  * same changes with the same reasons, the same actions in the same order, the same status after.
- * {@code -Dsystole.blackbox=N} compares N clusters.
  */
-@Tag("slow")
+@Tag("lab")
 class BlackBoxTest {
 
   private static final Path TOOL = Path.of("/usr/sbin/crm_simulate");
   private static final long NOW = 1_790_000_000L;
-  private static final int CLUSTERS = Integer.getInteger("systole.blackbox", 40);
+  private static final int CLUSTERS = 40;
 
-  /** A case may differ if the tool's version decides otherwise than the suite has it; few may. */
-  private static final int MAX_DIFFERENT_PERCENT = 5;
+  /** Each simulation that differs from that of Pacemaker 2.1.5, with its reason and its lines. */
+  private static final String DIFFERENCES = "black-box-differences.txt";
 
   @TempDir Path folder;
 
@@ -48,49 +51,45 @@ class BlackBoxTest {
     return text;
   }
 
-  private static String bare(String text) {
-    return String.join("\n", text.lines().map(l -> l.replaceAll("\\s+", " ").strip()).toList());
+  private static List<String> bare(String text) {
+    return text.lines().map(line -> line.replaceAll("\\s+", " ").strip()).toList();
   }
 
-  /** The tool puts such a clone beside the other all the same. */
-  private static boolean keepsAnInterleavedCloneFromAnother(Element cib) {
-    Map<String, Boolean> interleaved =
-        cib.descendants()
-            .filter(element -> element.is("clone"))
-            .collect(toImmutableMap(Element::id, c -> c.child("meta_attributes").isPresent()));
-    return cib.descendants()
-        .anyMatch(element ->
-            element.attribute("score", "").equals("-INFINITY")
-                && interleaved.getOrDefault(element.attribute("rsc", ""), false)
-                && interleaved.containsKey(element.attribute("with-rsc", "")));
+  /** The lines of only one report. If there are none, the first line that has another place. */
+  private static List<String> difference(List<String> ours, List<String> theirs) {
+    List<String> lines = new ArrayList<>();
+    onlyIn(theirs, ours).forEach(line -> lines.add("    - " + line));
+    onlyIn(ours, theirs).forEach(line -> lines.add("    + " + line));
+    if (lines.isEmpty() && !ours.equals(theirs)) {
+      lines.add("    earlier: " + ours.get(Arrays.mismatch(ours.toArray(), theirs.toArray())));
+    }
+    return lines;
+  }
+
+  private static Multiset<String> onlyIn(List<String> one, List<String> other) {
+    return Multisets.difference(ImmutableMultiset.copyOf(one), ImmutableMultiset.copyOf(other));
   }
 
   @Test
   void saysWhatTheFieldsToolSays() throws Exception {
-    boolean present = Files.isExecutable(TOOL);
-    if (!present) {
-      System.out.println("SKIPPED: " + TOOL + " is not installed");
-    }
-    assumeTrue(present);
-    List<String> different = new ArrayList<>();
-    int compared = 0;
+    assumeTrue(Files.isExecutable(TOOL), TOOL + " is not installed");
+    List<String> found = new ArrayList<>();
     for (long seed = 0; seed < CLUSTERS; seed++) {
       Element cib = Generators.COLD.draw(seed);
-      if (keepsAnInterleavedCloneFromAnother(cib)) {
-        continue;
-      }
       for (String step : List.of("cold", "running")) {
         Simulation.Outcome ours = Simulation.run(cib, Request.execution(NOW));
-        compared++;
-        if (!bare(ours.report()).equals(bare(theirs(cib)))) {
-          different.add("seed " + seed + " " + step);
+        List<String> lines = difference(bare(ours.report()), bare(theirs(cib)));
+        if (!lines.isEmpty()) {
+          found.add("  " + seed + "-" + step);
+          found.addAll(lines);
         }
-        cib = java.util.Objects.requireNonNull(ours.output());
+        cib = Objects.requireNonNull(ours.output());
       }
     }
-    System.out.println(
-        compared + " simulations compared, " + different.size() + " differ: " + different);
-    assertEquals(
-        true, different.size() * 100 <= compared * MAX_DIFFERENT_PERCENT, different::toString);
+    List<String> listed =
+        Resources.readLines(Resources.getResource(DIFFERENCES), StandardCharsets.UTF_8).stream()
+            .filter(line -> line.startsWith("  "))
+            .toList();
+    assertEquals(String.join("\n", listed), String.join("\n", found));
   }
 }

@@ -9,15 +9,14 @@ import io.systole.scheduler.Plan;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Trait;
+import io.systole.testing.seeds.Cases;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** Properties of every transition, on clusters drawn from seeds. */
 class ExecutionTest {
@@ -61,9 +60,14 @@ class ExecutionTest {
     return draft.build();
   }
 
-  @Property(tries = 150)
-  void afterATransitionNothingIsLeftToDo(@ForAll long seed) {
-    assertComesToRest(ONLY_MANDATORY_COLOCATIONS.draw(seed));
+  @Test
+  void afterATransitionNothingIsLeftToDo() {
+    Cases.check(
+        150,
+        1500,
+        random -> {
+          assertComesToRest(ONLY_MANDATORY_COLOCATIONS.draw(random));
+        });
   }
 
   private static void assertComesToRest(Element cib) {
@@ -74,31 +78,42 @@ class ExecutionTest {
     assertEquals(List.of(), work(emptied.cib()), "after a node went to standby");
   }
 
-  @Example
+  @Test
   void aGroupAfterACloneWithInstancesThatCannotStartComesToRest() {
     assertComesToRest(PastFindings.groupAfterPartialClone());
   }
 
-  @Property(tries = 50)
-  void twoRunsSayTheSame(@ForAll long seed) {
-    Request request = Request.execution(NOW);
-    Simulation.Outcome one = Simulation.run(Generators.COLD.draw(seed), request);
-    Simulation.Outcome two = Simulation.run(Generators.COLD.draw(seed), request);
-    assertEquals(one.report(), two.report());
-    assertEquals(one.output(), two.output());
-    assertEquals(one.dot(true), two.dot(true));
+  @Test
+  void twoRunsSayTheSame() {
+    Cases.check(
+        50,
+        500,
+        random -> {
+          Element cib = Generators.COLD.draw(random);
+          Request request = Request.execution(NOW);
+          Simulation.Outcome one = Simulation.run(cib, request);
+          Simulation.Outcome two = Simulation.run(cib, request);
+          assertEquals(one.report(), two.report());
+          assertEquals(one.output(), two.output());
+          assertEquals(one.dot(true), two.dot(true));
+        });
   }
 
-  @Property(tries = 50)
-  void nothingIsDoneTwice(@ForAll long seed) {
-    Set<Executed> seen = new LinkedHashSet<>();
-    Map<String, Integer> running = new LinkedHashMap<>();
-    for (Executed each : execute(Generators.COLD.draw(seed)).executed()) {
-      assertEquals(true, seen.add(each), each.text());
-      if (each instanceof Executed.ResourceAction a && a.task().equals("start")) {
-        running.merge(a.resource() + " on " + a.node(), 1, Integer::sum);
-      }
-    }
-    running.forEach((what, times) -> assertEquals(1, times, what + " was started again"));
+  @Test
+  void nothingIsDoneTwice() {
+    Cases.check(
+        50,
+        500,
+        random -> {
+          Set<Executed> seen = new LinkedHashSet<>();
+          Map<String, Integer> running = new LinkedHashMap<>();
+          for (Executed each : execute(Generators.COLD.draw(random)).executed()) {
+            assertEquals(true, seen.add(each), each.text());
+            if (each instanceof Executed.ResourceAction a && a.task().equals("start")) {
+              running.merge(a.resource() + " on " + a.node(), 1, Integer::sum);
+            }
+          }
+          running.forEach((what, times) -> assertEquals(1, times, what + " was started again"));
+        });
   }
 }

@@ -8,14 +8,14 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.PastFindings;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Suites;
+import io.systole.testing.seeds.Cases;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,9 +25,14 @@ import org.junit.jupiter.api.Test;
 class InterruptedPlansTest {
   private static final int CUTS_PER_PLAN = 8;
 
-  @Property(tries = 100)
-  void holdsForDrawnClusters(@ForAll long seed) {
-    assertEquals(List.of(), breaches(Generators.COLD.draw(seed)));
+  @Test
+  void holdsForDrawnClusters() {
+    Cases.check(
+        100,
+        1000,
+        random -> {
+          assertEquals(List.of(), breaches(Generators.COLD.draw(random)));
+        });
   }
 
   /** An instance has no partner on its node, and need not wait for one elsewhere. */
@@ -37,6 +42,7 @@ class InterruptedPlansTest {
   }
 
   @Test
+  @Tag("slow")
   void holdsForPacemakersRegressionSuite() throws Exception {
     Path folder = Suites.require("cts-scheduler");
     List<String> found = new ArrayList<>();

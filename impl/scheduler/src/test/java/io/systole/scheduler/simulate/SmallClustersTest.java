@@ -8,6 +8,7 @@ import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.why.Why;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,35 +28,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every {@link SmallCluster} of one or two resources, and a sample of larger ones. Nightly, all of
- * three. Without {@code -Dsystole.all=true} only an eighth of those with several resources runs,
- * which {@code -Dsystole.seed} chooses.
+ * Every {@link SmallCluster} of one or two resources, and a sample of larger ones. Only {@code
+ * ci/test all} runs more than an eighth of those with several resources. {@code -Dsystole.whole=3}
+ * enumerates the clusters of three resources too.
  */
 @Tag("slow")
 class SmallClustersTest {
   private static final int MAX_TRANSITIONS = 6;
   private static final int SHARE = 8;
-  private static final long SEED = Long.getLong("systole.seed", 0);
-  private static final boolean NIGHTLY = Boolean.getBoolean("systole.nightly");
-  private static final boolean SAMPLED = !NIGHTLY && !Boolean.getBoolean("systole.all");
+  private static final int WHOLE = Integer.getInteger("systole.whole", 2);
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   void allKeepThePromises(int resources) {
     long count = SmallCluster.count(resources);
-    boolean all = resources < (NIGHTLY ? 4 : 3);
+    boolean all = resources <= WHOLE;
     long[] numbers =
         (all
                 ? LongStream.range(0, count)
                 : new Random(resources).longs(15_000 / resources, 0, count))
             .toArray();
-    if (SAMPLED && resources > 1) {
-      int whole = numbers.length;
-      Random random = new Random(SEED);
+    if (!Seeds.ALL && resources > 1) {
+      Random random = new Random(Seeds.FIRST);
       numbers = Arrays.stream(numbers).filter(_ -> random.nextInt(SHARE) == 0).toArray();
-      System.out.printf(
-          "SAMPLED: %d of %d small clusters of %d resources were left out (systole.seed=%d)%n",
-          whole - numbers.length, whole, resources, SEED);
     }
     List<String> faults =
         Arrays.stream(numbers)

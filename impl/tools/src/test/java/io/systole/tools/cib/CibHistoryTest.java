@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code systole cib log|show|revert} and the CIB manager that they ask. */
-@Timeout(60)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class CibHistoryTest {
 
   /** Entry 1: nodes. Entry 2: a value, by another user. Entry 3: an option more. */

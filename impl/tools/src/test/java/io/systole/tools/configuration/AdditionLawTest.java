@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Sets;
+import io.systole.testing.seeds.Seeds;
 import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;
 import io.systole.xml.Element;
@@ -26,8 +27,7 @@ final class AdditionLawTest {
   @TempDir private Path folder;
 
   static LongStream seeds() {
-    long first = Long.getLong("systole.seed", 0);
-    return LongStream.range(first, first + (Boolean.getBoolean("systole.all") ? 100 : 8));
+    return Seeds.range(8, 100);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -15,6 +15,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.testing.cibs.Suites;
+import io.systole.testing.seeds.Seeds;
 import io.systole.tools.ExitCode;
 import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;
@@ -45,8 +46,7 @@ final class RoundTripTest {
 
   /** {@code -Dsystole.seed=N} repeats a run. */
   static LongStream seeds() {
-    long first = Long.getLong("systole.seed", 0);
-    return LongStream.range(first, first + (Boolean.getBoolean("systole.all") ? 100 : 12));
+    return Seeds.range(12, 100);
   }
 
   @ParameterizedTest(name = "seed {0}")

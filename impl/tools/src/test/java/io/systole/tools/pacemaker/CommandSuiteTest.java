@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that SYSTOLE_SUITES names. Times and versions may differ from what is expected, and so may white
  * space and the order of XML attributes.
  */
+@Tag("slow")
 final class CommandSuiteTest {
 
   private static final Set<String> VOLATILE =

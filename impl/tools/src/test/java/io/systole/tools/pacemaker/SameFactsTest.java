@@ -33,9 +33,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both families of commands report the same facts about the CIBs of the regression suite. */
+@Tag("slow")
 final class SameFactsTest {
 
   private final List<String> differences = new ArrayList<>();

@@ -9,6 +9,7 @@ import static io.systole.testing.cibs.Trait.PROMOTION_SCORES;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Range;
+import io.systole.testing.seeds.Cases;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Random;
@@ -49,11 +50,26 @@ public record CibGenerator(
     return with(0, traits);
   }
 
+  /**
+   * Draws for {@link Cases}. A draw of 0 removes a trait, a node or a resource. So a finding
+   * shrinks to those that it needs.
+   */
+  public Element draw(Random random) {
+    long seed = random.nextLong();
+    Trait[] removed =
+        percents.keySet().stream().filter(_ -> random.nextInt() == 0).toArray(Trait[]::new);
+    return without(removed).draw(seed, zeros(random, nodes), zeros(random, resources));
+  }
+
   public Element draw(long seed) {
+    return draw(seed, 0, 0);
+  }
+
+  private Element draw(long seed, int fewerNodes, int fewerResources) {
     Dice dice = new Dice(seed, percents);
     Random sizes = dice.sequence("sizes");
-    List<String> names = names("n", 1, nodes, sizes);
-    List<String> tops = names("r", 0, resources, sizes);
+    List<String> names = names("n", 1, count(nodes, fewerNodes, sizes));
+    List<String> tops = names("r", 0, count(resources, fewerResources, sizes));
     CibBuilder cib = CibBuilder.nodes(names.toArray(String[]::new)).versioned();
     if (dice.has(OLD_VERSION)) {
       cib.root("validate-with", "pacemaker-3.0").root("crm_feature_set", "3.0.7");
@@ -83,9 +99,17 @@ public record CibGenerator(
     return cib.build();
   }
 
-  private static List<String> names(String prefix, int first, Range<Integer> count, Random random) {
-    return IntStream.range(0, random.nextInt(count.lowerEndpoint(), count.upperEndpoint() + 1))
-        .mapToObj(number -> prefix + (first + number))
-        .toList();
+  private static int zeros(Random random, Range<Integer> count) {
+    int spare = count.upperEndpoint() - count.lowerEndpoint();
+    return (int) IntStream.range(0, spare).filter(_ -> random.nextInt() == 0).count();
+  }
+
+  private static int count(Range<Integer> range, int fewer, Random random) {
+    int drawn = random.nextInt(range.lowerEndpoint(), range.upperEndpoint() + 1);
+    return Math.max(range.lowerEndpoint(), drawn - fewer);
+  }
+
+  private static List<String> names(String prefix, int first, int count) {
+    return IntStream.range(0, count).mapToObj(number -> prefix + (first + number)).toList();
   }
 }

@@ -1,40 +1,34 @@
 package io.systole.testing.cibs;
 
 import com.google.common.collect.Iterables;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The inputs of laws. {@code -Dsystole.all=true} takes all of them, and the default is a sample.
- */
+/** The inputs of laws, by their names. {@code ci/test all} has more of them. */
 public final class Laws {
-  private static final int DRAWN = 200;
-  private static final int SAMPLE = 6;
 
   private Laws() {}
 
-  public static boolean inFull() {
-    return Boolean.getBoolean("systole.all");
+  /** Seeds of drawn CIBs. */
+  public static Stream<String> drawn() {
+    return Seeds.range(6, 200).mapToObj(seed -> "seed " + seed);
   }
 
-  /** Seeds of drawn CIBs, and files of the scheduler's suite. */
-  public static Stream<String> cibs() throws IOException {
-    return Stream.concat(
-        IntStream.range(0, inFull() ? DRAWN : SAMPLE).mapToObj(seed -> "seed " + seed),
-        inFull()
-            ? Suites.cibs().stream().map(Path::toString)
-            : Stream.of(
-                "cts-scheduler/xml/bundle-order-partial-start.xml",
-                "cts-scheduler/xml/group1.xml"));
+  /** Files of the scheduler's suite. A test that reads them is slow. */
+  public static Stream<String> ofSuite() throws IOException {
+    return Seeds.ALL
+        ? Suites.cibs().stream().map(Path::toString)
+        : Stream.of(
+            "cts-scheduler/xml/bundle-order-partial-start.xml", "cts-scheduler/xml/group1.xml");
   }
 
-  /** One of {@link #cibs}. Skips the test if it belongs to a missing suite. */
+  /** The CIB of such a name. Skips the test if it belongs to a missing suite. */
   public static Element cib(String name) throws IOException, XmlException {
     return name.startsWith("seed ")
         ? Generators.TROUBLED.draw(Long.parseLong(name.substring(5)))

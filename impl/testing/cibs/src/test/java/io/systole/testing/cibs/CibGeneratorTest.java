@@ -3,10 +3,14 @@ package io.systole.testing.cibs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.testing.seeds.Cases;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -45,12 +49,31 @@ final class CibGeneratorTest {
     assertFalse(occurs(trait, generator.without(trait), 10));
   }
 
-  /** Without {@code systole.all}, the laws see only the first six troubled CIBs. */
+  /** The quick laws see only the first six troubled CIBs. */
   @Test
   void theSampleOfTheLawsHasEachOfItsTraits() {
     for (Trait trait : Generators.TROUBLED.percents().keySet()) {
       assertTrue(occurs(trait, Generators.TROUBLED, 6), trait::name);
     }
+  }
+
+  @Test
+  void aFindingShrinksToTheTraitsAndResourcesThatItNeeds() {
+    AtomicReference<Element> last = new AtomicReference<>(Element.of("cib"));
+    Cases.Law hasNoGroup =
+        random -> {
+          last.set(ALL.draw(random));
+          assertTrue(last.get().descendants().noneMatch(one -> one.is("group")));
+        };
+    assertThrows(AssertionError.class, () -> Cases.check(LongStream.range(0, 50), hasNoGroup));
+
+    assertEquals(
+        List.of("node", "node", "group"),
+        last.get()
+            .descendants()
+            .map(Element::name)
+            .filter(name -> name.matches("node|group|clone|template|op|lrm_resource|rsc_.*"))
+            .toList());
   }
 
   private static boolean occurs(Trait trait, CibGenerator generator, int seeds) {

@@ -72,10 +72,12 @@ public final class Cases {
 
   private static AssertionError shrunk(Law law, long seed, int draws, Throwable first) {
     ImmutableList<Integer> kept =
-        new Shrinker<Integer>(some -> same(first, law, keeping(seed, some, draws)).isPresent(), ATTEMPTS)
+        new Shrinker<Integer>(
+                some -> same(first, law, keeping(seed, some, draws)).isPresent(), ATTEMPTS)
             .shrink(ContiguousSet.closedOpen(0, draws).asList());
     return finding(
-        seed + ":" + text(ranges(kept)), same(first, law, keeping(seed, kept, draws)).orElse(first));
+        seed + ":" + text(ranges(kept)),
+        same(first, law, keeping(seed, kept, draws)).orElse(first));
   }
 
   private static Choices keeping(long seed, List<Integer> kept, int draws) {
@@ -121,8 +123,12 @@ public final class Cases {
   }
 
   private static AssertionError finding(String name, Throwable failure) {
-    return new AssertionError(
-        "again: ci/test-one %s -D%s=%s\n%s".formatted(test(), PROPERTY, name, failure), failure);
+    return new AssertionError(again("-D" + PROPERTY + "=" + name) + "\n" + failure, failure);
+  }
+
+  /** The command that repeats the running test with some properties. {@code ci/fuzz} reads it. */
+  public static String again(String properties) {
+    return "again: ci/test-one " + test() + " " + properties;
   }
 
   /** The test method that runs: the outermost method of a test class on the stack. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MonitorDaemonTest {
   @Test
-  @Timeout(30)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void theAgentRunsForNewResultsOnly(@TempDir Path folder) throws Exception {
     Path pipe = folder.resolve("pipe");
     assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
