@@ -13,7 +13,7 @@ import io.systole.cib.CibException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.kernel.ViewId;
+import io.systole.protocol.weakbus.WeakBus;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -27,21 +27,17 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Three replicas over an agreed-order bus that keeps no more than an engine promises: a view that
- * ends may cut each member off at another place. All choices come from one seed.
- */
+/** Three replicas over a {@link WeakBus} with late views. All choices come from one seed. */
 final class CibWorld {
 
   static final ImmutableSortedSet<NodeName> NODES =
       ImmutableSortedSet.of(new NodeName("n1"), new NodeName("n2"), new NodeName("n3"));
-  private static final int QUORUM = 2;
 
   private final Random random;
   private final NavigableMap<NodeName, CibNode> nodes = new TreeMap<>();
   private final NavigableSet<NodeName> reachable = new TreeSet<>();
   private ImmutableSortedSet<NodeName> apart = ImmutableSortedSet.of();
-  private long views;
+  private final WeakBus<CibMessage> bus = new WeakBus<>();
   private long requests;
 
   /** By request: the epoch in which it was acknowledged. */
@@ -108,7 +104,7 @@ final class CibWorld {
     while (busy) {
       busy = false;
       for (CibNode node : nodes.values()) {
-        while (!node.inbox.isEmpty() || node.storing.isPresent()) {
+        while (bus.canHear(node.name) || node.storing.isPresent()) {
           busy = true;
           deliver(node);
           endStore(node, true);
@@ -142,6 +138,7 @@ final class CibWorld {
       node.storing.ifPresent(stored -> node.disk = stored);
     }
     node.crash();
+    bus.crash(node.name);
     reachable.remove(node.name);
     changeViews();
   }
@@ -174,10 +171,7 @@ final class CibWorld {
             reachable.stream().filter(name -> !apart.contains(name)).iterator());
     for (ImmutableSortedSet<NodeName> members : List.of(alone, others)) {
       if (!members.isEmpty()) {
-        boolean quorate = members.size() >= QUORUM;
-        View view =
-            new View(new ViewId(++views, members.first()), members, members, QUORUM, quorate);
-        members.forEach(name -> node(name).enter(view, random));
+        bus.lateView(members, random);
       }
     }
   }
@@ -211,8 +205,14 @@ final class CibWorld {
   }
 
   private void deliver(CibNode node) {
-    if (!node.inbox.isEmpty()) {
-      feed(node, node.inbox.removeFirst());
+    if (bus.canHear(node.name)) {
+      CibEvent event =
+          switch (bus.next(node.name)) {
+            case WeakBus.Said<CibMessage> said ->
+                new CibEvent.Delivered(said.sender(), said.message());
+            case WeakBus.Entered<CibMessage> entered -> new CibEvent.ViewChanged(entered.view());
+          };
+      feed(node, event);
     }
   }
 
@@ -270,16 +270,9 @@ final class CibWorld {
 
   private void send(CibNode sender, CibMessage message) {
     CibMessage sent = throughXml(message);
-    View now = sender.entered;
-    boolean late = !sender.state().view().equals(Optional.of(now));
-    if (late && random.nextBoolean()) {
-      return;
-    }
-    for (NodeName member : now.members()) {
-      CibNode receiver = node(member);
-      if (receiver.up && receiver.entered.equals(now)) {
-        receiver.inbox.add(new CibEvent.Delivered(sender.name, sent));
-      }
+    boolean late = !sender.state().view().equals(Optional.of(bus.viewOf(sender.name)));
+    if (!late || !random.nextBoolean()) {
+      bus.say(sender.name, sent);
     }
   }
 

@@ -7,6 +7,7 @@ import io.systole.kernel.ViewId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 
 /**
@@ -18,22 +19,42 @@ public final class WeakBus<M> {
   private final Map<NodeName, Ear<M>> ears = new TreeMap<>();
   private long views;
 
+  /** An event that waits for a node. */
+  public sealed interface Pending<M> {}
+
   /** A message and who sent it. */
-  public record Said<M>(NodeName sender, M message) {}
+  public record Said<M>(NodeName sender, M message) implements Pending<M> {}
 
-  /** A view with its messages. */
-  private record Side<M>(View view, List<Said<M>> said) {}
+  /** A view that a node receives after the remaining messages of the view before. */
+  public record Entered<M>(View view) implements Pending<M> {}
 
-  /** The number of messages that a node has received. */
-  private record Ear<M>(Side<M> side, int heard) {}
+  /** The view that the engine has for a node, and the events that the node has not received. */
+  private record Ear<M>(View view, List<Pending<M>> pending) {}
 
   /** Gives these nodes their own view. Messages that they have not received yet are lost. */
   public View view(ImmutableSortedSet<NodeName> members) {
-    ViewId id = new ViewId(++views, members.first());
-    Side<M> side =
-        new Side<>(new View(id, members, members, 2, members.size() > 1), new ArrayList<>());
-    members.forEach(member -> ears.put(member, new Ear<>(side, 0)));
-    return side.view();
+    View view = form(members);
+    members.forEach(member -> ears.put(member, new Ear<>(view, new ArrayList<>())));
+    return view;
+  }
+
+  /** The same, but each node receives a random prefix of those messages, and then the view. */
+  public void lateView(ImmutableSortedSet<NodeName> members, Random random) {
+    View view = form(members);
+    for (NodeName member : members) {
+      List<Pending<M>> pending =
+          ears.containsKey(member) ? ear(member).pending() : new ArrayList<>();
+      pending
+          .subList(random.nextInt(pending.size() + 1), pending.size())
+          .removeIf(Said.class::isInstance);
+      pending.add(new Entered<>(view));
+      ears.put(member, new Ear<>(view, pending));
+    }
+  }
+
+  /** The view that the engine has for a node. The node may not have received it yet. */
+  public View viewOf(NodeName node) {
+    return ear(node).view();
   }
 
   public void crash(NodeName node) {
@@ -41,19 +62,28 @@ public final class WeakBus<M> {
   }
 
   public void say(NodeName node, M message) {
-    ear(node).side().said().add(new Said<>(node, message));
+    View view = viewOf(node);
+    ears.values().stream()
+        .filter(ear -> ear.view().equals(view))
+        .forEach(ear -> ear.pending().add(new Said<>(node, message)));
   }
 
   public boolean canHear(NodeName node) {
-    Ear<M> ear = ears.get(node);
-    return ear != null && ear.heard() < ear.side().said().size();
+    return ears.containsKey(node) && !ear(node).pending().isEmpty();
   }
 
-  /** The next message for {@code node}. */
+  /** The next message for {@code node}, on a bus without late views. */
   public Said<M> hear(NodeName node) {
-    Ear<M> ear = ear(node);
-    ears.put(node, new Ear<>(ear.side(), ear.heard() + 1));
-    return ear.side().said().get(ear.heard());
+    return (Said<M>) next(node);
+  }
+
+  /** The next message or late view for {@code node}. */
+  public Pending<M> next(NodeName node) {
+    return ear(node).pending().removeFirst();
+  }
+
+  private View form(ImmutableSortedSet<NodeName> members) {
+    return new View(new ViewId(++views, members.first()), members, members, 2, members.size() > 1);
   }
 
   private Ear<M> ear(NodeName node) {
