@@ -35,6 +35,7 @@ public final class Coordinator implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final ClientOptions options;
+  private final Duration pause;
   private final CountDownLatch closed = new CountDownLatch(1);
   private Optional<IpcClient> client = Optional.empty();
 
@@ -56,7 +57,13 @@ public final class Coordinator implements AutoCloseable {
   }
 
   public Coordinator(Path socket) {
-    this.options = ClientOptions.of(socket, "application", "client");
+    this(ClientOptions.of(socket, "application", "client"), PAUSE);
+  }
+
+  /** With other limits, and another pause between two attempts. */
+  Coordinator(ClientOptions options, Duration pause) {
+    this.options = options;
+    this.pause = pause;
   }
 
   /** A key, with every write that was acknowledged before. */
@@ -165,7 +172,7 @@ public final class Coordinator implements AutoCloseable {
         if (!mayPass(e)
             || Thread.currentThread().isInterrupted()
             || watch.elapsed().compareTo(timeout) >= 0
-            || Uninterruptibles.awaitUninterruptibly(closed, PAUSE)) {
+            || Uninterruptibles.awaitUninterruptibly(closed, pause)) {
           throw e;
         }
       }

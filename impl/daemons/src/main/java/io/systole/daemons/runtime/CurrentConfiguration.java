@@ -52,11 +52,20 @@ public final class CurrentConfiguration implements AutoCloseable {
 
   /** Watches the file until {@link #close}. The embedded engine has none. */
   public void follow() {
+    follow(INTERVAL, WRITING);
+  }
+
+  /** The same with other times than {@link #INTERVAL} and {@link #WRITING}. */
+  void follow(Duration interval, Duration writing) {
     follower =
         current
             .engine()
             .file()
-            .map(file -> Thread.ofPlatform().daemon().name("node-list").start(() -> watch(file)));
+            .map(file ->
+                Thread.ofPlatform()
+                    .daemon()
+                    .name("node-list")
+                    .start(() -> watch(file, interval, writing)));
   }
 
   /** Reads the file now. Blocks. */
@@ -83,10 +92,10 @@ public final class CurrentConfiguration implements AutoCloseable {
     return !current.engine().equals(before.engine());
   }
 
-  private void watch(Path file) {
+  private void watch(Path file, Duration interval, Duration writing) {
     try {
-      followEvents(file);
-      while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+      followEvents(file, interval, writing);
+      while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
         reread();
       }
     } catch (InterruptedException e) {
@@ -97,7 +106,8 @@ public final class CurrentConfiguration implements AutoCloseable {
   /**
    * Returns only if the kernel reports no changes. Tools replace the file, so its folder counts.
    */
-  private void followEvents(Path file) throws InterruptedException {
+  private void followEvents(Path file, Duration interval, Duration writing)
+      throws InterruptedException {
     try (WatchService events = file.getFileSystem().newWatchService()) {
       WatchKey folder =
           Objects.requireNonNull(file.getParent())
@@ -107,11 +117,11 @@ public final class CurrentConfiguration implements AutoCloseable {
                   StandardWatchEventKinds.ENTRY_MODIFY);
       while (true) {
         reread();
-        WatchKey written = events.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        for (long left = INTERVAL.dividedBy(WRITING); written != null; left--) {
+        WatchKey written = events.poll(interval.toMillis(), TimeUnit.MILLISECONDS);
+        for (long left = interval.dividedBy(writing); written != null; left--) {
           var _ = folder.pollEvents();
           boolean _ = folder.reset();
-          written = left == 0 ? null : events.poll(WRITING.toMillis(), TimeUnit.MILLISECONDS);
+          written = left == 0 ? null : events.poll(writing.toMillis(), TimeUnit.MILLISECONDS);
         }
       }
     } catch (IOException e) {
@@ -119,7 +129,7 @@ public final class CurrentConfiguration implements AutoCloseable {
           "a change of "
               + file
               + " takes up to "
-              + INTERVAL.toSeconds()
+              + interval.toSeconds()
               + " s, since it can't be watched: "
               + e);
     }

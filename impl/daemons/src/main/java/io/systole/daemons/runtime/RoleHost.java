@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -86,12 +87,15 @@ public final class RoleHost implements AutoCloseable {
     }
   }
 
-  private RoleHost(Role role, Surroundings surroundings) {
+  private RoleHost(Role role, Surroundings surroundings, UnaryOperator<EventLoop.Driver> timing) {
     this.role = role;
 
     this.thread = new LoopThread(role.name());
     this.context =
-        new Context(role.name(), surroundings, new EventLoop(role.name(), thread, this::failed));
+        new Context(
+            role.name(),
+            surroundings,
+            new EventLoop(role.name(), timing.apply(thread), this::failed));
   }
 
   /**
@@ -100,7 +104,18 @@ public final class RoleHost implements AutoCloseable {
    * @throws RoleException if the role or its socket can't be started; nothing is left then
    */
   public static RoleHost start(Role role, Surroundings surroundings) throws RoleException {
-    RoleHost host = new RoleHost(role, surroundings);
+    return start(role, surroundings, UnaryOperator.identity());
+  }
+
+  /**
+   * The same with other timers.
+   *
+   * @param timing wraps the thread of the loop, so that a test decides when a timer expires
+   */
+  public static RoleHost start(
+      Role role, Surroundings surroundings, UnaryOperator<EventLoop.Driver> timing)
+      throws RoleException {
+    RoleHost host = new RoleHost(role, surroundings, timing);
     try {
       host.begin();
       return host;
