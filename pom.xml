@@ -30,12 +30,12 @@
     <module>impl/agents</module>
     <module>impl/remote</module>
     <module>impl/coordination</module>
-    <module>impl/client</module>
     <module>impl/node</module>
     <module>impl/daemons</module>
     <module>impl/simulation</module>
     <module>impl/conformance</module>
     <module>impl/testing/nodes</module>
+    <module>impl/client</module>
     <module>impl/admin</module>
     <module>impl/console</module>
     <module>impl/tools</module>

@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-daemons</artifactId>
+      <artifactId>systole-testing-nodes</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

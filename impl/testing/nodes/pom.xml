@@ -13,7 +13,7 @@
 
   <artifactId>systole-testing-nodes</artifactId>
   <name>Systole test nodes</name>
-  <description>small clusters for the tests of admin, console and tools</description>
+  <description>a cluster in memory and a node with real roles, for tests</description>
 
   <dependencies>
     <dependency>

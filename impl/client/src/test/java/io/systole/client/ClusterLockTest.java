@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -142,6 +142,6 @@ class ClusterLockTest extends WithStore {
 
   private static Throwable failure(Future<?> call) {
     return Objects.requireNonNull(
-        assertThrows(ExecutionException.class, () -> call.get(30, TimeUnit.SECONDS)).getCause());
+        assertThrows(ExecutionException.class, () -> Timeouts.await(call)).getCause());
   }
 }

@@ -72,6 +72,7 @@ class CoordinatorTest extends WithStore {
 
   @Test
   void aWaitEndsAtItsTimeout() {
+    daemon.startTicks();
     assertThrows(TimeoutException.class, () -> store.await("k", _ -> false, Duration.ofMillis(1)));
   }
 

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeaseTest extends WithStore {
@@ -48,6 +50,7 @@ class LeaseTest extends WithStore {
   }
 
   @Test
+  @Tag("slow")
   void aRenewalIsRepeatedAndItsTimeCountsFromItsRequest() throws Exception {
     Future<StoreDaemon.Held> first = daemon.hold("renew");
     try (Lease lease = Lease.grant(store, LIFE)) {
@@ -68,6 +71,7 @@ class LeaseTest extends WithStore {
   }
 
   @Test
+  @Tag("slow")
   void aLeaseOutlastsARestartOfTheDaemon() throws Exception {
     try (Lease lease = Lease.grant(store, LIFE)) {
       lease.put("k", "v");
@@ -81,6 +85,7 @@ class LeaseTest extends WithStore {
   }
 
   @Test
+  @Tag("slow")
   void aRevokedLeaseIsLostAtItsNextRenewal() throws Exception {
     Lease lease = Lease.grant(store, LIFE);
     String id = Long.toString(Long.parseLong(lease.name(), 16));
@@ -92,11 +97,12 @@ class LeaseTest extends WithStore {
   }
 
   @Test
+  @Tag("slow")
   void aLeaseIsLostWhileItsRenewalHangs() throws Exception {
     var _ = daemon.hold("renew");
     Lease lease = Lease.grant(store, Duration.ofSeconds(1));
-    // The request itself fails only after 60 s.
-    Object _ = lease.lost().get(30, TimeUnit.SECONDS);
+    // The request itself fails only at the limit for a hang.
+    Object _ = lease.lost().get(Timeouts.HANG_SECONDS / 2, TimeUnit.SECONDS);
     assertTrue(lease.timeLeft().compareTo(Duration.ofMillis(500)) <= 0);
   }
 

@@ -1,17 +1,20 @@
 package io.systole.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.systole.daemons.coordination.CoordinationRole;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
-import io.systole.node.config.NodeConfiguration;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,22 +32,13 @@ import java.util.function.Consumer;
 /** The real store of one node, with its socket and its journal. A test can intercept requests. */
 final class StoreDaemon implements AutoCloseable {
   /** No wait of a test that passes takes so long. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Timeouts.HANG;
 
-  private static final String CONFIGURATION =
-      """
-      <systole cluster="test" node="n1" state="state" run="run" log="log">
-        <engine type="jgroups"><member node="n1" id="1" address="127.0.0.1" port="7801"/></engine>
-        <coordination mebibytes="1"/>
-      </systole>
-      """;
-
-  private final NodeConfiguration configuration;
+  private final MemoryCluster cluster = new MemoryCluster();
+  private final RoleNode node;
   private final List<Coordinator> clients = new CopyOnWriteArrayList<>();
-  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
   private final Map<String, CompletableFuture<Held>> traps = new ConcurrentHashMap<>();
-  private LoneEngine engine = new LoneEngine();
-  private RoleHost host;
 
   /** A request that has arrived at the daemon, and that the store has not seen yet. */
   record Held(IpcRequest request, Executor loop, Consumer<IpcRequest> store) {
@@ -85,9 +79,9 @@ final class StoreDaemon implements AutoCloseable {
   }
 
   StoreDaemon(Path folder) throws Exception {
-    configuration =
-        NodeConfiguration.read(Files.writeString(folder.resolve("systole.xml"), CONFIGURATION));
-    host = start();
+    String elements = NodeSettings.engine(1) + "<coordination mebibytes='1'/>";
+    node = new RoleNode(NodeSettings.write(folder, "n1", elements), cluster);
+    node.start(Intercepted::new);
     awaitService();
   }
 
@@ -98,9 +92,14 @@ final class StoreDaemon implements AutoCloseable {
     return task;
   }
 
-  /** A client with a connection of its own. It is closed with the daemon. */
+  /**
+   * A client with a connection of its own and no pause between attempts. It is closed with the
+   * daemon.
+   */
   Coordinator client() {
-    Coordinator client = new Coordinator(configuration.socket(CoordinationRole.NAME));
+    Coordinator client =
+        new Coordinator(
+            RoleNode.options(node.socket(CoordinationRole.NAME), "application"), Duration.ZERO);
     clients.add(client);
     return client;
   }
@@ -114,30 +113,24 @@ final class StoreDaemon implements AutoCloseable {
 
   /** Later requests find the new view. */
   void setQuorum(boolean quorate) {
-    engine.setQuorum(quorate);
+    cluster.setQuorum(quorate ? 1 : 2);
+  }
+
+  /** The store looks at its deadlines without a pause from now on. Until then it never does. */
+  void startTicks() {
+    node.timers().skip("tick");
   }
 
   void restart() throws RoleException, IpcException {
-    host.close();
-    engine = new LoneEngine();
-    host = start();
+    node.restart();
     awaitService();
   }
 
   @Override
   public void close() {
     clients.forEach(Coordinator::close);
-    host.close();
-    if (!failures.isEmpty()) {
-      throw new AssertionError("the daemon has crashed", failures.getFirst());
-    }
-  }
-
-  private RoleHost start() throws RoleException {
-    LoneEngine own = engine;
-    return RoleHost.start(
-        new Intercepted(),
-        new RoleHost.Surroundings(configuration, (_, _, _) -> own, "test", failures::add));
+    node.close();
+    assertEquals(List.of(), node.failures().waiting(), "the daemon has crashed");
   }
 
   private void awaitService() throws IpcException {

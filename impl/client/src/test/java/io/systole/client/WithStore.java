@@ -1,5 +1,6 @@
 package io.systole.client;
 
+import io.systole.testing.roles.Timeouts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -7,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test a running store and a client. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Timeouts.HANG_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class WithStore {
   StoreDaemon daemon;
   Coordinator store;

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.daemons.AccessPage.Row;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;
@@ -32,9 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends each request of {@code schemas/ipc/examples} as each kind of user, and compares what comes
  * of it with the table of docs/reference/requests.md.
  */
-@Timeout(300)
+@Timeout(Timeouts.HANG_SECONDS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("lab")
 final class AccessPageTest {
 
   private static final Path EXAMPLES = Path.of("../../schemas/ipc/examples");
@@ -221,7 +222,7 @@ final class AccessPageTest {
       assertEquals(
           GuardedNode.CAME_THROUGH,
           member.ask(alone.socket("fencer"), fence).attribute("code", ""));
-      alone.stopLast();
+      alone.stop("cib");
       assertEquals(
           "permission-unknown", member.ask(alone.socket("fencer"), fence).attribute("code", ""));
     }

@@ -9,94 +9,86 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
-import io.systole.cluster.EngineException;
+import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
 import io.systole.daemons.runtime.RoleLink;
 import io.systole.daemons.scheduler.SchedulerRole;
-import io.systole.ipc.ClientOptions;
+import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.node.config.NodeConfiguration;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Roles in this process, at real sockets. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 class HostedRolesTest {
 
   @TempDir private Path folder;
-  private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
+  private RoleNode node;
 
-  private RoleHost start(Role role) throws Exception {
-    Path file = folder.resolve("systole.xml");
-    Files.writeString(
-        file,
-        """
-        <systole cluster="test" node="node1" state="state" run="run" log="log">
-          <engine type="jgroups">
-            <member node="node1" id="1" address="127.0.0.1" port="7801"/>
-          </engine>
-        </systole>
-        """);
-    return RoleHost.start(
-        role,
-        new RoleHost.Surroundings(
-            NodeConfiguration.read(file),
-            (configuration, name, build) -> {
-              throw new EngineException("no engine here");
-            },
-            "build",
-            fatal::complete));
+  @BeforeEach
+  void prepare() throws Exception {
+    node = RoleNode.in(folder, "node1", new MemoryCluster());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
   }
 
   @Test
   void aRoleAnswersPingsFromItsLoop() throws Exception {
-    try (RoleHost _ = start(new DummyRole("alpha"));
-        IpcClient client = client("alpha")) {
+    node.start(() -> new DummyRole("alpha"));
+    try (IpcClient client = client("alpha")) {
       Element pong = client.request(Element.of("ping"));
       assertEquals("pong", pong.name());
       assertEquals("node1", pong.attribute("node", ""));
-      assertEquals("build", pong.attribute("build", ""));
+      assertEquals("test", pong.attribute("build", ""));
       assertEquals(Long.toString(ProcessHandle.current().pid()), pong.attribute("pid", ""));
     }
-    assertFalse(Files.exists(folder.resolve("run").resolve("alpha.sock")));
+    node.stop("alpha");
+    assertFalse(Files.exists(node.socket("alpha")));
   }
 
   @Test
   void aRoleIsServedOnce() throws Exception {
-    try (RoleHost _ = start(new DummyRole("alpha"))) {
-      RoleException refused =
-          assertThrows(RoleException.class, () -> start(new DummyRole("alpha")));
-      assertTrue(String.valueOf(refused.getMessage()).contains("is alive"));
-    }
+    node.start(() -> new DummyRole("alpha"));
+    RoleException refused =
+        assertThrows(RoleException.class, () -> node.start(() -> new DummyRole("alpha")));
+    assertTrue(String.valueOf(refused.getMessage()).contains("is alive"));
   }
 
   @Test
   void aRoleThatCannotStartLeavesNothing() {
-    Role refusing = new RefusingRole();
-    RoleException refused = assertThrows(RoleException.class, () -> start(refusing));
+
+    RoleException refused = assertThrows(RoleException.class, () -> node.start(RefusingRole::new));
     assertEquals("no fuel; refuel", refused.getMessage());
-    assertFalse(Files.exists(folder.resolve("run").resolve("refusing.sock")));
+    assertFalse(Files.exists(node.socket("refusing")));
   }
 
   @Test
   void whatARoleThrowsIsFatal() throws Exception {
-    try (RoleHost _ = start(new DummyRole("alpha"));
-        IpcClient client = client("alpha")) {
+    node.start(() -> new DummyRole("alpha"));
+    try (IpcClient client = client("alpha")) {
       CompletableFuture<Element> unanswered = client.requestAsync(Element.of("crash"));
-      assertEquals("told to crash", fatal.get().getMessage());
+      assertEquals("told to crash", node.failures().next().getMessage());
       assertFalse(unanswered.isDone());
     }
   }
@@ -104,27 +96,28 @@ class HostedRolesTest {
   @Test
   void aLinkComesBackWithTheOtherRole() throws Exception {
     LinkedRole linked = new LinkedRole("alpha");
-    try (RoleHost host = start(linked)) {
-      RoleHost first = start(new DummyRole("alpha"));
-      assertEquals("connected", linked.heard.take());
-      host.loop().post("ask", () -> linked.ask(Element.of("leave")));
-      assertEquals("left", linked.heard.take());
-      host.loop().post("ask", () -> linked.ask(Element.of("dance")));
-      assertEquals("FAILED", linked.heard.take());
-      first.close();
-      assertEquals("disconnected", linked.heard.take());
-      host.loop().post("ask", () -> linked.ask(Element.of("leave")));
-      assertEquals("ABSENT", linked.heard.take());
-      try (RoleHost _ = start(new DummyRole("alpha"))) {
-        assertEquals("connected", linked.heard.take());
-      }
-    }
+    EventLoop loop = node.start(() -> linked).loop("linked");
+    node.timers().await("retry of alpha");
+    node.start(() -> new DummyRole("alpha")).timers().end("retry of alpha");
+    assertEquals("connected", linked.heard.take());
+    loop.post("ask", () -> linked.ask(Element.of("leave")));
+    assertEquals("left", linked.heard.take());
+    loop.post("ask", () -> linked.ask(Element.of("dance")));
+    assertEquals("FAILED", linked.heard.take());
+
+    node.stop("alpha");
+    assertEquals("disconnected", linked.heard.take());
+    loop.post("ask", () -> linked.ask(Element.of("leave")));
+    assertEquals("ABSENT", linked.heard.take());
+
+    node.start(() -> new DummyRole("alpha")).timers().skip("retry of alpha");
+    assertEquals("connected", linked.heard.take());
   }
 
   @Test
   void theSchedulerAnswersWithAGraphAndRefusesWhatIsNoCib() throws Exception {
-    try (RoleHost _ = start(new SchedulerRole());
-        IpcClient client = client(SchedulerRole.NAME)) {
+    node.start(SchedulerRole::new);
+    try (IpcClient client = client(SchedulerRole.NAME)) {
       Element cib =
           Element.of("cib", "admin_epoch", "0", "epoch", "1", "num_updates", "0")
               .plus(
@@ -143,7 +136,7 @@ class HostedRolesTest {
         IpcException refused = assertThrows(IpcException.class, () -> client.request(bad));
         assertEquals("bad-request", refused.error().code());
       }
-      assertFalse(fatal.isDone());
+      assertEquals(List.of(), node.failures().waiting());
     }
   }
 
@@ -154,8 +147,8 @@ class HostedRolesTest {
     Element request = Element.of("schedule", "now", "0");
     Element diff = PatchCodec.write(Patchset.between(before, after));
     Element patch = request.with("digest", after.digest().toString()).plus(diff);
-    try (RoleHost _ = start(new SchedulerRole());
-        IpcClient client = client(SchedulerRole.NAME);
+    node.start(SchedulerRole::new);
+    try (IpcClient client = client(SchedulerRole.NAME);
         IpcClient other = client(SchedulerRole.NAME)) {
       assertOtherCib(client, patch);
       client.request(request.with("keep", "true").plus(before.root()));
@@ -172,8 +165,7 @@ class HostedRolesTest {
   }
 
   private IpcClient client(String role) throws IpcException {
-    return IpcClient.connect(
-        ClientOptions.of(folder.resolve("run").resolve(role + ".sock"), "test", "test"));
+    return node.connect(role, ClientListener.NONE);
   }
 
   /** Refuses every request. */

@@ -13,12 +13,12 @@ import io.systole.daemons.attributes.AttributesRole;
 import io.systole.daemons.cib.CibRole;
 import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.fencer.FencerRole;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.local.LocalNode;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.ipc.IpcException;
-import io.systole.kernel.NodeName;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every message of a released protocol version stays valid. {@code schemas/ipc/kept} has one folder
  * per version, with the messages of each role. Files are added there, and never changed.
  */
-@Timeout(120)
+@Timeout(Timeouts.HANG_SECONDS)
 final class KeptMessagesTest {
 
   private static final Path KEPT = Path.of("../../schemas/ipc/kept");
@@ -85,7 +85,7 @@ final class KeptMessagesTest {
   @MethodSource("filesOfRolesAlone")
   void theDaemonOfTodayUnderstandsTheirRequests(Path file, @TempDir Path folder) throws Exception {
     Supplier<Role> role = Optional.ofNullable(ALONE.get(role(file))).orElseThrow();
-    try (LocalNode node = new LocalNode(new LocalBus(), new NodeName("node1"), folder, role)) {
+    try (RoleNode node = RoleNode.in(folder, "node1", new MemoryCluster()).start(role)) {
       for (Element message : messages(file)) {
         if (message.is("request")) {
           String code = codeOf(node, message.children().getFirst());
@@ -103,7 +103,7 @@ final class KeptMessagesTest {
     }
   }
 
-  private static String codeOf(LocalNode node, Element request) {
+  private static String codeOf(RoleNode node, Element request) {
     try {
       return node.ask(request).name();
     } catch (IpcException e) {

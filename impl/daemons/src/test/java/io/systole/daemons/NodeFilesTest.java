@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -29,12 +31,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the modes of the files that a supervised node creates, and that a trace has no secrets. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Timeout(Timeouts.HANG_SECONDS)
+@Tag("slow")
 class NodeFilesTest {
 
   private static final String SECRET = "s3cret-of-the-test";
@@ -91,7 +95,7 @@ class NodeFilesTest {
       assertTrue(traces().contains("(hidden)"), "no trace has the parameter at all");
     } finally {
       supervisor.destroy();
-      if (!supervisor.waitFor(60, TimeUnit.SECONDS)) {
+      if (!supervisor.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS)) {
         supervisor.descendants().forEach(ProcessHandle::destroyForcibly);
         supervisor.destroyForcibly();
       }
@@ -160,39 +164,24 @@ class NodeFilesTest {
         folder.resolve("state"), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  private void writeConfiguration() throws IOException {
+  private void writeConfiguration() throws Exception {
     Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef");
     Files.setPosixFilePermissions(
         folder.resolve("key"), PosixFilePermissions.fromString("rw-------"));
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Files.writeString(
-          folder.resolve("systole.xml"),
-          """
-          <systole cluster="files" node="node1" state="state" run="run" log="log" trace="traces"
-              group="%s">
-            <engine type="jgroups" expected-votes="1" key-file="key">
-              <member node="node1" id="1" address="127.0.0.1" port="%d"/>
-            </engine>
-          </systole>
-          """
-              .formatted(
-                  Files.readAttributes(folder, PosixFileAttributes.class).group().getName(),
-                  free.getLocalPort()));
+      String group = Files.readAttributes(folder, PosixFileAttributes.class).group().getName();
+      NodeSettings.write(
+          folder,
+          "node1",
+          "trace='traces' group='" + group + "'",
+          "<engine type='jgroups' key-file='key'><member node='node1' id='1' address='127.0.0.1' port='"
+              + free.getLocalPort()
+              + "'/></engine>");
     }
   }
 
   private Process start() throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Systoled.class.getName(),
-            "supervisor",
-            "--config",
-            folder.resolve("systole.xml").toString())
+    return DaemonProcess.of(Systoled.class, "supervisor", folder)
         .redirectErrorStream(true)
         .redirectOutput(folder.resolve("console").toFile())
         .start();
@@ -200,15 +189,14 @@ class NodeFilesTest {
 
   private Element ask(String role, String request) throws Exception {
     try (IpcClient client =
-        IpcClient.connect(
-            ClientOptions.of(folder.resolve("run/" + role + ".sock"), "test", "test"))) {
+        IpcClient.connect(RoleNode.options(folder.resolve("run/" + role + ".sock"), "test"))) {
       return client.request(Xml.parse(request));
     }
   }
 
   /** Tries again while there is nobody to ask, or no quorum yet. */
   private void await(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(200);
+    long end = System.nanoTime() + Timeouts.HANG.toNanos();
     String last = "";
     while (System.nanoTime() < end) {
       try {

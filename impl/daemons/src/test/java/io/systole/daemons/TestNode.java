@@ -3,6 +3,7 @@ package io.systole.daemons;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.File;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
 /** A node of dummy roles in a folder of its own, with real processes. */
 final class TestNode implements AutoCloseable {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = Timeouts.HANG;
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private final Path folder;
@@ -57,18 +58,8 @@ final class TestNode implements AutoCloseable {
   /** Starts {@code systoled ROLE} of the dummies. */
   Process start(String role) throws IOException {
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-Dsystole.home=" + folder.resolve("image"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                DummyDaemon.class.getName(),
-                role,
-                "--config",
-                folder.resolve("systole.xml").toString())
+        DaemonProcess.of(
+                DummyDaemon.class, role, folder, "-Dsystole.home=" + folder.resolve("image"))
             .redirectErrorStream(true)
             .redirectOutput(new File(folder.toFile(), "console"))
             .start();

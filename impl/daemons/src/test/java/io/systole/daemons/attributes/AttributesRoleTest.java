@@ -4,19 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.local.LocalNode;
-import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.attributes.Sweeps;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,28 +24,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two attribute managers with real sockets. */
-@Tag("slow")
 class AttributesRoleTest {
 
   private static final Element ALL = Element.of("attributes");
 
   @TempDir private Path folder;
 
-  private final LocalBus bus = new LocalBus();
-  private LocalNode n1;
-  private LocalNode n2;
+  private final MemoryCluster bus = new MemoryCluster();
+  private RoleNode n1;
+  private RoleNode n2;
 
   @BeforeEach
-  void start() throws RoleException, IpcException {
-    n1 = new LocalNode(bus, new NodeName("n1"), folder, AttributesRole::new);
-    n2 = new LocalNode(bus, new NodeName("n2"), folder, AttributesRole::new);
+  void start() throws Exception {
+    n1 = RoleNode.in(folder, "n1", bus).start(AttributesRole::new);
+    n2 = RoleNode.in(folder, "n2", bus).start(AttributesRole::new);
   }
 
   @AfterEach
   void stop() {
     n1.close();
     n2.close();
-    bus.close();
   }
 
   @Test
@@ -77,6 +75,7 @@ class AttributesRoleTest {
   }
 
   @Test
+  @Tag("slow")
   void allManagersForgetDeletions() throws Exception {
     Element withDeleted = ALL.with("deleted", "true");
     for (int i = 0; i < Sweeps.BATCH; i++) {
@@ -127,18 +126,18 @@ class AttributesRoleTest {
   void aSubscriberWaitsForTheValuesOfTheOtherNodes() throws Exception {
     n1.ask(update("a", "1"));
     n2.askUntil(ALL, a -> a.children().size() == 1);
-    CompletableFuture<Boolean> resumed = bus.pause();
+    bus.pause();
     n1.restart();
     CompletableFuture<Element> subscribed = n1.askAsync(Element.of("subscribe"));
     assertEquals(List.of(), n1.ask(ALL).children());
-    resumed.complete(true);
-    assertEquals(1, subscribed.get(30, TimeUnit.SECONDS).children().size());
+    bus.resume();
+    assertEquals(1, Timeouts.await(subscribed).children().size());
   }
 
   @Test
   void aManagerThatIsPutOutOfItsGroupEnds() throws Exception {
     bus.putOut(new NodeName("n1"), "attributes");
-    assertTrue(n1.end().contains("cut off"));
+    assertTrue(n1.failures().next().toString().contains("cut off"));
   }
 
   @Test
@@ -177,6 +176,7 @@ class AttributesRoleTest {
     n1.ask(update("ping", "1").with("delay", "3600000"));
     n1.ask(update("ping", "2"));
     n1.ask(update("soon", "3").with("delay", "20"));
+    n2.timers().end("delay of an attribute", Duration.ofMillis(20));
     assertEquals(Optional.of("3"), n2.event("attribute-changed").attribute("value"));
     n1.ask(update("ping", "2").with("delay", "0"));
     assertEquals(Optional.of("2"), n2.event("attribute-changed").attribute("value"));

@@ -1,75 +1,56 @@
 package io.systole.daemons.cib;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
-import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.testing.roles.CibRounds;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
-import io.systole.xml.XmlException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
-/** A CIB manager with its socket, and a client of it. */
-public final class CibNode implements AutoCloseable {
+/** A node with a CIB manager. */
+public final class CibNode extends RoleNode {
 
   private static final Set<CibNode> OPEN = ConcurrentHashMap.newKeySet();
 
-  final List<Throwable> fatal = new ArrayList<>();
-  final NodeName name;
-  private final RoleHost host;
-  private final Path socket;
-  private final IpcClient client;
-
-  private CibNode(CibRole role, LocalGroup group, NodeConfiguration configuration)
-      throws RoleException, IpcException {
-    this.name = configuration.node();
-    this.host =
-        RoleHost.start(
-            role,
-            new RoleHost.Surroundings(
-                configuration, (_, _, _) -> group.engine(name), "test", fatal::add));
-    this.socket = configuration.socket("cib");
-    this.client = connect(ClientListener.NONE);
-    OPEN.add(this);
+  private CibNode(NodeConfiguration configuration, MemoryCluster cluster) {
+    super(configuration, cluster);
   }
 
-  static CibNode start(String name, CibRole role, LocalGroup group, Path folder)
-      throws RoleException, IpcException {
-    return new CibNode(role, group, configuration(new NodeName(name), folder.resolve(name)));
+  static CibNode start(String name, CibRole role, MemoryCluster cluster, Path folder)
+      throws Exception {
+    return start(role, cluster, settings(name, folder));
   }
 
-  /** A node that tools on other machines may reach. */
-  public static CibNode start(
-      String name, LocalGroup group, Path folder, NodeConfiguration.Remote remote)
-      throws RoleException, IpcException {
-    return new CibNode(
-        new CibRole(),
-        group,
-        configuration(new NodeName(name), folder.resolve(name)).with(Optional.of(remote)));
+  private static CibNode start(CibRole role, MemoryCluster cluster, NodeConfiguration settings)
+      throws RoleException {
+    CibNode node = new CibNode(settings, cluster);
+    node.timers().skip("join");
+    node.start(() -> role);
+    OPEN.add(node);
+    return node;
   }
 
-  Path socket() {
-    return socket;
+  /** The synchronised node {@code n1}, alone in its cluster, with this access for remote tools. */
+  public static CibNode alone(Path folder, Optional<NodeConfiguration.Remote> remote)
+      throws Exception {
+    CibNode node = start(new CibRole(), new MemoryCluster(), settings("n1", folder).with(remote));
+    CibRounds.synchronise(node);
+    return node;
   }
 
   IpcClient connect(ClientListener listener) throws IpcException {
-    return IpcClient.connect(ClientOptions.of(socket, "test", "test"), listener);
-  }
-
-  public Element ask(String request) throws IpcException {
-    return client.request(xml(request));
+    return connect(CibRole.NAME, listener);
   }
 
   /** The code of the error with which a request fails. */
@@ -81,27 +62,28 @@ public final class CibNode implements AutoCloseable {
     }
   }
 
-  /** Makes one CIB everybody's, as this node's controller would. */
-  public Element synchronise(int epoch) throws IpcException {
-    return client.request(order(epoch, name));
+  /** Asks for what is refused at once in any case, until the reason is {@code code}. */
+  void awaitFailure(String code) {
+    Timeouts.until(
+        () -> failure("<change><create section='none'><x/></create></change>"), code::equals);
   }
 
-  /** The order to make this node's CIB everybody's in an epoch of {@code coordinator}. */
-  Element order(int epoch, NodeName coordinator) throws IpcException {
-    String replicas = ask("<state/>").attribute("replicas", "");
-    return Element.builder("synchronise")
-        .attribute("epoch", epoch)
-        .attribute("coordinator", coordinator.value())
-        .attribute("source", name.value())
-        .attribute("replicas", replicas)
-        .attribute("quorate", "true")
-        .build();
+  void awaitView(int number) throws IpcException {
+    awaitState("replicas", view -> view.startsWith(Integer.toString(number)));
+  }
+
+  void awaitState(String attribute, Predicate<String> wanted) throws IpcException {
+    askUntil(Element.of("state"), state -> wanted.test(state.attribute(attribute, "")));
+  }
+
+  /** Makes this node's CIB everybody's, as its controller would. */
+  Element synchronise(int epoch) throws IpcException {
+    return ask(CibRounds.order(this, epoch, name()));
   }
 
   @Override
   public void close() {
-    client.close();
-    host.close();
+    super.close();
     if (OPEN.remove(this) && OPEN.isEmpty()) {
       awaitWriters();
     }
@@ -111,32 +93,12 @@ public final class CibNode implements AutoCloseable {
   private static void awaitWriters() {
     for (Thread thread : Thread.getAllStackTraces().keySet()) {
       if (thread.getName().equals("cib-history") || thread.getName().equals("cib-store")) {
-        Uninterruptibles.joinUninterruptibly(thread, Duration.ofSeconds(2));
+        Uninterruptibles.joinUninterruptibly(thread, Timeouts.HANG);
       }
     }
   }
 
-  static Element xml(String text) {
-    try {
-      return Xml.parse(text);
-    } catch (XmlException e) {
-      throw new IllegalArgumentException(text, e);
-    }
-  }
-
-  private static NodeConfiguration configuration(NodeName name, Path folder) {
-    return new NodeConfiguration(
-        folder.resolve("systole.xml"),
-        "test",
-        name,
-        folder.resolve("state"),
-        folder.resolve("run"),
-        folder.resolve("log"),
-        Optional.empty(),
-        Optional.empty(),
-        new NodeConfiguration.Engine(
-            NodeConfiguration.EngineType.JGROUPS, 1, false, Optional.empty(), ImmutableList.of()),
-        new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-        NodeConfiguration.Supervision.DEFAULT);
+  private static NodeConfiguration settings(String name, Path folder) throws Exception {
+    return NodeSettings.write(folder.resolve(name), name, NodeSettings.engine(name));
   }
 }

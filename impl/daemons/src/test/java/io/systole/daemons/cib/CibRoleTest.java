@@ -9,12 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.store.DiskFiles;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.testing.roles.CibRounds;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +28,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
-@Tag("slow")
+@Timeout(Timeouts.HANG_SECONDS)
 final class CibRoleTest {
 
   private static final String ADD_NODE =
@@ -42,8 +43,8 @@ final class CibRoleTest {
 
   @Test
   void aChangeIsTakenOnceTheReplicasAreSynchronised() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       assertEquals("not-synchronised", node.failure(ADD_NODE));
       assertEquals("0.0.0", node.synchronise(1).attribute("version", ""));
       assertEquals("0.1.0", node.ask(ADD_NODE).attribute("version", ""));
@@ -73,18 +74,19 @@ final class CibRoleTest {
           @Override
           public void closed(IpcException reason) {}
         };
-    try (CibNode node = start("n1", new LocalGroup(1));
+    try (CibNode node = start("n1", new MemoryCluster(1));
         IpcClient controller =
-            IpcClient.connect(ClientOptions.of(node.socket(), "controller", "test"), listener)) {
-      awaitView(node, 1);
+            IpcClient.connect(
+                RoleNode.options(node.socket(CibRole.NAME), "controller"), listener)) {
+      node.awaitView(1);
       controller.request(Element.of("subscribe"));
       controller.request(
           MandateCodec.withObstacle(
-              node.order(1, node.name).with("quorate", "false"),
+              CibRounds.order(node, 1, node.name()).with("quorate", "false"),
               Optional.of(new Obstacle("n2 is not fenced", "fence it", Obstacle.Awaits.FENCING))));
       try (IpcClient tool = node.connect(ClientListener.NONE)) {
         IpcException refused =
-            assertThrows(IpcException.class, () -> tool.request(CibNode.xml(ADD_NODE)));
+            assertThrows(IpcException.class, () -> tool.request(RoleNode.xml(ADD_NODE)));
         assertEquals(
             new IpcError("awaits-fencing", "n2 is not fenced", "fence it"), refused.error());
         assertTrue(held.take().at("cib", "configuration", "nodes", "node").isPresent());
@@ -96,8 +98,8 @@ final class CibRoleTest {
 
   @Test
   void whatIsRefusedSaysWhy() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       node.synchronise(1);
       assertEquals("bad-request", node.failure("<query section='nothing'/>"));
       assertEquals("bad-request", node.failure("<query xpath='non sense'/>"));
@@ -118,8 +120,8 @@ final class CibRoleTest {
 
   @Test
   void aDryRunChangesNothing() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       node.synchronise(1);
       String dry = ADD_NODE.replace("<change>", "<change dry-run='true'>");
       assertEquals("0.1.0", node.ask(dry).attribute("version", ""));
@@ -129,11 +131,11 @@ final class CibRoleTest {
 
   @Test
   void subscribersHearOfEachOthersChanges() throws Exception {
-    LocalGroup group = new LocalGroup(2);
+    MemoryCluster group = new MemoryCluster(2);
     try (CibNode one = start("n1", group);
         CibNode two = start("n2", group);
         CibNode three = start("n3", group)) {
-      awaitView(one, 3);
+      one.awaitView(3);
       BlockingQueue<Element> events = new LinkedBlockingQueue<>();
       try (IpcClient watcher = three.connect(listener(events))) {
         assertEquals("cib", watcher.request(Element.of("subscribe")).name());
@@ -149,16 +151,17 @@ final class CibRoleTest {
   }
 
   @Test
+  @Tag("slow")
   void anAnswerNeverComesBeforeTheCibThatHasTheChange() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       node.synchronise(1);
       BlockingQueue<Element> events = new LinkedBlockingQueue<>();
       try (IpcClient client = node.connect(listener(events))) {
         client.request(Element.of("subscribe"));
         for (int i = 1; i <= 200; i++) {
           String version =
-              client.request(CibNode.xml("<change><bump/></change>")).attribute("version", "");
+              client.request(RoleNode.xml("<change><bump/></change>")).attribute("version", "");
           // All events that preceded the answer are in the queue by now.
           assertTrue(
               events.stream()
@@ -171,9 +174,10 @@ final class CibRoleTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlowSubscriberHoldsUpNobodyAndHearsTheNewest() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       node.synchronise(1);
       CountDownLatch stuck = new CountDownLatch(1);
       BlockingQueue<Element> events = new LinkedBlockingQueue<>();
@@ -214,12 +218,12 @@ final class CibRoleTest {
 
   @Test
   void aRestartedManagerHasWhatWasAcknowledged() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       node.synchronise(3);
       node.ask(ADD_NODE);
     }
-    try (CibNode node = start("n1", new LocalGroup(1))) {
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
       Element state = node.ask("<state/>");
       assertEquals("0.1.0", state.attribute("version", ""));
       assertEquals("3", state.attribute("term", ""));
@@ -230,15 +234,15 @@ final class CibRoleTest {
 
   @Test
   void aManagerThatIsPutOutOfItsGroupJoinsAgainAndCatchesUp() throws Exception {
-    LocalGroup group = new LocalGroup(2);
+    MemoryCluster group = new MemoryCluster(2);
     try (CibNode one = start("n1", group);
         CibNode two = start("n2", group)) {
-      awaitView(one, 2);
+      one.awaitView(2);
       one.synchronise(1);
       one.ask(ADD_NODE);
-      group.putOut(two.name, "it did not answer");
-      awaitView(two, 4);
-      awaitView(one, 4);
+      group.putOut(two.name(), "cib");
+      two.awaitView(4);
+      one.awaitView(4);
       assertEquals("not-synchronised", two.failure("<change><bump/></change>"));
       one.synchronise(2);
       assertEquals("0.2.0", two.ask("<change><bump/></change>").attribute("version", ""));
@@ -248,20 +252,20 @@ final class CibRoleTest {
   /** Its coordinator opened the epoch, lost it in a crash, and opens it again. */
   @Test
   void aRoundThatAReplicaHasTakenPartInBeforeIsRefusedAloud() throws Exception {
-    try (CibNode one = start("n1", new LocalGroup(1))) {
-      awaitView(one, 1);
+    try (CibNode one = start("n1", new MemoryCluster(1))) {
+      one.awaitView(1);
       one.synchronise(5);
     }
-    LocalGroup group = new LocalGroup(2);
+    MemoryCluster group = new MemoryCluster(2);
     BlockingQueue<Element> events = new LinkedBlockingQueue<>();
     try (CibNode one = start("n1", group);
         CibNode two = start("n2", group);
         IpcClient controller = one.connect(listener(events));
         IpcClient coordinator = two.connect(ClientListener.NONE)) {
-      awaitView(one, 2);
-      awaitView(two, 2);
+      one.awaitView(2);
+      two.awaitView(2);
       controller.request(Element.of("subscribe"));
-      var order = coordinator.requestAsync(two.order(5, one.name));
+      var order = coordinator.requestAsync(CibRounds.order(two, 5, one.name()));
       assertEquals("n1", await(events, "round-refused", "epoch", "5").attribute("coordinator", ""));
       assertFalse(order.isDone());
     }
@@ -269,8 +273,8 @@ final class CibRoleTest {
 
   @Test
   void aTruncatedFileIsKeptAsideAndTheNewestGoodOneUsed() throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(1))) {
-      awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
+      node.awaitView(1);
       node.synchronise(3);
       node.ask(ADD_NODE);
       node.ask("<change><bump/></change>");
@@ -278,7 +282,7 @@ final class CibRoleTest {
     Path stored = folder.resolve("n1/state/cib");
     Path newest = newest(stored);
     Files.write(newest, new byte[] {'<', 'c'});
-    try (CibNode node = start("n1", new LocalGroup(1))) {
+    try (CibNode node = start("n1", new MemoryCluster(1))) {
       assertEquals("0.1.0", node.ask("<state/>").attribute("version", ""));
       assertTrue(Files.exists(stored.resolve(newest.getFileName() + ".damaged-1")));
     }
@@ -287,18 +291,19 @@ final class CibRoleTest {
   @Test
   void aFullDiskIsToldAndTheManagerServesOn() throws Exception {
     FailingFiles files = new FailingFiles(DiskFiles.in(folder.resolve("cib")));
-    LocalGroup group = new LocalGroup(1);
+    MemoryCluster group = new MemoryCluster(1);
     try (CibNode node = CibNode.start("n1", new CibRole(_ -> files), group, folder)) {
-      awaitView(node, 1);
+      node.awaitView(1);
       node.synchronise(1);
       files.full(true);
       var waiting = node.connect(ClientListener.NONE);
-      var change = waiting.requestAsync(CibNode.xml(ADD_NODE));
+      var change = waiting.requestAsync(RoleNode.xml(ADD_NODE));
       files.awaitFailure();
-      awaitFailure(node, "cant-store");
+      node.awaitFailure("cant-store");
       assertEquals("cib", node.ask("<query/>").name());
       files.full(false);
-      assertEquals("0.1.0", change.get(30, TimeUnit.SECONDS).attribute("version", ""));
+      node.timers().skip("retry of storing");
+      assertEquals("0.1.0", Timeouts.await(change).attribute("version", ""));
       waiting.close();
     }
   }
@@ -306,16 +311,16 @@ final class CibRoleTest {
   @Test
   void aChangeThatNoQuorumHasStoredIsNoSuccess() throws Exception {
     FailingFiles files = new FailingFiles(DiskFiles.in(folder.resolve("cib")));
-    LocalGroup group = new LocalGroup(2);
+    MemoryCluster group = new MemoryCluster(2);
     try (CibNode one = start("n1", group);
         CibNode two = CibNode.start("n2", new CibRole(_ -> files), group, folder);
         IpcClient client = one.connect(ClientListener.NONE)) {
-      awaitView(one, 2);
+      one.awaitView(2);
       one.synchronise(1);
       files.full(true);
-      var change = client.requestAsync(CibNode.xml(ADD_NODE));
+      var change = client.requestAsync(RoleNode.xml(ADD_NODE));
       files.awaitFailure();
-      group.putOut(two.name, "it did not answer");
+      group.putOut(two.name(), "cib");
       Throwable failure = assertThrows(ExecutionException.class, change::get).getCause();
       assertEquals("unknown-outcome", assertInstanceOf(IpcException.class, failure).error().code());
 
@@ -324,7 +329,8 @@ final class CibRoleTest {
           "not-synchronised",
           assertThrows(IpcException.class, () -> client.request(question)).error().code());
       files.full(false);
-      awaitView(one, 4);
+      two.timers().skip("retry of storing");
+      one.awaitView(4);
       one.synchronise(2);
       one.ask("<change><bump/></change>");
       assertEquals(Element.of("changed", "version", "0.1.0"), client.request(question));
@@ -334,15 +340,16 @@ final class CibRoleTest {
 
   @Test
   void aReplicaThatMakesAnotherCibJoinsAgain() throws Exception {
-    LocalGroup group = new LocalGroup(2);
+    MemoryCluster group = new MemoryCluster(2);
     try (CibNode one = start("n1", group);
         CibNode two = start("n2", group)) {
-      awaitView(one, 2);
+      one.awaitView(2);
       one.synchronise(1);
-      group.misread(
-          two.name, sent -> CibNode.xml(sent.toString().replace("uname=\"n1\"", "uname=\"n9\"")));
+      group.intercept(
+          two.name(),
+          sent -> RoleNode.xml(sent.toString().replace("uname=\"n1\"", "uname=\"n9\"")));
       assertEquals("unknown-outcome", one.failure(ADD_NODE));
-      awaitView(two, 4);
+      two.awaitView(4);
       assertEquals(List.of(), two.ask("<query section='nodes'/>").children());
     }
   }
@@ -358,33 +365,18 @@ final class CibRoleTest {
                     new CibRole(_ -> {
                       throw new IOException("Read-only file system");
                     }),
-                    new LocalGroup(1),
+                    new MemoryCluster(1),
                     folder));
     assertTrue(String.valueOf(refused.getMessage()).contains("Read-only"), refused.toString());
   }
 
-  private CibNode start(String name, LocalGroup group) throws RoleException, IpcException {
+  private CibNode start(String name, MemoryCluster group) throws Exception {
     return CibNode.start(name, new CibRole(), group, folder);
   }
 
   private static String failureOfSynchronise(CibNode node, int epoch) {
     IpcException failed = assertThrows(IpcException.class, () -> node.synchronise(epoch));
     return failed.error().code();
-  }
-
-  /** Asks for what is refused at once in any case, until the reason is {@code code}. */
-  static void awaitFailure(CibNode node, String code) {
-    String failure = "";
-    while (!failure.equals(code)) {
-      failure = node.failure("<change><create section='none'><x/></create></change>");
-    }
-  }
-
-  static void awaitView(CibNode node, int number) throws IpcException {
-    String wanted = Integer.toString(number);
-    while (!node.ask("<state/>").attribute("replicas", "").startsWith(wanted)) {
-      Thread.onSpinWait();
-    }
   }
 
   private static ClientListener listener(BlockingQueue<Element> events) {

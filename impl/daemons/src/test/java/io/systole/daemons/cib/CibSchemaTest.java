@@ -9,19 +9,21 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The CIB manager keeps the configuration within its schema, whoever changes it when. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class CibSchemaTest {
 
   private static final String ODD = "<create section='nodes'><nod id='2'/></create>";
@@ -77,7 +79,7 @@ final class CibSchemaTest {
         List<String> refusals = new ArrayList<>();
         for (CompletableFuture<Element> answer : both) {
           try {
-            answer.get(30, TimeUnit.SECONDS);
+            Timeouts.await(answer);
           } catch (ExecutionException e) {
             refusals.add(assertInstanceOf(IpcException.class, e.getCause()).error().code());
           }
@@ -104,13 +106,13 @@ final class CibSchemaTest {
         answers.add(second.requestAsync(node(1000 + i)));
         answers.add(
             second.requestAsync(
-                CibNode.xml(
+                RoleNode.xml(
                     "<change><modify section='status' create='true'><node_state id='"
                         + i
                         + "'/></modify></change>")));
       }
       for (CompletableFuture<Element> answer : answers) {
-        answer.get(30, TimeUnit.SECONDS);
+        Timeouts.await(answer);
       }
       awaitSame(one, two);
       assertEquals(2 * each, one.ask("<query section='nodes'/>").children().size());
@@ -138,21 +140,17 @@ final class CibSchemaTest {
   }
 
   private List<CibNode> synchronised(int count) throws Exception {
-    LocalGroup group = new LocalGroup(count);
+    MemoryCluster group = new MemoryCluster(count);
     List<CibNode> nodes = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
       nodes.add(CibNode.start("n" + i, new CibRole(), group, folder));
     }
     for (CibNode node : nodes) {
-      while (!node.ask("<state/>").attribute("replicas", "").startsWith("" + count)) {
-        Thread.onSpinWait();
-      }
+      node.awaitView(count);
     }
     nodes.getFirst().synchronise(1);
     for (CibNode node : nodes) {
-      while (!node.ask("<state/>").attribute("synchronised", "").equals("true")) {
-        Thread.onSpinWait();
-      }
+      node.awaitState("synchronised", "true"::equals);
     }
     return nodes;
   }
@@ -162,18 +160,16 @@ final class CibSchemaTest {
    */
   private static void awaitSame(CibNode one, CibNode two) throws IpcException {
     String wanted = one.ask("<state/>").attribute("digest", "");
-    while (!two.ask("<state/>").attribute("digest", "").equals(wanted)) {
-      Thread.onSpinWait();
-    }
+    two.awaitState("digest", wanted::equals);
   }
 
   private static Element node(int number) {
-    return CibNode.xml("<change>" + NODE.formatted(number, number) + "</change>");
+    return RoleNode.xml("<change>" + NODE.formatted(number, number) + "</change>");
   }
 
   private static Element rule(String set, String name) {
     String id = set + name;
-    return CibNode.xml(
+    return RoleNode.xml(
         "<change><create xpath=\"//*[@id='"
             + set
             + "']\"><rule id='"

@@ -11,6 +11,9 @@ import io.systole.cib.PatchCodec;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Patchsets for subscribers, rights of users, and the history. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class CibServiceTest {
 
   private static final String LISTS = AclLists.of("anna");
@@ -30,10 +33,8 @@ final class CibServiceTest {
   @TempDir private Path folder = Path.of("unset");
 
   private CibNode start() throws Exception {
-    CibNode node = CibNode.start("n1", new CibRole(), new LocalGroup(1), folder);
-    while (!node.ask("<state/>").attribute("replicas", "").startsWith("1")) {
-      Thread.onSpinWait();
-    }
+    CibNode node = CibNode.start("n1", new CibRole(), new MemoryCluster(1), folder);
+    node.awaitView(1);
     return node;
   }
 
@@ -63,7 +64,7 @@ final class CibServiceTest {
     public void closed(IpcException reason) {}
 
     void follow(IpcClient client, String subscription) throws Exception {
-      cib = Cib.of(client.request(CibNode.xml(subscription)));
+      cib = Cib.of(client.request(RoleNode.xml(subscription)));
     }
 
     Cib until(String version) throws Exception {
@@ -104,7 +105,7 @@ final class CibServiceTest {
         assertEquals(node.ask("<query/>"), follower.cib.root());
         assertEquals(0, follower.wholes);
         // The answer to one's own change comes after the patchset that has it.
-        client.request(CibNode.xml("<change><bump/></change>"));
+        client.request(RoleNode.xml("<change><bump/></change>"));
         assertEquals("0.22.0", follower.until("0.22.0").version().toString());
       }
     }

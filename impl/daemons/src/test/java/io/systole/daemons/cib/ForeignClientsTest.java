@@ -4,22 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.cib.store.DiskFiles;
+import io.systole.testing.roles.Timeouts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients of {@code docs/clients}, which use nothing of ours, talk to a CIB manager. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class ForeignClientsTest {
 
   private static final Path CLIENTS = Path.of("../../docs/clients");
@@ -31,16 +33,7 @@ final class ForeignClientsTest {
 
   @BeforeEach
   void start() throws Exception {
-    node =
-        CibNode.start(
-            "n1",
-            new CibRole(_ -> DiskFiles.in(Files.createDirectories(folder.resolve("cib")))),
-            new LocalGroup(1),
-            folder);
-    while (node.ask("<state/>").attribute("replicas").isEmpty()) {
-      Thread.onSpinWait();
-    }
-    node.synchronise(1);
+    node = CibNode.alone(folder, Optional.empty());
   }
 
   @AfterEach
@@ -49,6 +42,7 @@ final class ForeignClientsTest {
   }
 
   @Test
+  @Tag("lab")
   void aShellAsksAndChanges() throws Exception {
     assumeTrue(isThere("socat"), "SKIPPED: socat is not installed");
     Ended changed =
@@ -67,7 +61,6 @@ final class ForeignClientsTest {
 
   @Test
   void pythonAsksChangesAndHearsOfChanges() throws Exception {
-    assumeTrue(isThere("python3"), "SKIPPED: python3 is not installed");
     Process hearer = begin("ask.py", "<subscribe/>", "3");
     var heard = hearer.inputReader(StandardCharsets.UTF_8);
     assertTrue(heard.readLine().startsWith("<cib "));
@@ -92,14 +85,14 @@ final class ForeignClientsTest {
   private Process begin(String client, String... args) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(CLIENTS.resolve(client).toAbsolutePath().toString());
-    command.add(node.socket().toString());
+    command.add(node.socket(CibRole.NAME).toString());
     command.addAll(Arrays.asList(args));
     return new ProcessBuilder(command).redirectError(folder.resolve("err").toFile()).start();
   }
 
   private Ended end(Process process) throws Exception {
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor(30, TimeUnit.SECONDS));
+    assertTrue(process.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS));
     return new Ended(process.exitValue(), out, Files.readString(folder.resolve("err")));
   }
 

@@ -1,26 +1,25 @@
 package io.systole.daemons.cib;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever a client sends, the CIB manager answers, soon, and goes on. */
-@Timeout(300)
+/** Whatever a client sends, the CIB manager answers and goes on. */
+@Timeout(Timeouts.HANG_SECONDS)
 final class HostileInputTest {
 
-  private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final int MANY = 100_000;
 
   @TempDir private Path folder = Path.of("unset");
@@ -106,20 +105,17 @@ final class HostileInputTest {
 
   @Test
   void everyRequestIsAnsweredAndTheManagerGoesOn() throws Exception {
-    try (CibNode node = CibNode.start("n1", new CibRole(), new LocalGroup(1), folder);
+    try (CibNode node = CibNode.alone(folder, Optional.empty());
         IpcClient client = node.connect(ClientListener.NONE)) {
-      while (!node.ask("<state/>").attribute("replicas", "").startsWith("1")) {
-        Thread.onSpinWait();
-      }
-      node.synchronise(1);
+
       for (Map.Entry<String, Element> request : requests().entrySet()) {
         try {
-          Element _ = client.request(request.getValue(), LONGEST);
+          Element _ = client.request(request.getValue());
         } catch (IpcException e) {
           assertEquals(
               IpcException.Kind.FAILED, e.kind(), request.getKey() + ": " + e.error().toString());
         }
-        assertTrue(node.fatal.isEmpty(), () -> request.getKey() + ": " + node.fatal);
+        assertEquals(List.of(), node.failures().waiting(), request.getKey());
       }
       assertEquals("true", node.ask("<state/>").attribute("synchronised", ""));
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.systole.daemons.remote.QuickAccounts;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
+import io.systole.testing.roles.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Pacemaker's own tools, as Debian has them in pacemaker-cli-utils, read and change our CIB by
  * Pacemaker's remote protocol.
  */
-@Timeout(120)
+@Timeout(Timeouts.HANG_SECONDS)
+@Tag("lab")
 final class PacemakerToolsTest {
 
   private static final String CONFIGURATION =
@@ -54,15 +57,10 @@ final class PacemakerToolsTest {
     Path accounts = folder.resolve("accounts");
     PrivateFiles.write(accounts, QuickAccounts.line("hacluster", "secret") + "\n");
     node =
-        CibNode.start(
-            "n1",
-            new LocalGroup(1),
+        CibNode.alone(
             folder,
-            new NodeConfiguration.Remote("127.0.0.1", accounts, true, Optional.empty()));
-    while (node.ask("<state/>").attribute("replicas").isEmpty()) {
-      Thread.onSpinWait();
-    }
-    node.synchronise(1);
+            Optional.of(
+                new NodeConfiguration.Remote("127.0.0.1", accounts, true, Optional.empty())));
     node.ask(CONFIGURATION);
     port = freePort();
     listen("remote-clear-port", port);
@@ -176,7 +174,7 @@ final class PacemakerToolsTest {
       }
     } finally {
       monitor.destroy();
-      assertTrue(monitor.waitFor(10, TimeUnit.SECONDS));
+      assertTrue(monitor.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS));
     }
   }
 
@@ -233,7 +231,7 @@ final class PacemakerToolsTest {
   private Ended run(Map<String, String> environment, String... command) throws Exception {
     Process process = started(environment, command);
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor(60, TimeUnit.SECONDS));
+    assertTrue(process.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS));
     return new Ended(process.exitValue(), out, Files.readString(folder.resolve("err")));
   }
 

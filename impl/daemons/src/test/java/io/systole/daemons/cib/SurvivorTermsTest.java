@@ -12,6 +12,9 @@ import io.systole.cib.store.DiskFiles;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.testing.roles.CibRounds;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real replicas without quorum: terms of survivors, their meeting, and the changes that wait. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class SurvivorTermsTest {
 
   @TempDir Path folder;
@@ -40,19 +43,19 @@ final class SurvivorTermsTest {
           Files.createDirectory(InitialCib.folder(context).resolve("aside.tmp"));
           return DiskFiles.in(InitialCib.folder(context));
         });
-    LocalGroup group = new LocalGroup(3);
+    MemoryCluster group = new MemoryCluster(3);
     try (CibNode one = start("n1", group);
         CibNode two = CibNode.start("n2", blocked, group, folder)) {
-      CibRoleTest.awaitView(one, 2);
+      one.awaitView(2);
       one.synchronise(2);
-      CibRoleTest.awaitFailure(two, "cant-store");
+      two.awaitFailure("cant-store");
     }
     Files.delete(requireNonNull(stored.get()).resolve("aside.tmp"));
 
-    group = new LocalGroup(3);
+    group = new MemoryCluster(3);
     try (CibNode one = start("n1", group);
         CibNode two = start("n2", group)) {
-      CibRoleTest.awaitView(two, 2);
+      two.awaitView(2);
       assertEquals("n2", listedNode(two.ask("<query/>")));
       two.synchronise(3);
       assertEquals("n1", listedNode(two.ask("<query/>")));
@@ -77,11 +80,12 @@ final class SurvivorTermsTest {
   })
   void theObstacleDecidesWhoWaits(Obstacle.Awaits awaits, String command, String agent)
       throws Exception {
-    try (CibNode node = start("n1", new LocalGroup(3))) {
-      CibRoleTest.awaitView(node, 1);
+    try (CibNode node = start("n1", new MemoryCluster(3))) {
+      node.awaitView(1);
       node.ask(
           MandateCodec.withObstacle(
-                  node.order(1, node.name), Optional.of(new Obstacle("why", "how", awaits)))
+                  CibRounds.order(node, 1, node.name()),
+                  Optional.of(new Obstacle("why", "how", awaits)))
               .toString());
 
       assertEquals(command, node.failure("<change><bump/></change>"));
@@ -90,10 +94,12 @@ final class SurvivorTermsTest {
   }
 
   private void changeAlone(String name, Basis basis) throws Exception {
-    try (CibNode node = start(name, new LocalGroup(3))) {
-      CibRoleTest.awaitView(node, 1);
-      Keepers alone = new Keepers(ImmutableSortedSet.of(node.name), 1, Optional.of(basis));
-      node.ask(MandateCodec.withKeepers(node.order(1, node.name), Optional.of(alone)).toString());
+    try (CibNode node = start(name, new MemoryCluster(3))) {
+      node.awaitView(1);
+      Keepers alone = new Keepers(ImmutableSortedSet.of(node.name()), 1, Optional.of(basis));
+      node.ask(
+          MandateCodec.withKeepers(CibRounds.order(node, 1, node.name()), Optional.of(alone))
+              .toString());
       node.ask(
           "<change><create section='nodes'><node id='1' uname='" + name + "'/></create></change>");
       assertEquals(alone.survivors(), LineageCodec.survivors(node.ask("<state/>")));
@@ -104,7 +110,7 @@ final class SurvivorTermsTest {
     return cib.at("configuration", "nodes", "node").orElseThrow().attribute("uname", "");
   }
 
-  private CibNode start(String name, LocalGroup group) throws Exception {
+  private CibNode start(String name, MemoryCluster group) throws Exception {
     return CibNode.start(name, new CibRole(), group, folder);
   }
 }

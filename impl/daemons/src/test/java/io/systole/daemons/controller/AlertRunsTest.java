@@ -11,6 +11,8 @@ import io.systole.agents.CommandRunner;
 import io.systole.agents.ProcessGroups;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.cib.alerts.AlertEvent;
+import io.systole.testing.roles.Inbox;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,19 +23,17 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs agents that are written here. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 class AlertRunsTest {
 
   private static final AlertEvent LOST = new AlertEvent.NodeChanged("n2", "2", false);
@@ -41,7 +41,7 @@ class AlertRunsTest {
   @TempDir Path folder;
 
   private final ExecutorService loop = Executors.newSingleThreadExecutor();
-  private final BlockingQueue<Element> ended = new LinkedBlockingQueue<>();
+  private final Inbox<Element> ended = new Inbox<>();
   private final AlertRuns runs =
       new AlertRuns(
           new AlertAgents(
@@ -72,14 +72,6 @@ class AlertRunsTest {
     loop.execute(() -> runs.call(call, ZonedDateTime.now(ZoneId.systemDefault()), ended::add));
   }
 
-  private Element next() throws InterruptedException {
-    Element result = ended.poll(50, TimeUnit.SECONDS);
-    if (result == null) {
-      throw new AssertionError("no agent ended");
-    }
-    return result;
-  }
-
   private List<String> results() throws Exception {
     return loop.submit(() -> runs.results(ImmutableList.of("a", "b"))).get().stream()
         .map(r -> r.attribute("alert", "") + ":" + r.attribute("recipient", ""))
@@ -89,10 +81,11 @@ class AlertRunsTest {
   @Test
   void anAgentFindsAllInItsEnvironment() throws Exception {
     String agent =
-        agent("log", "env | grep '^CRM_alert_\\|^colour' | sort >\"$CRM_alert_recipient\"");
+        agent(
+            "log", "env | grep '^CRM_alert_\\|^colour' | LC_ALL=C sort >\"$CRM_alert_recipient\"");
     Path file = folder.resolve("told");
-    call("a", agent, file.toString(), Duration.ofSeconds(30));
-    Element result = next();
+    call("a", agent, file.toString(), Timeouts.HANG);
+    Element result = ended.next();
     assertEquals("ok", result.attribute("status", ""), result::toString);
     List<String> told = Files.readAllLines(file);
     assertTrue(told.remove("CRM_alert_recipient=" + file));
@@ -112,9 +105,9 @@ class AlertRunsTest {
   @Test
   void callsAreNumberedInOrderOverAllAlerts() throws Exception {
     String agent = agent("number", "echo $CRM_alert_node_sequence");
-    call("a", agent, "", Duration.ofSeconds(30));
-    call("b", agent, "x", Duration.ofSeconds(30));
-    List<Element> both = List.of(next(), next());
+    call("a", agent, "", Timeouts.HANG);
+    call("b", agent, "x", Timeouts.HANG);
+    List<Element> both = List.of(ended.next(), ended.next());
     for (Element result : both) {
       assertEquals(
           result.attribute("alert", "").equals("a") ? "1" : "2",
@@ -125,6 +118,7 @@ class AlertRunsTest {
 
   /** Its places are all taken, and yet another alert is called at once. */
   @Test
+  @Tag("slow")
   void anAlertThatHangsHoldsUpNoOtherAndIsKilled() throws Exception {
     Path pid = folder.resolve("pid");
     String hangs = agent("hangs", "echo $$ >" + pid + ".$$; sleep 1000 & wait");
@@ -132,10 +126,10 @@ class AlertRunsTest {
     for (int i = 0; i < AlertRuns.MAX_RUNNING + 1; i++) {
       call("a", hangs, "", Duration.ofSeconds(2));
     }
-    call("b", quick, "", Duration.ofSeconds(30));
-    assertEquals("b", next().attribute("alert", ""));
+    call("b", quick, "", Timeouts.HANG);
+    assertEquals("b", ended.next().attribute("alert", ""));
     for (int i = 0; i < AlertRuns.MAX_RUNNING + 1; i++) {
-      Element killed = next();
+      Element killed = ended.next();
       assertEquals("failed", killed.attribute("status", ""));
       assertTrue(killed.attribute("reason", "").contains("did not end within"), killed::toString);
     }
@@ -149,25 +143,26 @@ class AlertRunsTest {
 
   @Test
   void aMissingAgentAndAFailureAreExplained() throws Exception {
-    call("a", "/nowhere/agent", "x", Duration.ofSeconds(30));
+    call("a", "/nowhere/agent", "x", Timeouts.HANG);
     assertEquals(
         "there is no file /nowhere/agent on this node; install the agent on every node",
-        next().attribute("reason", ""));
-    call("a", agent("fails", "echo no mail >&2; exit 3"), "x", Duration.ofSeconds(30));
-    Element failed = next();
+        ended.next().attribute("reason", ""));
+    call("a", agent("fails", "echo no mail >&2; exit 3"), "x", Timeouts.HANG);
+    Element failed = ended.next();
     assertEquals("the agent ended with exit status 3: no mail", failed.attribute("reason", ""));
     assertEquals("no mail", failed.child("errors").orElseThrow().text().strip());
     assertEquals(List.of("a:x"), results());
   }
 
   @Test
+  @Tag("slow")
   void whatRunsIsLetEndAndNothingMoreBegins() throws Exception {
     Path done = folder.resolve("done");
-    call("a", agent("slow", "sleep 0.3; touch " + done), "", Duration.ofSeconds(30));
+    call("a", agent("slow", "sleep 0.3; touch " + done), "", Timeouts.HANG);
     loop.submit(runs::close).get();
     assertTrue(Files.exists(done));
-    call("b", agent("late", "exit 0"), "", Duration.ofSeconds(30));
-    for (Element result : List.of(next(), next())) {
+    call("b", agent("late", "exit 0"), "", Timeouts.HANG);
+    for (Element result : List.of(ended.next(), ended.next())) {
       boolean late = result.attribute("alert", "").equals("b");
       assertEquals(late ? "the node stops" : "none", result.attribute("reason", "none"));
     }

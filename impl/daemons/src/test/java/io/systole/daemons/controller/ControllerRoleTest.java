@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.local.LocalNode;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -23,19 +23,18 @@ class ControllerRoleTest {
 
   private static final NodeName SELF = new NodeName("n1");
 
-  private final LocalBus bus = new LocalBus();
+  private final MemoryCluster bus = new MemoryCluster();
   @TempDir private Path folder;
-  private LocalNode node;
+  private RoleNode node;
 
   @BeforeEach
   void start() throws Exception {
-    node = new LocalNode(bus, SELF, folder, ControllerRole::new);
+    node = RoleNode.in(folder, SELF.value(), bus).start(ControllerRole::new);
   }
 
   @AfterEach
   void stop() {
     node.close();
-    bus.close();
   }
 
   @Test
@@ -74,11 +73,11 @@ class ControllerRoleTest {
       // Once it has the CIB, the controller asks again, and then enters its groups.
       executor.answer("history", Element.of("lrm_resources"));
       bus.putOut(SELF, group);
-      assertTrue(node.end().contains("cut off"));
+      assertTrue(node.failures().next().toString().contains("cut off"));
     }
   }
 
   private PlayedDaemon play(String role) throws IpcException {
-    return new PlayedDaemon(node.socket(role), role);
+    return new PlayedDaemon(node, role);
   }
 }

@@ -1,13 +1,15 @@
 package io.systole.daemons.controller;
 
-import io.systole.daemons.local.Inbox;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.runtime.BareContext;
+import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.node.journal.EventJournal;
 import io.systole.protocol.controller.ControllerEvent;
+import io.systole.testing.roles.Inbox;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -32,17 +34,16 @@ abstract class DaemonClientTests {
   DaemonClients clients;
 
   private final String role;
-  private final LocalBus bus = new LocalBus();
-  private BareContext context;
+  private RoleNode node;
 
   DaemonClientTests(String role) {
     this.role = role;
   }
 
   @BeforeEach
-  void open(@TempDir Path folder) throws IpcException {
-    context = new BareContext(bus.engine(SELF), folder);
-    context.thread().start();
+  void open(@TempDir Path folder) throws Exception {
+    node = RoleNode.in(folder, SELF.value(), new MemoryCluster());
+    RoleContext context = node.context("test");
     daemon = play();
     clients =
         new DaemonClients(
@@ -56,18 +57,19 @@ abstract class DaemonClientTests {
   @AfterEach
   void close() {
     onLoop(clients::close);
-    context.loop().stop();
+    node.close();
     daemon.close();
-    bus.close();
   }
 
   PlayedDaemon play() throws IpcException {
-    return new PlayedDaemon(context.socket(role), role);
+    return new PlayedDaemon(node, role);
   }
 
   /** Returns when the controller's loop has done that. */
   void onLoop(Runnable work) {
-    CompletableFuture.runAsync(work, context.loop()).orTimeout(10, TimeUnit.SECONDS).join();
+    CompletableFuture.runAsync(work, node.loop("test"))
+        .orTimeout(Timeouts.HANG_SECONDS, TimeUnit.SECONDS)
+        .join();
   }
 
   /** A message under {@link #EPOCH}. */

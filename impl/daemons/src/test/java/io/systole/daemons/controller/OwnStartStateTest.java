@@ -6,6 +6,7 @@ import io.systole.cib.Cib;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.nodes.Service;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class OwnStartStateTest {
   private ManualNode node() throws Exception {
     return new ManualNode(
         folder,
-        ManualNode.engine(1)
+        NodeSettings.engine(1)
             + "<agents ocf='/o' fence='/f'>"
             + "<variable name='PCMK_node_start_state' value='standby'/></agents>");
   }

@@ -2,15 +2,16 @@ package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.daemons.local.Inbox;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.Peer;
 import io.systole.ipc.ServerOptions;
+import io.systole.testing.roles.HeldTimers;
+import io.systole.testing.roles.Inbox;
+import io.systole.testing.roles.RoleNode;
 import io.systole.xml.Element;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** A daemon's real socket, at which the test answers. */
@@ -18,10 +19,16 @@ public final class PlayedDaemon implements AutoCloseable {
 
   private final Inbox<IpcRequest> requests = new Inbox<>();
   private final IpcServer server;
+  private final HeldTimers timers;
+  private final String retry;
   private Optional<Peer> client = Optional.empty();
 
-  public PlayedDaemon(Path socket, String role) throws IpcException {
-    this.server = IpcServer.open(ServerOptions.of(socket, role, "test"), requests::add);
+  /** The node's roles connect without a pause while this daemon listens. */
+  public PlayedDaemon(RoleNode node, String role) throws IpcException {
+    this.server = IpcServer.open(ServerOptions.of(node.socket(role), role, "test"), requests::add);
+    this.timers = node.timers();
+    this.retry = "retry of " + role;
+    timers.skip(retry);
   }
 
   /** The next request, which has to have that name. */
@@ -53,6 +60,7 @@ public final class PlayedDaemon implements AutoCloseable {
 
   @Override
   public void close() {
+    timers.hold(retry);
     server.close();
   }
 }

@@ -3,17 +3,20 @@ package io.systole.daemons.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.daemons.inquiry.LocalAnswers;
-import io.systole.daemons.local.Inbox;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.runtime.BareContext;
 import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.KeyedTimers;
+import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEvent;
+import io.systole.testing.roles.Inbox;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,26 +24,29 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The machines rely on the shells to pass on every event, except cancelled ones. */
-@Timeout(20)
+@Timeout(Timeouts.HANG_SECONDS)
 class ShellPartsTest {
   private static final NodeName NODE = new NodeName("n1");
   private static final Epoch EPOCH = new Epoch(7, NODE);
 
-  private final LocalBus bus = new LocalBus();
+  private final MemoryCluster bus = new MemoryCluster();
   private final Inbox<Object> seen = new Inbox<>();
   private final ControllerEventListener listener = (event, _) -> seen.add(event);
-  private BareContext context;
+  private RoleNode node;
+  private RoleNode peer;
+  private RoleContext context;
 
   @BeforeEach
-  void start(@TempDir Path folder) {
-    context = new BareContext(bus.engine(NODE), folder);
-    context.thread().start();
+  void start(@TempDir Path folder) throws Exception {
+    node = RoleNode.in(folder, NODE.value(), bus);
+    peer = RoleNode.in(folder, "n2", bus);
+    context = node.context("test");
   }
 
   @AfterEach
   void stop() {
-    context.loop().stop();
-    bus.close();
+    peer.close();
+    node.close();
   }
 
   @Test
@@ -54,10 +60,8 @@ class ShellPartsTest {
             groups.announce(EPOCH, new MessageId(NODE, 1, 1, 0));
           });
       seen.next(ControllerEvent.EpochSeen.class);
-      BareContext late =
-          new BareContext(
-              bus.engine(new NodeName("n2")), context.folder(), context.thread(), context.loop());
-      context.loop().execute(() -> EpochGroup.join(late, heard::add));
+      RoleContext late = peer.context("test");
+      late.loop().execute(() -> EpochGroup.join(late, heard::add));
       assertEquals(EPOCH, heard.next());
     }
   }
@@ -91,14 +95,11 @@ class ShellPartsTest {
 
   @Test
   void aClosedLinkDropsWhatWaitsOnTheLoop() throws Exception {
-    BareContext stopped = new BareContext(bus.engine(NODE), context.folder());
-    ControllerGroups closed = groups(stopped, (_, _) -> seen.add("after the end"));
+    CompletableFuture<Boolean> busy = new CompletableFuture<>();
+    context.loop().execute(busy::join);
+    ControllerGroups closed = groups(context, (_, _) -> seen.add("after the end"));
     closed.join();
-    try (ControllerGroups other =
-        groups(
-            new BareContext(
-                bus.engine(new NodeName("n2")), context.folder(), context.thread(), context.loop()),
-            listener)) {
+    try (ControllerGroups other = groups(peer.context("test"), listener)) {
       other.join();
       // The bus gives each view to n1 first.
       while (seen.next(ControllerEvent.ViewChanged.class).view().members().size() < 2) {
@@ -106,17 +107,12 @@ class ShellPartsTest {
       }
     }
     closed.close();
-    stopped
-        .loop()
-        .execute(() -> {
-          seen.add("nothing");
-          stopped.loop().stop();
-        });
-    stopped.thread().start();
+    context.loop().execute(() -> seen.add("nothing"));
+    busy.complete(true);
     assertEquals("nothing", seen.next(String.class));
   }
 
-  private static ControllerGroups groups(BareContext context, ControllerEventListener listener) {
+  private static ControllerGroups groups(RoleContext context, ControllerEventListener listener) {
     return new ControllerGroups(context, listener, new LocalAnswers(context));
   }
 }

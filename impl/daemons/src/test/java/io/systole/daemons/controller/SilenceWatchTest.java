@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.nodes.Service;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SilenceWatchTest {
   @Test
   void itCountsAsLostOnlyAfterTheSupervisorHasHadItsTime(@TempDir Path folder) throws Exception {
-    ManualNode node = new ManualNode(folder, ManualNode.engine(1));
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(1));
     List<ControllerEvent> heard = new ArrayList<>();
     node.played("cib").answers("ping", Element.of("pong"));
     node.loop().post("open", new CibClient(node, (event, _) -> heard.add(event))::open);

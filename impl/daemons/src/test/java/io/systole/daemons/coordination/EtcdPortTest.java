@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.remote.TestCertificates;
 import io.systole.node.access.RemoteTls;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.security.cert.CertificateFactory;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,12 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EtcdPortTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-  private final LocalBus bus = new LocalBus();
-
-  @AfterEach
-  void stop() {
-    bus.close();
-  }
+  private final MemoryCluster bus = new MemoryCluster();
 
   @Test
   void aTakenPortIsOpenedLaterAndEachClientNeedsACertificate(@TempDir Path folder)
@@ -50,10 +45,10 @@ class EtcdPortTest {
     try (other;
         StoreNode node = new StoreNode(bus, "n1", folder, element)) {
       EtcdPort port = open(node);
-      node.timers.await("etcd interface");
+      node.timers().await("etcd interface");
       assertTrue(node.onLoop(() -> condition(port).attribute("closed-port").isPresent()));
       other.close();
-      node.timers.end("etcd interface");
+      node.timers().end("etcd interface");
       assertTrue(node.onLoop(() -> true));
       assertEquals(
           "HTTP/1.1 200", version(RemoteTls.context(certificates.of("node", "node")), number));
@@ -79,7 +74,7 @@ class EtcdPortTest {
             .formatted(number);
     try (StoreNode node = new StoreNode(bus, "n1", folder, element)) {
       EtcdPort port = open(node);
-      node.timers.await("etcd interface");
+      node.timers().await("etcd interface");
       try (ServerSocket stillFree = new ServerSocket(number, 1, LOOPBACK)) {
         assertTrue(stillFree.isBound());
       }
@@ -120,8 +115,8 @@ class EtcdPortTest {
 
   private static EtcdPort open(StoreNode node) {
     EtcdPort port =
-        new EtcdPort(node, node.configuration().coordination().orElseThrow(), node.calls);
-    node.loop().execute(port::open);
+        new EtcdPort(node.context, node.configuration().coordination().orElseThrow(), node.calls);
+    node.context.loop().execute(port::open);
     return port;
   }
 
@@ -131,7 +126,7 @@ class EtcdPortTest {
 
   private static String ask(SSLContext client, int port, String request) throws IOException {
     try (Socket socket = client.getSocketFactory().createSocket(LOOPBACK, port)) {
-      socket.setSoTimeout(60_000);
+      socket.setSoTimeout((int) Timeouts.HANG.toMillis());
       socket.getOutputStream().write((request + " HTTP/1.1\r\n\r\n").getBytes(US_ASCII));
       byte[] status = new byte["HTTP/1.1 200".length()];
       new DataInputStream(socket.getInputStream()).readFully(status);

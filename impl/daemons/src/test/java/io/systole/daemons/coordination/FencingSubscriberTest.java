@@ -13,20 +13,19 @@ import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.daemons.controller.PlayedDaemon;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.runtime.BareContext;
+import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,24 +44,24 @@ class FencingSubscriberTest implements StoreServer.World {
   private static final Element SUCCESS =
       Element.of("fenced", "target", "n2", "action", "reboot", "status", "ok", "started", "1");
 
-  private final LocalBus bus = new LocalBus();
   private final StoreServer server =
       new StoreServer(
           new StoreReplica(SELF, 1 << 20),
           Listing.newBuilder().addNodes(SELF.value()).build(),
           this);
   private final CompletableFuture<Set<Long>> leasesAtTheEnd = new CompletableFuture<>();
+  private final Random random = new Random(1);
   private Duration now = Duration.ZERO;
-  private BareContext context;
+  private RoleNode own;
   private PlayedDaemon fencer;
   private FencingSubscriber news;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
-    context = new BareContext(bus.engine(SELF), folder);
-    context.thread().start();
-    fencer = new PlayedDaemon(context.socket("fencer"), "fencer");
-    onLoop(() -> {
+    own = RoleNode.in(folder, SELF.value(), new MemoryCluster());
+    RoleContext context = own.context("test");
+    fencer = new PlayedDaemon(own, "fencer");
+    own.onLoop(() -> {
       server.viewChanged(view(1, SELF, new NodeName("n2"), new NodeName("n3")));
       now = Duration.ofHours(1);
       server.viewChanged(view(2, SELF));
@@ -72,18 +71,17 @@ class FencingSubscriberTest implements StoreServer.World {
       }
       return true;
     });
-    news = onLoop(() -> new FencingSubscriber(context, server));
+    news = own.onLoop(() -> new FencingSubscriber(context, server));
   }
 
   @AfterEach
   void stop() throws Exception {
-    onLoop(() -> {
+    own.onLoop(() -> {
       news.close();
       return true;
     });
     fencer.close();
-    context.loop().stop();
-    bus.close();
+    own.close();
   }
 
   @Test
@@ -120,7 +118,7 @@ class FencingSubscriberTest implements StoreServer.World {
   void aMissedFencingCountsAfterANewConnection() throws Exception {
     subscribe();
     fencer.close();
-    fencer = new PlayedDaemon(context.socket("fencer"), "fencer");
+    fencer = new PlayedDaemon(own, "fencer");
     subscribe(age("n2", MINUTE));
     assertEquals(Set.of(1L), remainingLeases());
   }
@@ -137,7 +135,7 @@ class FencingSubscriberTest implements StoreServer.World {
 
   @Override
   public long draw() {
-    return ThreadLocalRandom.current().nextLong();
+    return random.nextLong();
   }
 
   @Override
@@ -157,8 +155,7 @@ class FencingSubscriberTest implements StoreServer.World {
 
   @Override
   public void save(StoreEffect.Save save) {
-    context
-        .loop()
+    own.loop("test")
         .execute(() -> {
           server.saved(save);
           Set<Long> leases = server.committed().leases().keySet();
@@ -185,7 +182,7 @@ class FencingSubscriberTest implements StoreServer.World {
 
   private Set<Long> remainingLeases() throws Exception {
     report(age("n3", MINUTE));
-    return leasesAtTheEnd.get(30, TimeUnit.SECONDS);
+    return Timeouts.await(leasesAtTheEnd);
   }
 
   private static Element age(String target, Duration began) {
@@ -198,11 +195,5 @@ class FencingSubscriberTest implements StoreServer.World {
   private static View view(long number, NodeName... nodes) {
     ImmutableSortedSet<NodeName> all = ImmutableSortedSet.copyOf(nodes);
     return new View(new ViewId(number, SELF), all, all, 1, true);
-  }
-
-  private <T> T onLoop(Callable<T> work) throws Exception {
-    FutureTask<T> task = new FutureTask<>(work);
-    context.loop().execute(task);
-    return task.get(30, TimeUnit.SECONDS);
   }
 }

@@ -10,6 +10,7 @@ import io.systole.coordination.link.PeerLinks;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
 import io.systole.node.access.SelfSigned;
+import io.systole.testing.roles.Timeouts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,15 +20,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The port for other replicas admits only the keys that were announced. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Timeouts.HANG_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class PeerLinksTest {
   private static final NodeName FIRST = new NodeName("n1");
   private static final NodeName SECOND = new NodeName("n2");
@@ -69,6 +75,11 @@ class PeerLinksTest {
     End falseFirst = end(FIRST);
     End falseSecond = end(SECOND);
     End misled = end(FIRST);
+    List<String> ended = new CopyOnWriteArrayList<>();
+    Logger log = Logger.getLogger(PeerLinks.class.getName());
+    log.setLevel(Level.FINE);
+    log.setFilter(line -> !ended.add(line.getMessage()));
+    open.add(() -> log.setFilter(null));
     second.links.connect(ImmutableMap.of(FIRST, first.address));
     falseFirst.links.connect(ImmutableMap.of(SECOND, second.address));
     falseSecond.links.connect(ImmutableMap.of(FIRST, misled.address));
@@ -77,7 +88,11 @@ class PeerLinksTest {
             SECOND, new LinkAddress(falseSecond.address.socket(), second.address.fingerprint())));
     first.links.connect(ImmutableMap.of(SECOND, second.address));
 
-    // The others have begun earlier, and have tried again meanwhile.
+    // Both wrong connections have been tried.
+    for (End target : List.of(second, falseSecond)) {
+      String refusal = ":" + target.address.socket().getPort() + " is disconnected";
+      Timeouts.until(ended::toString, lines -> lines.contains(refusal));
+    }
     assertEquals(Map.entry(SECOND, MESSAGE), exchange(second, FIRST));
     for (int attempt = 0; attempt < 10; attempt++) {
       assertFalse(falseFirst.links.send(SECOND, MESSAGE));

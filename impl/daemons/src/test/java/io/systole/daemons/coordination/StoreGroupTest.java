@@ -6,18 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.coordination.SnapshotFile;
 import io.systole.coordination.StoreCondition;
 import io.systole.coordination.StoreServer;
-import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.runtime.ManualNode;
+import io.systole.kernel.NodeName;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.Timeouts;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,11 +29,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two real replicas with their files and connections. One goes on when the other's disk fails. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Timeouts.HANG_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class StoreGroupTest {
+  private static final NodeName N1 = new NodeName("n1");
+  private static final NodeName N2 = new NodeName("n2");
   private static final String SETTINGS = "<coordination/>";
 
-  private final LocalBus bus = new LocalBus();
+  private final MemoryCluster bus = new MemoryCluster();
   private Path folder;
   private StoreNode n1;
   private StoreNode n2;
@@ -38,6 +44,7 @@ class StoreGroupTest {
   @BeforeEach
   void startReplicas(@TempDir Path temporary) throws Exception {
     folder = temporary;
+    bus.keepUp(N1, N2);
     n1 = started("n1");
     n2 = started("n2");
     n1.awaitMembers(2);
@@ -59,21 +66,21 @@ class StoreGroupTest {
     n2.awaitMembers(0);
     assertTrue(n2.awaitReason(StoreCondition.Reason.OUT).contains("journal can't be used"));
 
-    n2.timers.end("join");
+    n2.timers().end("join");
     n1.put("k", "still without n2");
     // The second attempt is planned when the first has failed.
-    n2.timers.await("join");
+    n2.timers().await("join");
     n1.awaitMembers(1);
 
     Files.delete(obstacle);
-    n2.timers.end("join");
+    n2.timers().end("join");
     n2.awaitMembers(2);
     assertEquals("still without n2", n2.get("k"));
   }
 
   @Test
   void aLeaderWhoseDiskHangsLeavesAndComesBackOnlyWithAWorkingDisk() throws Exception {
-    Runnable repair = n1.timers.hangDisk();
+    Runnable repair = n1.timers().block("journal");
     n2.put("k", "without n1");
     assertTrue(n1.awaitReason(StoreCondition.Reason.OUT).contains("not written in time"));
     n2.awaitMembers(1);
@@ -110,7 +117,9 @@ class StoreGroupTest {
     assertEquals(
         fault.equals("damaged"), Files.exists(n1.journal().resolveSibling("journal.damaged")));
 
-    assertTrue(n2.onLoop(n2.server()::accept).get(60, TimeUnit.SECONDS) > 1_000_000_000);
+    assertTrue(
+        n2.onLoop(n2.server()::accept).get(Timeouts.HANG_SECONDS, TimeUnit.SECONDS)
+            > 1_000_000_000);
     assertEquals("old", n1.get("k"));
   }
 
@@ -120,13 +129,12 @@ class StoreGroupTest {
     n1.close();
     n2.put("k", "on n2 alone");
     n2.close();
-    n1 = new StoreNode(bus, "n1", folder, SETTINGS);
-    n1.peerIsUp = false;
-    n1.join();
+    bus.keepUp();
+    n1 = started("n1");
     String _ = n1.awaitReason(StoreCondition.Reason.NEEDS_CONSENT);
-    long _ = n1.onLoop(n1.server()::accept).get(60, TimeUnit.SECONDS);
+    long _ = n1.onLoop(n1.server()::accept).get(Timeouts.HANG_SECONDS, TimeUnit.SECONDS);
 
-    n1.peerIsUp = true;
+    bus.keepUp(N1, N2);
     n2 = started("n2");
     n2.awaitMembers(2);
     assertEquals("common", n2.get("k"));
@@ -143,10 +151,17 @@ class StoreGroupTest {
 
   @Test
   void theEngineCarriesNoMessagesOnceTheReplicasAreConnected() throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    for (int before = -1; before != n1.multicasts.get(); ) {
+    AtomicInteger multicasts = new AtomicInteger();
+    bus.intercept(
+        N1,
+        message -> {
+          multicasts.incrementAndGet();
+          return message;
+        });
+    long end = System.nanoTime() + Timeouts.HANG.toNanos();
+    for (int before = -1; before != multicasts.get(); ) {
       assertTrue(System.nanoTime() < end, "no direct connection");
-      before = n1.multicasts.get();
+      before = multicasts.get();
       n2.put("k", "v");
       assertEquals("v", n1.get("k"));
     }
@@ -156,7 +171,7 @@ class StoreGroupTest {
   void withABlockedPortTheReplicasServeThroughTheEngineAndReportIt() throws Exception {
     n2.close();
     try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      n1.peerPort = OptionalInt.of(deaf.getLocalPort());
+      bus.intercept(N1, message -> message.with("port", Integer.toString(deaf.getLocalPort())));
       n2 = started("n2");
       n2.awaitMembers(2);
       n2.put("k", "v");
@@ -186,7 +201,7 @@ class StoreGroupTest {
   private static void restoreOn(StoreNode node) throws Exception {
     long _ =
         node.onLoop(() -> node.server().restore(node.server().committed()))
-            .get(60, TimeUnit.SECONDS);
+            .get(Timeouts.HANG_SECONDS, TimeUnit.SECONDS);
   }
 
   private static Path nextJournal(StoreNode node) {

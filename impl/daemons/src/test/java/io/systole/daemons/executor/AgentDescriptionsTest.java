@@ -9,6 +9,7 @@ import io.systole.daemons.runtime.ManualNode;
 import io.systole.kernel.AgentName;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.testing.roles.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class AgentDescriptionsTest {
   @Test
   void aStartSeesAnUpdatedAgent() throws Exception {
     install("1");
-    ManualNode node = new ManualNode(folder, ManualNode.engine(1) + "<agents ocf='ocf'/>");
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(1) + "<agents ocf='ocf'/>");
     AgentDescriptions descriptions = new AgentDescriptions(node.agents(), node);
     assertEquals(Optional.of("1"), version(node, descriptions, "start"));
 

@@ -5,16 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.agents.ProcessGroups;
+import io.systole.daemons.DaemonProcess;
 import io.systole.daemons.Systoled;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -25,7 +26,6 @@ import java.util.concurrent.locks.LockSupport;
 /** A real executor process in a folder of its own, and a client that plays its controller. */
 final class ExecutorNode implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String MARK = "SYSTOLE_TEST_EXECUTOR";
 
   private final Path folder;
@@ -158,9 +158,9 @@ final class ExecutorNode implements AutoCloseable {
 
   /** The next event, as {@code RSC_OPERATION_INTERVAL STATUS:RC}. */
   String next() throws InterruptedException {
-    Element event = events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    Element event = events.poll(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS);
     if (event == null) {
-      throw new AssertionError("no event within " + PATIENCE);
+      throw new AssertionError("no event within " + Timeouts.HANG);
     }
     return event.attribute("rsc", "")
         + "_"
@@ -183,18 +183,8 @@ final class ExecutorNode implements AutoCloseable {
 
   private Process launch() throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "--enable-native-access=ALL-UNNAMED",
-            "-Dsystole.home=" + folder.resolve("image"),
-            "-cp",
-            System.getProperty("java.class.path"),
-            Systoled.class.getName(),
-            "executor",
-            "--config",
-            folder.resolve("systole.xml").toString());
+        DaemonProcess.of(
+            Systoled.class, "executor", folder, "-Dsystole.home=" + folder.resolve("image"));
     builder.environment().put(MARK, mark);
     return builder
         .redirectErrorStream(true)
@@ -203,13 +193,12 @@ final class ExecutorNode implements AutoCloseable {
   }
 
   private IpcClient connect() throws IOException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + Timeouts.HANG.toNanos();
     while (true) {
       try {
         IpcClient connected =
             IpcClient.connect(
-                ClientOptions.of(folder.resolve("run/executor.sock"), "test", "test"),
-                new Listener());
+                RoleNode.options(folder.resolve("run/executor.sock"), "test"), new Listener());
         Element _ = connected.request(Element.of("subscribe"));
         return connected;
       } catch (IpcException e) {

@@ -11,6 +11,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.ipc.IpcException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Orders a real executor process, which runs real agents, and kills it. */
-@Timeout(120)
+@Timeout(Timeouts.HANG_SECONDS)
 @Tag("slow")
 final class ExecutorRoleTest {
 

@@ -12,6 +12,7 @@ import io.systole.protocol.executor.OperationOrder;
 import io.systole.remote.Handshake;
 import io.systole.remote.Lrmd;
 import io.systole.remote.TunnelMessage;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class RemoteConnectionTest {
     Handshake key = PlayedRemoteNode.key(folder.resolve("key"), "right");
     node =
         new ManualNode(
-            folder, ManualNode.engine(1) + "<agents ocf='ocf'/><remote-nodes key-file='key'/>");
+            folder, NodeSettings.engine(1) + "<agents ocf='ocf'/><remote-nodes key-file='key'/>");
     far = new PlayedRemoteNode(node.driver(), key);
     startExecutor();
   }

@@ -17,6 +17,7 @@ import io.systole.remote.Lrmd;
 import io.systole.remote.MessageChannel;
 import io.systole.remote.RemoteLink;
 import io.systole.remote.TunnelMessage;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -303,7 +304,7 @@ class RemoteExecutorRoleTest {
 
   private Socket dial() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout(60_000);
+    socket.setSoTimeout((int) Timeouts.HANG.toMillis());
     open.add(socket);
     return socket;
   }

@@ -9,17 +9,18 @@ import io.systole.agents.OperationStatus;
 import io.systole.daemons.messaging.Engines;
 import io.systole.daemons.remote.TestCertificates;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
 import io.systole.daemons.runtime.StartState;
 import io.systole.kernel.AgentName;
 import io.systole.node.access.RemoteTls;
-import io.systole.node.config.NodeConfiguration;
 import io.systole.remote.CertificateHandshake;
 import io.systole.remote.Handshake;
 import io.systole.remote.Lrmd;
 import io.systole.remote.MessageChannel;
 import io.systole.remote.RemoteLink;
 import io.systole.remote.SharedKeyHandshake;
+import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -35,13 +36,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code systoled remote} on loopback, and a link that plays the cluster. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 class RemoteExecutorTest {
   @TempDir Path folder;
   private final List<AutoCloseable> open = new ArrayList<>();
@@ -63,20 +63,12 @@ class RemoteExecutorTest {
             Files.createDirectories(folder.resolve("resource.d/test")).resolve("Exits"),
             "#!/bin/sh\nexit $OCF_RESKEY_code\n");
     assertTrue(agent.toFile().setExecutable(true));
-    Path file =
-        Files.writeString(
-            folder.resolve("systole.xml"),
-            """
-            <systole cluster="c" node="far" state="state" run="run" log="log">
-              <engine type="remote" address="127.0.0.1" port="%d"/><agents ocf="."/><remote-nodes %s/>
-            </systole>
-            """
-                .formatted(address.getPort(), trust));
-    open.add(
-        RoleHost.start(
-            new RemoteExecutorRole(() -> {}),
-            new RoleHost.Surroundings(
-                NodeConfiguration.read(file), new Engines(), "test", Assertions::fail)));
+    String elements =
+        "<engine type='remote' address='127.0.0.1' port='%s'/><agents ocf='.'/><remote-nodes %s/>"
+            .formatted(address.getPort(), trust);
+    RoleNode node = new RoleNode(NodeSettings.write(folder, "far", elements), new Engines());
+    open.add(node.start(() -> new RemoteExecutorRole(() -> {})));
+    open.add(() -> assertEquals(List.of(), node.failures().waiting()));
     return address;
   }
 
@@ -87,7 +79,7 @@ class RemoteExecutorTest {
   }
 
   private RemoteLink connect(InetSocketAddress address, Handshake handshake) throws IOException {
-    RemoteLink link = RemoteLink.connect(address, handshake, RemoteLink.PATIENCE);
+    RemoteLink link = RemoteLink.connect(address, handshake, Timeouts.HANG);
     open.add(() -> link.close("the test is over"));
     link.register("test", _ -> {});
     return link;
@@ -101,7 +93,7 @@ class RemoteExecutorTest {
                     AgentName.ocf("test", type),
                     "monitor",
                     Element.of("attributes", "code", "7"),
-                    RemoteLink.PATIENCE))
+                    Timeouts.HANG))
             .orElseThrow());
   }
 
@@ -123,7 +115,7 @@ class RemoteExecutorTest {
     for (int i = 0; i < 200; i++) {
       Socket silent = new Socket();
       open.add(silent);
-      silent.connect(address, 5000);
+      silent.connect(address);
     }
 
     assertEquals(7, run(connect(address, right), "Exits").exitCode());
@@ -145,7 +137,7 @@ class RemoteExecutorTest {
           }));
       RemoteLink link =
           RemoteLink.connect(
-              (InetSocketAddress) server.getLocalSocketAddress(), key, RemoteLink.PATIENCE);
+              (InetSocketAddress) server.getLocalSocketAddress(), key, Timeouts.HANG);
       open.add(() -> link.close("the test is over"));
       assertEquals("standby", link.register("test", _ -> {}));
     }
@@ -209,8 +201,8 @@ class RemoteExecutorTest {
           }));
       RemoteLink link = connect((InetSocketAddress) server.getLocalSocketAddress(), key);
       assertEquals(8, run(link, "Any").exitCode());
-      assertThrows(IOException.class, () -> link.poke(Duration.ofMillis(50)));
-      assertEquals("no answer within 50 ms", link.ended().resultNow());
+      assertThrows(IOException.class, () -> link.poke(Duration.ZERO));
+      assertEquals("no answer within 0 ms", link.ended().resultNow());
     }
   }
 

@@ -7,6 +7,7 @@ import io.systole.daemons.runtime.StartState;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class RemoteStartStateTest {
   @ParameterizedTest
   @CsvSource({"standby, on", "Online, off"})
   void theStateIsWrittenAsTheAttributeStandby(String state, String value) throws Exception {
-    ManualNode node = new ManualNode(folder, ManualNode.engine(1));
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(1));
     List<Element> requests = new CopyOnWriteArrayList<>();
     ServerHandler cib =
         request -> {
@@ -49,7 +50,7 @@ class RemoteStartStateTest {
   @ParameterizedTest
   @CsvSource({"'', 0", "default, 0", "asleep, 1"})
   void otherStatesNeedNoCib(String state, int warnings) throws Exception {
-    ManualNode node = new ManualNode(folder, ManualNode.engine(1));
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(1));
 
     RemoteStartState.record(node, "far", state);
 

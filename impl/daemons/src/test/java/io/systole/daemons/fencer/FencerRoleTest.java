@@ -7,25 +7,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.ClusterEngine;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.local.LocalNode;
 import io.systole.daemons.runtime.EpochMessage;
-import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,23 +63,23 @@ class FencerRoleTest {
 
   @TempDir private Path folder;
 
-  private final LocalBus bus = new LocalBus();
+  private final MemoryCluster bus = new MemoryCluster();
   private Process victim;
-  private LocalNode n1;
-  private LocalNode n2;
-  private LocalNode n3;
+  private RoleNode n1;
+  private RoleNode n2;
+  private RoleNode n3;
 
   @BeforeEach
-  void start() throws IOException, RoleException, IpcException {
+  void start() throws Exception {
     Path agents = Files.createDirectories(folder.resolve("agents"));
     Path agent = Files.writeString(agents.resolve("fence_kill"), AGENT);
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
-    victim = new ProcessBuilder("sleep", "600").start();
+    victim = new ProcessBuilder("sleep", "3600").start();
     Path pids = Files.createDirectories(folder.resolve("pids"));
     Files.writeString(pids.resolve("victim"), Long.toString(victim.pid()));
-    n1 = new LocalNode(bus, new NodeName("n1"), folder, FencerRole::new);
-    n2 = new LocalNode(bus, new NodeName("n2"), folder, FencerRole::new);
-    n3 = new LocalNode(bus, new NodeName("n3"), folder, FencerRole::new);
+    n1 = RoleNode.in(folder, "n1", bus).start(FencerRole::new);
+    n2 = RoleNode.in(folder, "n2", bus).start(FencerRole::new);
+    n3 = RoleNode.in(folder, "n3", bus).start(FencerRole::new);
   }
 
   @AfterEach
@@ -86,7 +87,6 @@ class FencerRoleTest {
     n1.close();
     n2.close();
     n3.close();
-    bus.close();
     victim.destroyForcibly();
   }
 
@@ -98,7 +98,8 @@ class FencerRoleTest {
     assertEquals("ok", fenced.attribute("status", ""), fenced.toString());
     assertEquals("n2", fenced.attribute("executor", ""));
     assertEquals("n1", fenced.attribute("client-node", ""));
-    assertTrue(victim.waitFor(5, TimeUnit.SECONDS), "the process was not killed");
+    assertTrue(
+        victim.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS), "the process was not killed");
     assertEquals(fenced, n3.event("fenced"));
     Element history = n3.ask(Element.of("fence-history"));
     assertEquals(fenced, history.children().getLast());
@@ -125,7 +126,8 @@ class FencerRoleTest {
     configure(n3, "");
     Element fenced = n1.ask(fence("reboot"));
     assertEquals("ok", fenced.attribute("status", ""), fenced.toString());
-    assertTrue(victim.waitFor(5, TimeUnit.SECONDS), "the process was not killed");
+    assertTrue(
+        victim.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS), "the process was not killed");
   }
 
   @Test
@@ -134,7 +136,8 @@ class FencerRoleTest {
     Files.move(pids.resolve("victim"), pids.resolve("7"));
     configure(n1, "<param name='pcmk_host_map' value='victim:7'/>");
     assertEquals("ok", n2.ask(fence("off")).attribute("status", ""));
-    assertTrue(victim.waitFor(5, TimeUnit.SECONDS), "the process was not killed");
+    assertTrue(
+        victim.waitFor(Timeouts.HANG_SECONDS, TimeUnit.SECONDS), "the process was not killed");
   }
 
   @Test
@@ -148,7 +151,9 @@ class FencerRoleTest {
   }
 
   @Test
+  @Tag("slow")
   void anAgentThatDoesNotEndHasFailed() throws Exception {
+    List.of(n1, n2, n3).forEach(node -> node.timers().useClock());
     configure(
         n2,
         "<param name='pcmk_host_list' value='victim'/><param name='silent' value='yes'/>"
@@ -203,7 +208,8 @@ class FencerRoleTest {
   void anEpochOfTheGroupReachesTheFencer() throws Exception {
     met();
     Element epoch = EpochMessage.of(new Epoch(5, new NodeName("n2")));
-    ClusterEngine.Group dc = bus.engine(new NodeName("dc")).join(EpochMessage.GROUP, LocalBus.DEAF);
+    ClusterEngine.Group dc =
+        bus.engine(new NodeName("dc")).join(EpochMessage.GROUP, MemoryCluster.DEAF);
     n1.askUntil(
         Element.of("fence-history"),
         history -> {
@@ -218,7 +224,7 @@ class FencerRoleTest {
   @Test
   void aFencerThatIsPutOutOfItsGroupEnds() throws Exception {
     bus.putOut(new NodeName("n1"), "fencing");
-    assertTrue(n1.end().contains("cut off"));
+    assertTrue(n1.failures().next().toString().contains("cut off"));
   }
 
   @Test
@@ -256,7 +262,7 @@ class FencerRoleTest {
         Xml.parse(
             "<devices epoch='2' coordinator='n1'>"
                 + "<level target='victim' index='1' devices='other,kill'/></devices>"));
-    assertEquals("failed", fenced.get(20, TimeUnit.SECONDS).attribute("status", ""));
+    assertEquals("failed", Timeouts.await(fenced).attribute("status", ""));
     assertTrue(victim.isAlive());
   }
 
@@ -370,14 +376,14 @@ class FencerRoleTest {
     met();
     askPeer(Element.of("fence-devices", "node", "n2"));
     n1.ask(Element.of("clear-fence-history", "target", "nobody"));
-    for (LocalNode node : ImmutableList.of(n1, n2, n3)) {
+    for (RoleNode node : ImmutableList.of(n1, n2, n3)) {
       node.askUntil(Element.of("fence-history"), history -> history.children().isEmpty());
     }
     assertEquals("failed", n2.ask(fence("off")).attribute("status", ""));
     n1.askUntil(Element.of("fence-history"), history -> history.children().size() == 1);
   }
 
-  private static ImmutableList<String> devices(LocalNode node) throws IpcException {
+  private static ImmutableList<String> devices(RoleNode node) throws IpcException {
     return node.ask(Element.of("fence-devices")).children("fence-device").stream()
         .map(Element::id)
         .collect(ImmutableList.toImmutableList());
@@ -385,20 +391,21 @@ class FencerRoleTest {
 
   /** Asks n2 by way of n1, which may have to meet it first. */
   private Element askPeer(Element question) throws IpcException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (true) {
-      try {
-        return n1.ask(question);
-      } catch (IpcException e) {
-        if (!e.error().code().equals("no-such-node") || System.nanoTime() > end) {
-          throw e;
-        }
-        Thread.onSpinWait();
+    return Timeouts.until(() -> answerOfPeer(question), Optional::isPresent).orElseThrow();
+  }
+
+  private Optional<Element> answerOfPeer(Element question) throws IpcException {
+    try {
+      return Optional.of(n1.ask(question));
+    } catch (IpcException e) {
+      if (!e.error().code().equals("no-such-node")) {
+        throw e;
       }
+      return Optional.empty();
     }
   }
 
-  private void configure(LocalNode node, String parameters) throws IpcException, XmlException {
+  private void configure(RoleNode node, String parameters) throws IpcException, XmlException {
     met();
     node.ask(
         Xml.parse(
@@ -412,14 +419,14 @@ class FencerRoleTest {
 
   /** Waits until each fencer knows of an operation of each other one, so that all have met. */
   private void met() throws IpcException {
-    ImmutableList<LocalNode> all = ImmutableList.of(n1, n2, n3);
-    for (LocalNode node : all) {
+    ImmutableList<RoleNode> all = ImmutableList.of(n1, n2, n3);
+    for (RoleNode node : all) {
       node.ask(Element.of("devices", "epoch", "2", "coordinator", "n1"));
     }
-    for (LocalNode node : all) {
+    for (RoleNode node : all) {
       Element probe = Element.of("fence", "target", "nobody", "action", "on");
       String id = node.ask(probe).id();
-      for (LocalNode other : all) {
+      for (RoleNode other : all) {
         other.askUntil(
             Element.of("fence-history"),
             history ->
@@ -431,6 +438,7 @@ class FencerRoleTest {
   }
 
   private static Element fence(String action) {
-    return Element.of("fence", "target", "victim", "action", action, "timeout-millis", "20000");
+    return Element.of("fence", "target", "victim", "action", action)
+        .with("timeout-millis", Long.toString(Timeouts.HANG_SECONDS * 1000));
   }
 }

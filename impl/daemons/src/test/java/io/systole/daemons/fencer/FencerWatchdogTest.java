@@ -28,6 +28,7 @@ import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.watchdog.WatchdogMessage;
 import io.systole.protocol.watchdog.WatchdogRefusal;
 import io.systole.protocol.watchdog.WatchdogTargets;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ class FencerWatchdogTest {
 
   @BeforeEach
   void start() throws Exception {
-    start(ManualNode.engine(3) + WATCHDOG);
+    start(NodeSettings.engine(3) + WATCHDOG);
   }
 
   @Test
@@ -142,7 +143,7 @@ class FencerWatchdogTest {
   @ParameterizedTest
   @CsvSource({"3, revoked 0", "2, granted 7500"})
   void aNodeFencesItselfOnlyWhereWatchdogsMayFence(int nodes, String expected) throws Exception {
-    start(ManualNode.engine(nodes) + WATCHDOG);
+    start(NodeSettings.engine(nodes) + WATCHDOG);
 
     watchdog.fenceSelf();
 
@@ -200,7 +201,7 @@ class FencerWatchdogTest {
   @Test
   void aNodeWithoutAWatchdogFencesNobodyByOne() throws Exception {
     assertTrue(watchdog.isConfigured());
-    start(ManualNode.engine(3));
+    start(NodeSettings.engine(3));
 
     assertFalse(watchdog.isConfigured());
     assertEquals(Optional.of(WatchdogRefusal.NO_WATCHDOG), watchdog.permits().refusal(TARGET));

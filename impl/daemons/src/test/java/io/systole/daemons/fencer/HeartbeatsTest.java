@@ -10,6 +10,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.evidence.EvidenceEvent;
+import io.systole.testing.roles.NodeSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class HeartbeatsTest {
 
   @Test
   void aNodeIsSilentOnlyWhenAllItsLinksAre(@TempDir Path folder) throws Exception {
-    ManualNode node = new ManualNode(folder, ManualNode.engine(2));
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(2));
     Heartbeats receiver = heartbeats(node, "10.0.0.1", "10.1.0.1");
     Heartbeats sender = heartbeats(node, "10.0.0.2", "10.1.0.2");
     // Both share one node, which takes no announcement under its own name.

@@ -3,6 +3,7 @@ package io.systole.daemons.fencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.daemons.runtime.ManualNode;
+import io.systole.testing.roles.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PatienceTest {
   @Test
   void aFailedRestoreIsRepeatedUntilItSucceeds(@TempDir Path folder) throws Exception {
-    ManualNode node = new ManualNode(folder, ManualNode.engine(1));
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(1));
     List<Boolean> calls = new ArrayList<>();
     Patience patience =
         new Patience(

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.PlayedRequest;
 import io.systole.kernel.NodeName;
+import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +35,7 @@ final class InquiriesTest {
 
   @BeforeEach
   void begin() throws Exception {
-    node = new ManualNode(folder, ManualNode.engine(4));
+    node = new ManualNode(folder, NodeSettings.engine(4));
     inquiries =
         new Inquiries(node, sent::add, (_, receiver) -> receiver.accept(Element.of("checks")));
     inquiries.membersChanged(Set.of(node.node(), N2, N3));
@@ -91,11 +93,11 @@ final class InquiriesTest {
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     assertEquals(
         Element.of("checks", "call", "cluster check --local --output-as=xml /s.xml"),
-        LocalAnswers.runCheck(program, Path.of("/s.xml"), Duration.ofSeconds(30)));
-    Files.writeString(program, "#!/bin/sh\nexec sleep 60\n");
+        LocalAnswers.runCheck(program, Path.of("/s.xml"), Timeouts.HANG));
+    Files.writeString(program, "#!/bin/sh\nexec sleep 3600\n");
     IOException late =
         assertThrows(
-            IOException.class, () -> LocalAnswers.runCheck(program, folder, Duration.ofMillis(50)));
+            IOException.class, () -> LocalAnswers.runCheck(program, folder, Duration.ZERO));
     assertEquals("its check has not ended within 0 s", late.getMessage());
   }
 

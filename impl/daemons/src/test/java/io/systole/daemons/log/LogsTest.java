@@ -3,6 +3,7 @@ package io.systole.daemons.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.testing.roles.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
@@ -38,7 +39,7 @@ final class LogsTest {
   }
 
   @Test
-  @Timeout(30)
+  @Timeout(Timeouts.HANG_SECONDS)
   void aLogThatHangsStopsNobodyAndReportsItsLoss() {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     Semaphore disk = new Semaphore(0);

@@ -1,9 +1,10 @@
 package io.systole.daemons.messaging;
 
 import io.systole.cluster.ClusterEngine;
-import io.systole.daemons.runtime.RoleHost;
 import io.systole.ipc.ClientOptions;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.RoleNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,19 +14,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Nodes that run the messaging role alone, in one JVM with real sockets. */
 final class MessagingCluster implements AutoCloseable {
 
-  private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final int WATCH_OFFSET = 100;
 
   private final Duration clientTimeout;
   private final TreeMap<String, NodeConfiguration> nodes = new TreeMap<>();
-  private final TreeMap<String, RoleHost> hosts = new TreeMap<>();
+  private final TreeMap<String, RoleNode> running = new TreeMap<>();
   private final List<ClusterEngine> engines = new ArrayList<>();
 
   MessagingCluster(Duration clientTimeout) {
@@ -44,78 +44,39 @@ final class MessagingCluster implements AutoCloseable {
           .append("\"/>");
     }
     for (String name : names) {
-      Path home = Files.createDirectories(folder.resolve(name));
-      Path file = home.resolve("systole.xml");
-      Files.writeString(
-          file,
-          "<systole cluster=\"test\" node=\""
-              + name
-              + "\" state=\"s\" run=\"r\" log=\"l\">"
-              + "<engine type=\"jgroups\" key-file=\"../cluster.key\">"
-              + members
-              + "</engine></systole>");
-      nodes.put(name, NodeConfiguration.read(file));
+      String engine = "<engine type='jgroups' key-file='../cluster.key'>" + members + "</engine>";
+      nodes.put(name, NodeSettings.write(folder.resolve(name), name, engine));
     }
   }
 
   ClientOptions client(String node) throws Exception {
-    start(node);
-    return ClientOptions.of(configuration(node).socket("messaging"), "tester", "test");
+    return RoleNode.options(started(node).socket("messaging"), "tester");
   }
 
   ClusterEngine engine(String node) throws Exception {
-    start(node);
-    ClusterEngine opened = new Engines().open(configuration(node), "tester", "test");
+    ClusterEngine opened = new Engines().open(started(node).configuration(), "tester", "test");
     engines.add(opened);
     return opened;
   }
 
-  private void start(String node) throws Exception {
-    if (!hosts.containsKey(node)) {
-      MessagingRole role = new MessagingRole(Engines::openEmbedded, clientTimeout);
-      hosts.put(
-          node,
-          RoleHost.start(
-              role,
-              new RoleHost.Surroundings(
-                  configuration(node),
-                  new Engines(),
-                  "test",
-                  cause -> {
-                    throw new IllegalStateException("the role failed", cause);
-                  })));
+  private RoleNode started(String name) throws Exception {
+    RoleNode node = running.get(name);
+    if (node == null) {
+      node = new RoleNode(Objects.requireNonNull(nodes.get(name)), new Engines());
+      node.timers().useClock();
+      running.put(name, node.start(() -> new MessagingRole(Engines::openEmbedded, clientTimeout)));
     }
+    return node;
   }
 
   void stop(String node) {
-    RoleHost host = hosts.remove(node);
-    if (host != null) {
-      host.close();
-    }
+    Optional.ofNullable(running.remove(node)).ifPresent(RoleNode::close);
   }
 
   @Override
   public void close() {
     engines.forEach(ClusterEngine::close);
-    List.copyOf(hosts.keySet()).forEach(this::stop);
-  }
-
-  static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + LONGEST.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - end > 0) {
-        throw new AssertionError("waited in vain for " + what);
-      }
-      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-    }
-  }
-
-  private NodeConfiguration configuration(String node) {
-    NodeConfiguration configuration = nodes.get(node);
-    if (configuration == null) {
-      throw new IllegalArgumentException("no node " + node);
-    }
-    return configuration;
+    running.values().forEach(RoleNode::close);
   }
 
   /** A free port with a free one where the engine's nodes watch each other. */

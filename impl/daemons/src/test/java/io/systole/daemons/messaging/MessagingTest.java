@@ -12,19 +12,23 @@ import io.systole.daemons.messaging.MessagingMessages.Stay;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that use the engine through the messaging role, over real sockets. */
+@Tag("slow")
 final class MessagingTest {
 
   private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(3);
@@ -81,7 +85,7 @@ final class MessagingTest {
     await("one", () -> one.heard.hasMembers("a"));
     assertTrue(one.heard.hasNodes("a", "b"));
     goOn.countDown();
-    IpcException reason = end.get(20, TimeUnit.SECONDS);
+    IpcException reason = Timeouts.await(end);
     assertTrue(reason.toString().contains("did not answer"), reason.toString());
     silent.close();
   }
@@ -175,8 +179,12 @@ final class MessagingTest {
     return new Member(engine, joined, heard);
   }
 
-  private static void await(String what, java.util.function.BooleanSupplier condition) {
-    MessagingCluster.await(what, condition);
+  private static void await(String what, BooleanSupplier condition) {
+    long end = System.nanoTime() + Timeouts.HANG.toNanos();
+    while (!condition.getAsBoolean()) {
+      assertTrue(System.nanoTime() - end < 0, () -> "waited in vain for " + what);
+      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+    }
   }
 
   private static Element numbered(int n) {

@@ -9,11 +9,11 @@ import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
 import io.systole.daemons.cib.AclLists;
 import io.systole.daemons.cib.CibNode;
-import io.systole.daemons.cib.LocalGroup;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.PacemakerFrames;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The access control lists apply to TLS clients: to queries, changes and notifications. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class RemoteAclTest {
 
   @TempDir private Path folder = Path.of("unset");
@@ -52,16 +52,14 @@ final class RemoteAclTest {
         accounts,
         QuickAccounts.line("ann", "pw") + "\n" + QuickAccounts.line("hacluster", "pw") + "\n");
     node =
-        CibNode.start(
-            "n1",
-            new LocalGroup(1),
+        CibNode.alone(
             folder,
-            new NodeConfiguration.Remote(
-                "127.0.0.1", accounts, false, Optional.of(certificates.of("server", "client"))));
-    while (node.ask("<state/>").attribute("replicas").isEmpty()) {
-      Thread.onSpinWait();
-    }
-    node.synchronise(1);
+            Optional.of(
+                new NodeConfiguration.Remote(
+                    "127.0.0.1",
+                    accounts,
+                    false,
+                    Optional.of(certificates.of("server", "client")))));
     node.ask(AclLists.of("ann"));
     int port = freePort();
     node.ask("<change><modify section=''><cib remote-tls-port='" + port + "'/></modify></change>");

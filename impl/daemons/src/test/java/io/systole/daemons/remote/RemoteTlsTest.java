@@ -11,6 +11,7 @@ import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.PacemakerFrames;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.logging.Logger;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A TLS client must show a certificate that the node's authority has signed. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class RemoteTlsTest {
 
   private static final Element LOGIN =
@@ -49,10 +51,14 @@ final class RemoteTlsTest {
   }
 
   @BeforeEach
-  void listen() throws Exception {
+  void prepare() throws Exception {
     certificates = TestCertificates.make(folder, "server", "client", "stranger");
+    PrivateFiles.write(folder.resolve("accounts"), QuickAccounts.line("ann", "pw") + "\n");
+    listen(Timeouts.HANG);
+  }
+
+  private void listen(Duration limit) throws Exception {
     Path accounts = folder.resolve("accounts");
-    PrivateFiles.write(accounts, QuickAccounts.line("ann", "pw") + "\n");
     ServerSocket server =
         RemoteTls.listen(
             new NodeConfiguration.Remote(
@@ -65,7 +71,7 @@ final class RemoteTlsTest {
                 new RemoteLogin(
                     new RemoteAccounts(accounts),
                     new LoginRules(System::nanoTime),
-                    RemoteLogin.LIMIT,
+                    limit,
                     Logger.getAnonymousLogger()),
                 RemoteTlsTest::answer,
                 _ -> {},
@@ -131,6 +137,8 @@ final class RemoteTlsTest {
   /** The limit of a login begins with the connection, and not with the end of the handshake. */
   @Test
   void whoDoesNotFinishTheHandshakeIsClosed() throws Exception {
+    listener.close();
+    listen(Duration.ZERO);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
       socket.getOutputStream().write(HexFormat.of().parseHex("160303004001"));
       assertTrue(isEnded(socket));

@@ -2,6 +2,7 @@ package io.systole.daemons.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableMap;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
@@ -10,9 +11,19 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Certificates that are their own authorities, as files in PEM. */
 public final class TestCertificates {
+
+  /** A start of keytool takes a second, so the tests of one process share the keys of a name. */
+  private static final Map<String, KeyStore> KEYS = new ConcurrentHashMap<>();
+
+  /** Smaller keys than keytool's default take a fraction of the time. */
+  private static final ImmutableMap<String, String> BITS =
+      ImmutableMap.of("RSA", "2048", "EC", "256", "Ed25519", "255");
 
   private final Path folder;
 
@@ -38,6 +49,17 @@ public final class TestCertificates {
 
   /** A certificate that is its own authority, as two files in PEM. */
   TestCertificates with(String name, String algorithm) throws Exception {
+    KeyStore keys = KEYS.get(name + " " + algorithm);
+    if (keys == null) {
+      keys = generate(name, algorithm);
+      KEYS.put(name + " " + algorithm, keys);
+    }
+    write(name + ".crt", "CERTIFICATE", keys.getCertificate(name).getEncoded());
+    write(name + ".key", "PRIVATE KEY", keys.getKey(name, "secret".toCharArray()).getEncoded());
+    return this;
+  }
+
+  private KeyStore generate(String name, String algorithm) throws Exception {
     Path store = folder.resolve(name + ".p12");
     Process keytool =
         new ProcessBuilder(
@@ -49,6 +71,8 @@ public final class TestCertificates {
                 name,
                 "-keyalg",
                 algorithm,
+                "-keysize",
+                Objects.requireNonNull(BITS.get(algorithm)),
                 "-dname",
                 "CN=" + name,
                 "-keystore",
@@ -61,10 +85,7 @@ public final class TestCertificates {
             .redirectOutput(folder.resolve("keytool.log").toFile())
             .start();
     assertEquals(0, keytool.waitFor(), () -> name);
-    KeyStore keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
-    write(name + ".crt", "CERTIFICATE", keys.getCertificate(name).getEncoded());
-    write(name + ".key", "PRIVATE KEY", keys.getKey(name, "secret".toCharArray()).getEncoded());
-    return this;
+    return KeyStore.getInstance(store.toFile(), "secret".toCharArray());
   }
 
   /** Renews a certificate and its key with those of another name. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.Cib;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests of Pacemaker's tools on the remote node {@code far}. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class TunnelTest {
 
   private static final String OWN = "3.20.5 pacemaker-4.0";

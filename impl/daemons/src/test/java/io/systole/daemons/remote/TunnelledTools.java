@@ -1,16 +1,15 @@
 package io.systole.daemons.remote;
 
 import io.systole.daemons.cib.CibNode;
-import io.systole.daemons.cib.LocalGroup;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerOptions;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.remote.TunnelMessage;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,18 +74,13 @@ final class TunnelledTools implements AutoCloseable {
   private int sessions;
 
   TunnelledTools(Path folder) throws Exception {
-    node = new ManualNode(Files.createDirectory(folder.resolve("n1")), ManualNode.engine(1));
+    node = new ManualNode(folder.resolve("n1"), NodeSettings.engine(1));
     cib =
-        CibNode.start(
-            "n1",
-            new LocalGroup(1),
+        CibNode.alone(
             folder,
-            new NodeConfiguration.Remote(
-                "127.0.0.1", folder.resolve("accounts"), false, Optional.empty()));
-    while (cib.ask("<state/>").attribute("replicas").isEmpty()) {
-      Thread.onSpinWait();
-    }
-    cib.synchronise(1);
+            Optional.of(
+                new NodeConfiguration.Remote(
+                    "127.0.0.1", folder.resolve("accounts"), false, Optional.empty())));
     cib.ask(CLUSTER);
     Element attributes = Xml.parse(ATTRIBUTES);
     Element controller = Xml.parse(CONTROLLER);

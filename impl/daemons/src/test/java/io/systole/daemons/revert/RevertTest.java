@@ -16,6 +16,7 @@ import io.systole.daemons.runtime.PlayedRole;
 import io.systole.node.journal.ClusterEvent.RevertDecided;
 import io.systole.node.journal.ClusterEvent.RevertOutcome;
 import io.systole.node.journal.EventJournal;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -149,7 +150,7 @@ final class RevertTest {
 
   @Test
   void aMemberActsAfterTheDcAndRepeatsUntilTheOrderIsGone(@TempDir Path folder) throws Exception {
-    ManualNode node = new ManualNode(folder, ManualNode.engine(2));
+    ManualNode node = new ManualNode(folder, NodeSettings.engine(2));
     PlayedRole cib = node.played("cib");
     cib.refuses("query", "no-quorum");
     try (RevertWatch watch = new RevertWatch(node, EventJournal.NONE, () -> false)) {

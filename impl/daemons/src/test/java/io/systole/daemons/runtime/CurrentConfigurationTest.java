@@ -2,9 +2,11 @@ package io.systole.daemons.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.testing.roles.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,17 +35,17 @@ class CurrentConfigurationTest {
     current.close();
   }
 
-  /** The limit is below the interval at which the file is read anyway. */
+  /** The interval at which the file is read anyway does not end during the test. */
   @Test
   void aFileThatIsWrittenOrReplacedCountsAtOnce() throws Exception {
-    current.follow();
+    current.follow(Duration.ofDays(1), Duration.ofNanos(1));
     for (int nodes = 3; nodes <= 4; nodes++) {
       Files.writeString(conf, ManualNode.nodelist(1, nodes));
-      assertEquals(nodes, sizes.poll(4, TimeUnit.SECONDS));
+      assertEquals(nodes, sizes.poll(Timeouts.HANG_SECONDS, TimeUnit.SECONDS));
     }
     Path next = Files.writeString(folder.resolve("run/next"), ManualNode.nodelist(1, 1));
     Files.move(next, conf, StandardCopyOption.ATOMIC_MOVE);
-    assertEquals(1, sizes.poll(4, TimeUnit.SECONDS));
+    assertEquals(1, sizes.poll(Timeouts.HANG_SECONDS, TimeUnit.SECONDS));
   }
 
   @Test

@@ -10,45 +10,42 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.testing.roles.Inbox;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
+import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Level;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(Timeouts.HANG_SECONDS)
 final class EpochGroupTest {
 
   private static final NodeName NODE = new NodeName("node1");
   private static final Epoch SEVEN = new Epoch(7, new NodeName("node2"));
   private static final Epoch EIGHT = new Epoch(8, new NodeName("node3"));
 
-  private final BlockingQueue<Epoch> seen = new LinkedBlockingQueue<>();
+  private final Inbox<Epoch> seen = new Inbox<>();
   private final Engine engine = new Engine();
-  private final BareContext context = new BareContext(engine);
+  private RoleNode node;
+  private RoleContext context;
 
   @BeforeEach
-  void begin() {
-    context.thread().start();
-    context.log().setLevel(Level.OFF);
+  void begin(@TempDir Path folder) throws Exception {
+    node = RoleNode.in(folder, NODE.value(), (_, _, _) -> engine);
+    node.timers().skip("join");
+    context = node.context("test");
   }
 
   @AfterEach
   void end() {
-    context.loop().stop();
-  }
-
-  private Epoch next() throws InterruptedException {
-    Epoch epoch = seen.poll(20, TimeUnit.SECONDS);
-    if (epoch == null) {
-      throw new AssertionError("no epoch was seen");
-    }
-    return epoch;
+    node.close();
   }
 
   @Test
@@ -58,7 +55,7 @@ final class EpochGroupTest {
       listener.delivered(NODE, Element.of("nonsense"));
       listener.delivered(NODE, Element.of("epoch", "epoch", "-1", "coordinator", ""));
       listener.delivered(SEVEN.coordinator(), EpochMessage.of(SEVEN));
-      assertEquals(SEVEN, next());
+      assertEquals(SEVEN, seen.next());
     }
   }
 
@@ -68,7 +65,7 @@ final class EpochGroupTest {
     try (EpochGroup _ = EpochGroup.join(context, seen::add)) {
       engine.joined().disconnected("the test says so");
       engine.joined().delivered(EIGHT.coordinator(), EpochMessage.of(EIGHT));
-      assertEquals(EIGHT, next());
+      assertEquals(EIGHT, seen.next());
     }
   }
 
@@ -81,7 +78,7 @@ final class EpochGroupTest {
       assertEquals(EpochMessage.WANTED, engine.sent.take());
       listener.delivered(NODE, EpochMessage.WANTED);
       listener.delivered(SEVEN.coordinator(), EpochMessage.repeated(SEVEN));
-      assertEquals(SEVEN, next());
+      assertEquals(SEVEN, seen.next());
     }
   }
 
@@ -90,14 +87,10 @@ final class EpochGroupTest {
 
     final AtomicInteger refusals = new AtomicInteger();
     final BlockingQueue<Element> sent = new LinkedBlockingQueue<>();
-    private final BlockingQueue<EngineListener> listeners = new LinkedBlockingQueue<>();
+    private final Inbox<EngineListener> listeners = new Inbox<>();
 
     EngineListener joined() throws InterruptedException {
-      EngineListener listener = listeners.poll(20, TimeUnit.SECONDS);
-      if (listener == null) {
-        throw new AssertionError("nobody joined");
-      }
-      return listener;
+      return listeners.next();
     }
 
     @Override

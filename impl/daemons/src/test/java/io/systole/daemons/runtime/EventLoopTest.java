@@ -5,25 +5,29 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.daemons.log.Logs;
+import io.systole.testing.roles.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(Timeouts.HANG_SECONDS)
 class EventLoopTest {
 
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -36,13 +40,12 @@ class EventLoopTest {
   }
 
   @Test
-  @Timeout(30)
   void workBesideTheLoopHasALimit() {
     LoopThread own = new LoopThread("limit");
     EventLoop limited = new EventLoop("limit", own, _ -> {});
     own.start();
     Semaphore overdue = new Semaphore(0);
-    limited.limit(Duration.ofMillis(1), overdue::acquireUninterruptibly, overdue::release);
+    limited.limit(Duration.ZERO, overdue::acquireUninterruptibly, overdue::release);
     limited.stop();
     assertEquals(0, overdue.availablePermits());
   }
@@ -125,22 +128,23 @@ class EventLoopTest {
 
   @Test
   void whoPostsTooMuchWaitsForTheLoop() throws Exception {
-    CountDownLatch gate = new CountDownLatch(1);
-    loop.post("gate", () -> await(gate));
-    CompletableFuture<Boolean> flooded = new CompletableFuture<>();
+    AtomicInteger posted = new AtomicInteger();
+    int all = LoopThread.MAX_WAITING + 10;
     Thread flood =
         Thread.ofPlatform()
             .start(() -> {
-              for (int i = 0; i < LoopThread.MAX_WAITING + 10; i++) {
+              while (posted.get() < all) {
                 loop.post("flood", () -> {});
+                posted.incrementAndGet();
               }
-              flooded.complete(true);
             });
+    // No other thread holds the loop's lock, so the thread can only wait for room.
+    Timeouts.until(
+        flood::getState, Set.of(Thread.State.WAITING, Thread.State.TERMINATED)::contains);
+    assertEquals(LoopThread.MAX_WAITING, posted.get());
     thread.start();
-    assertFalse(flooded.isDone());
-    gate.countDown();
-    assertTrue(flooded.get());
     flood.join();
+    assertEquals(all, posted.get());
   }
 
   @Test
@@ -165,13 +169,14 @@ class EventLoopTest {
           throw new IllegalStateException("broken");
         });
     assertEquals("broken", failure.get().getMessage());
-    assertTrue(thread.thread().join(Duration.ofSeconds(10)));
+    assertTrue(thread.thread().join(Timeouts.HANG));
     CountDownLatch never = new CountDownLatch(1);
     loop.post("after", never::countDown);
     assertEquals(1, never.getCount());
   }
 
   @Test
+  @Tag("slow")
   void timersRunOutOnTheLoopUnlessCancelled() throws Exception {
     thread.start();
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -193,6 +198,7 @@ class EventLoopTest {
   }
 
   @Test
+  @Tag("slow")
   void aStuckLoopIsReportedWithItsStack() throws Exception {
     Logger log = Logger.getAnonymousLogger();
     CompletableFuture<String> reported = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import io.systole.testing.roles.Timeouts;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -16,9 +17,6 @@ import java.util.function.BooleanSupplier;
  * Gives an event loop its turns on the test's thread. Timers fire only when the test passes time.
  */
 public final class ManualLoop implements EventLoop.Driver {
-
-  private static final Duration PATIENCE =
-      Duration.ofSeconds(Long.getLong("systole.test.patience", 60));
 
   /** The examinations of the machine's health would look at the machine that runs the test. */
   private static final String HEALTH = "health";
@@ -59,9 +57,9 @@ public final class ManualLoop implements EventLoop.Driver {
   /** Handles events, also those that other threads post later, until the condition holds. */
   public void until(BooleanSupplier condition) throws InterruptedException {
     for (pass(Duration.ZERO); !condition.getAsBoolean(); pass(Duration.ZERO)) {
-      Runnable next = turns.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      Runnable next = turns.poll(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS);
       if (next == null) {
-        throw new AssertionError("no event within " + PATIENCE);
+        throw new AssertionError("no event within " + Timeouts.HANG);
       }
       turn(next);
     }

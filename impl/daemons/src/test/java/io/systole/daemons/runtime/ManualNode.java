@@ -11,6 +11,7 @@ import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.Disk;
 import io.systole.node.disk.LocalDisk;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,22 +47,10 @@ public final class ManualNode implements RoleContext, Platform {
 
   /** Makes the node {@code n1}, whose {@code systole.xml} has this content. */
   public ManualNode(Path folder, String content) throws IOException, ConfigurationException {
-    String root = "<systole cluster='c' node='n1' state='state' run='run' log='log'>";
-    configuration =
-        new CurrentConfiguration(
-            NodeConfiguration.read(
-                Files.writeString(folder.resolve("systole.xml"), root + content + "</systole>")));
+    configuration = new CurrentConfiguration(NodeSettings.write(folder, "n1", content));
     Files.createDirectories(configuration().run());
     log.setUseParentHandlers(false);
     log.addHandler(new Lines());
-  }
-
-  /** The {@code <engine>} of a cluster with the nodes {@code n1} to {@code nCOUNT}. */
-  public static String engine(int count) {
-    return IntStream.rangeClosed(1, count)
-        .mapToObj(
-            i -> "<member node='n%d' id='%d' address='127.0.0.1' port='%d'/>".formatted(i, i, i))
-        .collect(Collectors.joining("", "<engine type='jgroups'>", "</engine>"));
   }
 
   /** The section of {@code corosync.conf} with the nodes {@code nFIRST} to {@code nLAST}. */

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.local.LocalNode;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.NodeName;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -49,7 +48,7 @@ final class MessageGrammarTest {
 
   @Test
   void whatAClientMayNotSayIsRefusedWithWhatItMay() throws Exception {
-    try (LocalNode node = start()) {
+    try (RoleNode node = start()) {
       IpcError error = failure(node, "<schedule when='3'><cib/></schedule>");
       assertEquals("bad-request", error.code());
       assertEquals(
@@ -62,7 +61,7 @@ final class MessageGrammarTest {
 
   @Test
   void aRoleThatSaysWhatItMayNotIsFoundOut() throws Exception {
-    try (LocalNode node = start()) {
+    try (RoleNode node = start()) {
       IpcException thrown = assertThrows(IpcException.class, () -> node.ask(schedule(1)));
       assertEquals(MessageGrammar.VIOLATION, thrown.error().code());
       assertTrue(thrown.error().reason().contains("<no_idea>"), thrown.error().reason());
@@ -76,22 +75,22 @@ final class MessageGrammarTest {
   /** Deep content of a message is data. The cost of the check must not grow with it. */
   @Test
   void dataIsNotLookedInto() throws Exception {
-    try (LocalNode node = start()) {
+    try (RoleNode node = start()) {
       Element cib = Xml.parse("<cib><a><b/><c odd='1'><d/></c></a></cib>");
       Element request = Element.of("schedule", "now", "2").plus(cib);
       assertEquals("transition_graph", node.ask(request).name());
     }
   }
 
-  private LocalNode start() throws RoleException, IpcException {
-    return new LocalNode(new LocalBus(), new NodeName("n1"), folder, OddScheduler::new);
+  private RoleNode start() throws Exception {
+    return RoleNode.in(folder, "n1", new MemoryCluster()).start(OddScheduler::new);
   }
 
   private static Element schedule(int now) {
     return Element.of("schedule", "now", Integer.toString(now)).plus(Element.of("cib"));
   }
 
-  private static IpcError failure(LocalNode node, String request) throws Exception {
+  private static IpcError failure(RoleNode node, String request) throws Exception {
     Element body = Xml.parse(request);
     return assertThrows(IpcException.class, () -> node.ask(body)).error();
   }

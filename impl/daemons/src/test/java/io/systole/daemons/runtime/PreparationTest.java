@@ -3,23 +3,21 @@ package io.systole.daemons.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.local.LocalNode;
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.NodeName;
+import io.systole.testing.roles.MemoryCluster;
+import io.systole.testing.roles.RoleNode;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A system lookup for one request, such as its user's groups, does not block other requests. */
-@Timeout(60)
+@Timeout(Timeouts.HANG_SECONDS)
 final class PreparationTest {
 
   private final CountDownLatch asked = new CountDownLatch(1);
@@ -27,18 +25,14 @@ final class PreparationTest {
 
   @Test
   void aSlowSystemHoldsUpNobodyElse(@TempDir Path folder) throws Exception {
-    try (LocalBus bus = new LocalBus();
-        LocalNode node = new LocalNode(bus, new NodeName("n1"), folder, Patient::new);
-        IpcClient slow =
-            IpcClient.connect(
-                ClientOptions.of(folder.resolve("n1").resolve("patient.sock"), "test", "test"),
-                ClientListener.NONE)) {
+    try (RoleNode node = RoleNode.in(folder, "n1", new MemoryCluster()).start(Patient::new);
+        IpcClient slow = node.connect("patient", ClientListener.NONE)) {
       var answer = slow.requestAsync(Element.of("slow"));
       asked.await();
       assertEquals("quick", node.ask(Element.of("quick")).name());
       assertFalse(answer.isDone());
       answered.countDown();
-      assertEquals("slow", answer.get(30, TimeUnit.SECONDS).name());
+      assertEquals("slow", Timeouts.await(answer).name());
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.ipc.IpcException;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class RoleLinkTest implements RoleLink.Listener, RoleLink.ReplyHandler {
 
   @BeforeEach
   void open(@TempDir Path folder) throws Exception {
-    node = new ManualNode(folder, ManualNode.engine(1));
+    node = new ManualNode(folder, NodeSettings.engine(1));
     other = node.played("attributes");
     link = RoleLink.open(node, "attributes", this);
   }

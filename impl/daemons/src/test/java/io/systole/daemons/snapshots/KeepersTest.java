@@ -13,6 +13,7 @@ import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotName;
 import io.systole.scheduler.Planner;
 import io.systole.scheduler.underway.LivePlan;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ final class KeepersTest {
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
-    node = new ManualNode(folder, ManualNode.engine(2));
+    node = new ManualNode(folder, NodeSettings.engine(2));
     node.useWorkers(name ->
         name.equals("snapshot-disk")
             ? new Queued(disk, () -> writing)

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.PlayedRole;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class CompactRoleTest {
     node =
         new ManualNode(
             folder,
-            ManualNode.engine(1)
+            NodeSettings.engine(1)
                 + "<supervision shutdown-escalation='60s' restart-trigger='trigger'/>");
     controller = node.played("controller");
   }
@@ -126,7 +127,7 @@ class CompactRoleTest {
 
   @Test
   void aWatchdogIsRefused() throws Exception {
-    node = new ManualNode(folder, ManualNode.engine(3) + "<supervision watchdog='device'/>");
+    node = new ManualNode(folder, NodeSettings.engine(3) + "<supervision watchdog='device'/>");
 
     RoleException refusal = assertThrows(RoleException.class, this::start);
 

@@ -13,6 +13,7 @@ import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerOptions;
 import io.systole.node.Builds;
+import io.systole.testing.roles.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,8 +89,8 @@ class LinuxHostTest {
 
   @Test
   void signalsReachTheDaemon() throws Exception {
-    Supervised asked = launch("exec sleep 60");
-    Supervised killed = launch("exec sleep 60");
+    Supervised asked = launch("exec sleep 3600");
+    Supervised killed = launch("exec sleep 3600");
     assertTrue(asked.isAlive());
 
     asked.terminate();
@@ -209,7 +210,7 @@ class LinuxHostTest {
   }
 
   private void configure(String supervision) throws Exception {
-    node = new ManualNode(folder, ManualNode.engine(3) + "<supervision " + supervision + "/>");
+    node = new ManualNode(folder, NodeSettings.engine(3) + "<supervision " + supervision + "/>");
   }
 
   private IpcServer serve(String role) throws IpcException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -416,7 +417,7 @@ class SupervisorRoleTest {
   }
 
   private void prepare(String supervision) throws Exception {
-    node = new ManualNode(folder, ManualNode.engine(3) + "<supervision " + supervision + "/>");
+    node = new ManualNode(folder, NodeSettings.engine(3) + "<supervision " + supervision + "/>");
     PlayedHost machine = new PlayedHost(node);
     host = machine;
     role =

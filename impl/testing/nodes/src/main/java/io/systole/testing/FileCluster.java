@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
+import io.systole.testing.roles.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +42,9 @@ public final class FileCluster {
     this.folder = Files.createDirectories(folder);
     Files.writeString(file(), CIB);
     Files.writeString(
-        folder.resolve("systole.xml"),
-        "<systole cluster='c' node='node1' state='state' run='run' log='log'>"
-            + "<engine type='jgroups' expected-votes='1'>"
-            + "<member node='node1' id='1' address='127.0.0.1' port='7801'/></engine>"
-            + "<agents ocf='ocf' fence='fence'/></systole>");
+        configuration(),
+        NodeSettings.text(
+            "node1", "", NodeSettings.engine("node1") + "<agents ocf='ocf' fence='fence'/>"));
     for (Map.Entry<String, String> agent : AGENTS.entrySet()) {
       addAgent(agent.getKey(), agent.getValue());
     }
