@@ -96,8 +96,8 @@
     <version.z3-turnkey>4.13.0.1</version.z3-turnkey>
     <version.zstd-jni>1.5.7-28</version.zstd-jni>
 
-    <!-- Given to every JVM that tests fork. -->
-    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${test.tier} ${test.inlining}</test.jvm>
+    <!-- Given to every JVM that tests fork. The image's JVMs verify their bytecode, and these need not. -->
+    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=${test.tier} ${test.inlining}</test.jvm>
     <!-- With little inlining the optimising compiler needs a quarter of its time. -->
     <test.inlining>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:LoopOptsCount=5</test.inlining>
     <!-- 4 adds the JVM's optimising compiler. It pays only where a module's tests compute for a minute. -->
@@ -398,7 +398,7 @@
           <version>${version.maven-surefire-plugin}</version>
           <configuration>
             <!-- Every machine has the same locale and time zone. They are rare ones, so a use of the default fails. -->
-            <argLine>${test.jvm} -Duser.language=tr -Duser.country=TR</argLine>
+            <argLine>${test.jvm} -Duser.language=tr -Duser.country=TR -Djqwik.database=</argLine>
             <runOrder>alphabetical</runOrder>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>

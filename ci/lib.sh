@@ -110,7 +110,8 @@ need_image() {
 maven() {
   (
     cd "$top" || exit 1
-    forget_stale_classes
+    # The profile compiled uses the classes as they are, beside other runs of Maven.
+    [[ " $* " == *" -Pcompiled "* ]] || forget_stale_classes
     if command -v mvn >/dev/null; then
       exec mvn -B -ntp "$@"
     fi

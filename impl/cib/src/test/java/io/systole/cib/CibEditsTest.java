@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.extension.ExtendWith;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.EditResult.Kind;
 import io.systole.cib.acl.CibUser;
@@ -19,8 +18,9 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -325,6 +325,7 @@ final class CibEditsTest {
   /** Copying the parent for each element would take hours. */
   @Test
   @ExtendWith(OneProcessorMinute.class)
+  @Tag("slow")
   void manyElementsAreCreatedAndMergedAtOnce() {
     Element.Builder many = Element.builder("nodes");
     for (int i = 0; i < 200_000; i++) {

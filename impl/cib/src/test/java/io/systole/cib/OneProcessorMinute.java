@@ -2,11 +2,11 @@ package io.systole.cib;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.jspecify.annotations.Nullable;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
@@ -16,7 +16,9 @@ public final class OneProcessorMinute implements InvocationInterceptor {
 
   @Override
   public void interceptTestMethod(
-      Invocation<@Nullable Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+      Invocation<@Nullable Void> test,
+      ReflectiveInvocationContext<Method> method,
+      ExtensionContext context)
       throws Throwable {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadCpuTime();

@@ -224,6 +224,7 @@ class ClusterSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {3, 21, 42})
+  @Tag("slow")
   void theSameSeedGivesTheSameRunToTheByte(long seed) {
     List<String> once = trace(seed);
     List<String> again = trace(seed);

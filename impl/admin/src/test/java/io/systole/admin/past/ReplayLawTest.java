@@ -37,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ final class ReplayLawTest {
   }
 
   @Test
+  @Tag("slow")
   void aKeptInputGivesThePlanThatWasCarriedOut() throws Exception {
     int needAges = 0;
     int needTime = 0;

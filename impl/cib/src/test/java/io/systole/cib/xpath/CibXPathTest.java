@@ -12,6 +12,7 @@ import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.time.Duration;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -190,6 +191,7 @@ final class CibXPathTest {
         "//deep[ancestor::*[ancestor::*[ancestor::*[ancestor::*[ancestor::*[ancestor::x]]]]]]",
         "//n[preceding::n[@id='none']]",
       })
+  @Tag("slow")
   void workWithoutNewElementsIsBoundedAsWell(String path) throws CibException {
     Element.Builder wide = Element.builder("cib");
     wide.attribute("long", "a".repeat(2_000_000)).attribute("half", "a".repeat(1_000_000) + "b");

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The faults of the simulated network, and that a run can be repeated. */
@@ -35,6 +36,7 @@ final class InProcessNetworkTest {
   private final TreeMap<NodeName, ClusterEngine.Group> groups = new TreeMap<>();
 
   @Test
+  @Tag("slow")
   void randomSchedulesKeepThePromises() {
     int views = 0;
     for (long seed = 1; seed <= 200; seed++) {

@@ -44,9 +44,12 @@ public final class AclNode {
   /** Starts it, with its accounts in the file {@code accounts} of the folder. */
   public static LoneNode start(Path folder) throws Exception {
     PrivateFiles.write(folder.resolve("accounts"), ACCOUNT + "\n");
+    FileCluster.writeAgent(folder.resolve("ocf/resource.d/heartbeat/Dummy"), "state");
     LoneNode node =
         LoneNode.start(
-            folder, "<remote address='127.0.0.1' accounts='accounts' anonymous='true'/>");
+            folder,
+            "<remote address='127.0.0.1' accounts='accounts' anonymous='true'/>"
+                + "<agents ocf='ocf' fence='fence'/>");
     node.ask(CONFIGURATION.replace("SECRET", SECRET));
     return node;
   }

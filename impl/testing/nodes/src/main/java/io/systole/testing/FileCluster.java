@@ -52,7 +52,10 @@ public final class FileCluster {
 
   /** Writes an agent at a path below the folder. The words are its parameters and actions. */
   public void addAgent(String path, String words) throws IOException {
-    Path script = folder.resolve(path);
+    writeAgent(folder.resolve(path), words);
+  }
+
+  static void writeAgent(Path script, String words) throws IOException {
     Files.createDirectories(script.getParent());
     Files.writeString(script, "#!/bin/sh\necho \"" + metadata(words) + "\"\n");
     assertTrue(script.toFile().setExecutable(true));

@@ -1,6 +1,5 @@
 package io.systole.testing.seeds;
 
-import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;
@@ -23,8 +22,6 @@ public final class PropertySeeds implements AroundPropertyHook {
     if (attributes.seed().isEmpty()) {
       attributes.setSeed(Long.toString(Seeds.FIRST));
     }
-    // In the other modes, a failure of an earlier run would choose the values.
-    attributes.setAfterFailure(AfterFailureMode.RANDOM_SEED);
     return property.execute();
   }
 }
