@@ -2,9 +2,9 @@
 """Runs Pacemaker's tests of its commands on the commands of an image.
 
 A case passes if its exit status, its output, and the CIB after it are as the suite expects, or if
-it has exactly the difference that command-differences.txt lists. The cases of a sequence run in order
-in one folder. If one leaves a wrong CIB, the CIB is put right, so that the next case starts from
-the state that the suite means.
+it has exactly the difference that command-differences.txt lists. The cases of a sequence run in
+order in one folder. If one leaves a wrong CIB, the CIB is put right, so that the next case starts
+from the state that the suite means.
 """
 import argparse
 import difflib

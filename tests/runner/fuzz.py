@@ -51,8 +51,8 @@ def rounds(targets: Sequence[str], first: int,
 
 
 def passes(name: str, command: Sequence[str]) -> bool:
-    result, = Runner(OUT, 1).run([Stage(name, command, ROUND_SECONDS)])
-    return result.status == Status.PASSED
+    results = Runner(OUT, 1).run([Stage(name, command, ROUND_SECONDS)])
+    return results[0].status == Status.PASSED
 
 
 def report(name: str, seed: int) -> None:

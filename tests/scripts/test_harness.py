@@ -1,8 +1,5 @@
 """Tests of lab/harness that need no lab."""
 import os
-import re
-import shutil
-import subprocess
 import tempfile
 import threading
 import unittest
@@ -10,7 +7,7 @@ from pathlib import Path
 
 from harness.backend import Backend
 from harness.cluster import Cluster
-from harness.commands import TOP, Result, run
+from harness.commands import Result, run
 from harness.promises import Event, Observer, check_kept, holders
 from harness.waiting import Failure, comes_true, wait_until
 

@@ -179,8 +179,8 @@ class CommandsTest(unittest.TestCase):
         return {stage.name: stage for stage in plan(words, self.catalogue)}
 
     def test_each_command_has_its_fixed_list(self) -> None:
-        for words, names in (([], QUICK), (["slow"], SLOW), (["lab"], SHORT_LAB)):
-            self.assertEqual(["build", "image", *names], list(self.stages(*words)))
+        for words, names in (("", list(QUICK)), ("slow", list(SLOW)), ("lab", list(SHORT_LAB))):
+            self.assertEqual(["build", "image", *names], list(self.stages(*words.split())))
 
     def test_the_three_commands_run_each_java_test_once(self) -> None:
         modules = re.findall("<module>(.*)</module>", Path("pom.xml").read_text())
