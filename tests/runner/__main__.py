@@ -75,7 +75,7 @@ def main() -> int:
     out = Path("target/test", words[0] if words else "quick")
     stages = plan(words, Catalogue(out, maven))
     # Most trials wait more than they compute.
-    runner = Runner(out, jobs({"all": 4, "quick": 3}.get(out.name, 2)))
+    runner = Runner(out, jobs(4 if out.name == "all" else 2))
     if out.name in ("quick", "slow"):
         os.environ["SYSTOLE_INSTALL_NOTHING"] = "1"
     if not words:  # a quick test that needs Pacemaker's data then fails on every machine

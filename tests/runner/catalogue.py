@@ -9,7 +9,7 @@ from runner.stages import Stage
 from runner.trials import CLUSTER_CASES, DEBIAN, IMAGE, INSTALL, LAB, on_image
 
 # A stage that others wait for, or that takes long, comes early.
-QUICK = ("scripts", "java", "refinement", "file-cases", "releases", "failover")
+QUICK = ("scripts", "java", "refinement", "releases", "failover", "file-cases")
 SLOW = ("refinement-slow", "java-slow", "seeds", "file-cases-slow", "commands")
 SHORT_LAB = ("java-lab", "twin", "faults", "some-cluster-cases", "scripts-lab", "file-cases-lab",
              "agents", "callers", "some-plans", "some-graphs")
@@ -69,7 +69,8 @@ class Catalogue:
         return [replace(self.tests("java-lab", ".", "lab", 480), lock=LAB),
                 Stage("scripts-lab", [INSTALL, "curl,iproute2,python3-pytest",
                                       "tests/runner/scripts", "--pattern", "lab_*.py"], 30),
-                on_image("file-cases-lab", f"{INSTALL} fence-agents {FILE_CASES} lab", 10),
+                on_image("file-cases-lab",
+                         f"{INSTALL} fence-agents,cluster-glue {FILE_CASES} lab", 10),
                 replace(future, command=["tests/runner/in-ten-years", *future.command]),
                 Stage("unprivileged", ["tests/runner/unprivileged", str(self.out), *self.maven],
                       1800),

@@ -34,7 +34,8 @@ class StyleTest {
           "/protocol/status/TransientAttributesWriter.java",
           "/protocol/status/WatchdogFencing.java",
           "/scheduler/simulate/Watchdog.java",
-          "/admin/rules/RuleCheck.java");
+          "/admin/rules/RuleCheck.java",
+          "/testing/cibs/ShortXml.java");
 
   /** The limit for {@link UnclearComments} in main code. Lower it when the count falls. */
   private static final int MAX_UNCLEAR_COMMENTS = 10;

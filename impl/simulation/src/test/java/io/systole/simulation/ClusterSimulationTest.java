@@ -234,6 +234,7 @@ class ClusterSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void theTraceOfARunIsWhole() {
     TraceReport report = TraceReader.read(trace(5));
 

@@ -114,7 +114,7 @@ public final class GraphCheck implements Check.Graphs {
   /** Tests that the code has the graph with the fewest edges. */
   Stream<DynamicTest> smallestGraph() {
     return Specs.checks(manifest, Check.OfGraph.class).stream()
-        .min(Comparator.comparing(this::edges))
+        .min(Comparator.comparingLong(this::edges))
         .map(this::graphTest)
         .stream();
   }

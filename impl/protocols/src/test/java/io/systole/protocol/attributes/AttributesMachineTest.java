@@ -27,6 +27,7 @@ import io.systole.protocol.attributes.AttributesMessage.Snapshot;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,7 @@ class AttributesMachineTest {
   }
 
   @Test
+  @Tag("slow")
   void tooManyChangesAreRefused() {
     for (int i = 0; i < AttributesState.MAX_PENDING - AttributesState.RESERVED; i++) {
       step(new ChangeRequested(i, new AddToValue(KEY, 1)));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ final class RemoteServerTest {
           Map.of("CIB_server", "127.0.0.1", "CIB_encrypted", "false", "CIB_passwd", "pw"));
 
   @Test
+  @Tag("slow")
   void theyReadAndChangeItAfterALogin(@TempDir Path folder) throws Exception {
     PrivateFiles.write(folder.resolve("accounts"), RemoteAccounts.line("hacluster", "pw") + "\n");
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -18,7 +18,8 @@ public final class ShortXml {
 
   /** A rule that holds only in the year 2090. */
   public static final String LATER =
-      "<rule score='0'><date_expression operation='in_range' start='2090-01-01' end='2090-12-31'/></rule>";
+      "<rule score='0'><date_expression operation='in_range'"
+          + " start='2090-01-01' end='2090-12-31'/></rule>";
 
   public static final String ON_N1 =
       "<rule score='0'><expression attribute='#uname' operation='eq' value='n1'/></rule>";
