@@ -100,7 +100,7 @@
     <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=${test.tier} ${test.inlining}</test.jvm>
     <!-- With little inlining the optimising compiler needs a quarter of its time. -->
     <test.inlining>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:LoopOptsCount=5</test.inlining>
-    <!-- 4 adds the JVM's optimising compiler. It pays only where a module's tests compute for a minute. -->
+    <!-- 4 adds the JVM's optimising compiler. Among the quick tests, it pays only for the simulation. -->
     <test.tier>1</test.tier>
     <!-- How many JVMs run a module's test classes at once. With several, one computes while another waits for processes. -->
     <test.forks>1</test.forks>

@@ -17,7 +17,6 @@
 
   <properties>
     <test.forks>2</test.forks>
-    <test.tier>4</test.tier>
     <!-- The image that the tests start. ci/test names a copy with class archives, whose nodes need a third of the time. -->
     <test.image>${project.basedir}/../impl/dist/target/systole</test.image>
   </properties>

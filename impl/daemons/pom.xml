@@ -17,8 +17,6 @@
 
   <properties>
     <test.forks>2</test.forks>
-    <!-- The hash of a password is too slow without the optimising compiler. -->
-    <test.tier>4</test.tier>
   </properties>
 
   <dependencies>

@@ -15,10 +15,6 @@
   <name>Systole scheduler</name>
   <description>CIB to transition graph, and why</description>
 
-  <properties>
-    <test.tier>4</test.tier>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>

@@ -15,7 +15,7 @@ from harness.waiting import Failure, comes_true, wait_until
 class Shells(Backend):
     """Each node is a shell of this machine, with its name in the variable NODE."""
 
-    wait_seconds = 0
+    wait_seconds = 0.001  # `timeout 0` has no limit
 
     def exec(self, node: str, *command: str, timeout: float = 300) -> Result:
         if command[0] == "crm_mon":
@@ -43,7 +43,7 @@ class WaitTest(unittest.TestCase):
         self.assertEqual([True], answers)
 
     def test_a_limit_names_what_did_not_happen(self) -> None:
-        with self.assertRaisesRegex(Failure, "alike: waited 0 s in vain for the same CIB"):
+        with self.assertRaisesRegex(Failure, "alike: waited 0.001 s in vain for the same CIB"):
             wait_until(lambda: False, 0, "the same CIB", "alike")
 
 
@@ -98,7 +98,7 @@ class PromisesTest(unittest.TestCase):
             return looks.pop() if looks else []
 
         with Observer(look, 0.001) as observer:
-            self.assertTrue(done.wait(60))
+            self.assertTrue(done.wait(300))
         self.assertRaisesRegex(Failure, "once: these ran twice: db", observer.check)
 
     def test_an_observer_that_has_failed_proves_nothing(self) -> None:
