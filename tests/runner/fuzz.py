@@ -52,7 +52,7 @@ def rounds(targets: Sequence[str], first: int,
 
 def passes(name: str, command: Sequence[str]) -> bool:
     results = Runner(OUT, 1).run([Stage(name, command, ROUND_SECONDS)])
-    return results[0].status == Status.PASSED
+    return results[0].status is Status.PASSED
 
 
 def report(name: str, seed: int) -> None:

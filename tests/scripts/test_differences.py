@@ -14,7 +14,8 @@ Its explanation.
   2-lost
     + Stop c
 """
-AS_LISTED = {"1-cold": ["- Start a", "+ Start b"], "2-lost": ["+ Stop c"], "3-cold": []}
+AS_LISTED: dict[str, list[str]] = {
+    "1-cold": ["- Start a", "+ Start b"], "2-lost": ["+ Stop c"], "3-cold": []}
 
 
 class DifferencesTest(unittest.TestCase):
@@ -23,7 +24,8 @@ class DifferencesTest(unittest.TestCase):
 
     def test_only_the_listed_difference_is_accepted(self) -> None:
         self.assertEqual([], self.wrong({}))
-        for case, lines in (("3-cold", ["+ Stop c"]), ("2-lost", []), ("2-lost", ["+ Stop d"]),
+        self.assertEqual(["2-lost"], self.wrong({"2-lost": []}))
+        for case, lines in (("3-cold", ["+ Stop c"]), ("2-lost", ["+ Stop d"]),
                             ("2-lost", ["+ Stop c", "+ Stop d"]), ("1-cold", ["- Start a"])):
             self.assertEqual([case], self.wrong({case: lines}))
 
