@@ -86,7 +86,8 @@ def main() -> int:
     print(f"ci/fuzz --seed {options.seed} repeats this run; logs: {OUT}", flush=True)
     if not passes("build", ["tests/runner/build"]):
         sys.exit((OUT / "build.log").read_text(errors="replace"))
-    end, done = time.monotonic() + 60 * options.minutes, 0
+    end: float = time.monotonic() + 60 * options.minutes
+    done = 0
     for target, seed in rounds(options.only or list(TARGETS), options.seed,
                                lambda: time.monotonic() < end):
         name, line = f"{target}-{seed}", f"{TARGETS[target]} -Dsystole.seed={seed}"
