@@ -34,7 +34,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Pacemaker's own regression suite, where it is present: {@code cts-scheduler} in the folder that
@@ -147,9 +146,15 @@ class SuiteTest {
     assertEquals(Set.of(), missing);
   }
 
-  @Test
-  @EnabledIfSystemProperty(named = "systole.cts.write", matches = "true")
-  void theListsAreWrittenAndNoneShrinks() throws Exception {
+  /** Only a run that asks for new lists has this test. */
+  @TestFactory
+  Stream<DynamicTest> theListsAreWrittenAndNoneShrinks() {
+    return Boolean.getBoolean("systole.cts.write")
+        ? Stream.of(DynamicTest.dynamicTest("write", SuiteTest::writeLists))
+        : Stream.empty();
+  }
+
+  private static void writeLists() throws Exception {
     SetMultimap<Kind, String> passing = LinkedHashMultimap.create();
     Suite suite = new Suite(folder(), CLOCK);
     for (Suite.Case one : suite.cases()) {
