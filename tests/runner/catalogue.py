@@ -11,8 +11,8 @@ from runner.trials import CLUSTER_CASES, DEBIAN, IMAGE, INSTALL, LAB, on_image
 # A stage that others wait for, or that takes long, comes early.
 QUICK = ("scripts", "java", "refinement", "releases", "failover", "file-cases")
 SLOW = ("refinement-slow", "java-slow", "seeds", "file-cases-slow", "commands")
-SHORT_LAB = ("refinement-lab", "java-lab", "faults", "short-twin", "some-cluster-cases",
-             "scripts-lab", "file-cases-lab", "agents", "callers", "some-plans", "some-graphs")
+SHORT_LAB = ("java-lab", "twin", "faults", "some-cluster-cases", "scripts-lab", "file-cases-lab",
+             "agents", "callers", "some-plans", "some-graphs")
 
 FILE_CASES = f"tests/acceptance/file_cases.py --bin {IMAGE}/bin --tag"
 SOME_CLUSTER_CASES = ("lost-node-recovered", "monitor-failure-recovered", "migration-source-lost",
@@ -66,8 +66,7 @@ class Catalogue:
     def surroundings(self) -> list[Stage]:
         """The tests with installed programs, at another date, for another user, on the image."""
         future = replace(self, whole=False).tests("future", "^impl/", "quick-and-slow", 1500)
-        return [replace(self.tests("java-lab", "^impl/", "lab", 400), lock=LAB),
-                self.tests("refinement-lab", "^refinement", "lab", 600),
+        return [replace(self.tests("java-lab", ".", "lab", 480), lock=LAB),
                 Stage("scripts-lab", [INSTALL, "curl,iproute2,python3-pytest",
                                       "tests/runner/scripts", "--pattern", "lab_*.py"], 30),
                 on_image("file-cases-lab",
@@ -81,7 +80,6 @@ class Catalogue:
         """Parts of longer stages, for `ci/test lab`."""
         cases = " ".join(f"--only {name}" for name in SOME_CLUSTER_CASES)
         return [on_image("some-cluster-cases", f"{CLUSTER_CASES} {cases}", 160, LAB),
-                on_image("short-twin", "ci/twin --seed 201 --tries 0", 240, DEBIAN),
                 on_image("some-plans", "tests/pacemaker/compare plans --clusters 20", 15),
                 on_image("some-graphs", "tests/pacemaker/compare graphs --clusters 200", 15)]
 

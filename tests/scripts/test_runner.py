@@ -216,7 +216,7 @@ class CommandsTest(unittest.TestCase):
         stages = self.stages("all")
         self.assertEqual({stage.name for stage in self.catalogue.everything()}
                          - {stage.name for stage in self.catalogue.short_forms()}, set(stages))
-        for name in ("java", "java-slow", "java-lab", "refinement", "refinement-lab"):
+        for name in ("java", "java-slow", "java-lab", "refinement", "refinement-slow"):
             self.assertIn("-Dsystole.all=true", stages[name].command)
         self.assertEqual(["--processes", "node"], stages["cluster-cases"].command[-2:])
 
