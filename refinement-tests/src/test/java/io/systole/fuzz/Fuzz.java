@@ -1,10 +1,12 @@
 package io.systole.fuzz;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.management.ThreadMXBean;
 import io.systole.testing.seeds.Cases;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 
 /** Runs drawn inputs through a parser, and limits the memory and processor time of each. */
@@ -37,13 +39,49 @@ final class Fuzz {
         count,
         10 * count,
         random -> {
-          long nanosBefore = THREAD.getCurrentThreadCpuTime();
-          long bytesBefore = THREAD.getCurrentThreadAllocatedBytes();
-          long size = fuzzed.run(random);
-          long bytes = THREAD.getCurrentThreadAllocatedBytes() - bytesBefore;
-          long nanos = THREAD.getCurrentThreadCpuTime() - nanosBefore;
-          assertTrue(bytes <= SMALL_BYTES + bytesForOne * size, bytes + " bytes for " + size);
-          assertTrue(nanos <= LONGEST_CASE_NANOS, nanos + " ns of processor time for " + size);
+          Replay draws = new Replay(random);
+          // A first use loads classes and compiles grammars. Only a cost that comes again counts.
+          if (!excess(fuzzed, draws, bytesForOne).isEmpty()) {
+            assertEquals("", excess(fuzzed, draws.rewound(), bytesForOne));
+          }
         });
+  }
+
+  /**
+   * Runs a case, and describes the limit that it has passed. The text is empty if there is none.
+   */
+  private static String excess(Case fuzzed, Random random, long bytesForOne) throws Exception {
+    long nanosBefore = THREAD.getCurrentThreadCpuTime();
+    long bytesBefore = THREAD.getCurrentThreadAllocatedBytes();
+    long size = fuzzed.run(random);
+    long bytes = THREAD.getCurrentThreadAllocatedBytes() - bytesBefore;
+    long nanos = THREAD.getCurrentThreadCpuTime() - nanosBefore;
+    return bytes <= SMALL_BYTES + bytesForOne * size && nanos <= LONGEST_CASE_NANOS
+        ? ""
+        : bytes + " bytes and " + nanos + " ns of processor time for an input of " + size;
+  }
+
+  /** Passes draws on, and can give the same ones again. */
+  private static final class Replay extends Random {
+    private final Random source;
+    private final List<Integer> drawn = new ArrayList<>();
+    private int position;
+
+    Replay(Random source) {
+      this.source = source;
+    }
+
+    Replay rewound() {
+      position = 0;
+      return this;
+    }
+
+    @Override
+    protected int next(int bits) {
+      if (position == drawn.size()) {
+        drawn.add(source.nextInt());
+      }
+      return drawn.get(position++) >>> (Integer.SIZE - bits);
+    }
   }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,11 @@ final class Chromium implements AutoCloseable {
   private final Playwright playwright;
   private final Browser browser;
   private final List<String> errors = new ArrayList<>();
+  private final Locale locale = Locale.getDefault();
 
   Chromium(Path program) {
+    // Playwright lowers the case of its constants by the default locale, which in tests is Turkish.
+    Locale.setDefault(Locale.ROOT);
     playwright =
         Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -177,5 +181,6 @@ final class Chromium implements AutoCloseable {
   @Override
   public void close() {
     playwright.close();
+    Locale.setDefault(locale);
   }
 }

@@ -3,6 +3,7 @@ package io.systole.scheduler.simulate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,14 @@ class BlackBoxTest {
         Resources.readLines(Resources.getResource(DIFFERENCES), StandardCharsets.UTF_8).stream()
             .filter(line -> line.startsWith("  "))
             .toList();
-    assertEquals(String.join("\n", listed), String.join("\n", found));
+    assertEquals(byCase(listed), byCase(found));
+  }
+
+  /** The list is ordered by reasons, and a run by seeds. */
+  private static String byCase(List<String> lines) {
+    return Splitter.onPattern("\n(?=  \\S)")
+        .splitToStream(String.join("\n", lines))
+        .sorted()
+        .collect(Collectors.joining("\n"));
   }
 }
