@@ -43,7 +43,7 @@ class WaitTest(unittest.TestCase):
         self.assertEqual([True], answers)
 
     def test_a_limit_names_what_did_not_happen(self) -> None:
-        with self.assertRaisesRegex(Failure, "alike: waited 0.001 s in vain for the same CIB"):
+        with self.assertRaisesRegex(Failure, "alike: waited 0 s in vain for the same CIB"):
             wait_until(lambda: False, 0, "the same CIB", "alike")
 
 
@@ -68,7 +68,7 @@ class ClusterTest(unittest.TestCase):
 
     def test_a_command_is_repeated_until_it_succeeds_or_the_time_is_over(self) -> None:
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        with self.assertRaisesRegex(Failure, "(?s)b: waited 0 s in vain.*the status on b"):
+        with self.assertRaisesRegex(Failure, "(?s)b: waited 0.001 s in vain.*the status on b"):
             self.cluster.until("[ $NODE = 'a' ]", "b")
         self.cluster.backend.wait_seconds = 300
         self.cluster.until(f"! mkdir {folder}/$NODE")
