@@ -85,7 +85,11 @@ public class SimulatedCluster extends Session {
   }
 
   public SimulatedCluster asAlice() {
-    user = Optional.of(CibUser.of("alice", List.of()));
+    return as("alice");
+  }
+
+  public SimulatedCluster as(String name) {
+    user = Optional.of(CibUser.of(name, List.of()));
     return this;
   }
 

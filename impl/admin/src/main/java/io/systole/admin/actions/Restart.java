@@ -53,7 +53,7 @@ public record Restart(
     String id = cloned && !part ? top.id() : named.configId();
     Optional<String> only =
         node.isEmpty() ? node : Optional.of(Running.node(before, node.get()).name());
-    requireRestartable(before, named, id, only);
+    requireRestartable(target, named, id, only);
 
     Draft draft = new Draft(target.cib(), Optional.empty());
     List<String> _ = TemporaryStop.lift(draft, id);
@@ -91,10 +91,9 @@ public record Restart(
     return progress;
   }
 
-  private void requireRestartable(
-      ClusterState cluster, Resource named, String id, Optional<String> only)
+  private void requireRestartable(Target target, Resource named, String id, Optional<String> only)
       throws AdminException {
-    if (stopped(only).isReached(cluster)) {
+    if (Goal.missed(List.of(stopped(only)), target.session(), target.cib()).isEmpty()) {
       throw new AdminException(
           Kind.NO_SUCH,
           id

@@ -53,12 +53,7 @@ public record SwitchoverRoute(
                     "resource", resource, CibFragments.resourceIds(visibility.seen())));
     Optional<String> wanted =
         node.isEmpty() ? node : Optional.of(CibFragments.knownNode(visibility.seen(), node.get()));
-    // The command waits for the promotion in the user's part of the CIB, so that needs all members.
-    Element top = CibFragments.path(view.whole(), resource).getFirst();
     if (!visibility.showsState(resource)
-        || !top.descendants()
-            .filter(part -> part.is("primitive"))
-            .allMatch(part -> visibility.showsState(part.id()))
         || !CibFragments.nodeNames(view.whole()).stream().allMatch(visibility::shows)) {
       throw Visibility.refusal("a switchover");
     }

@@ -3,9 +3,14 @@ package io.systole.admin.change;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
 import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.Visibility;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,6 +63,13 @@ public record Goal(Kind kind, String resource, String node, long instances) {
         .filter(goal -> !goal.isReached(cluster))
         .map(Goal::failure)
         .collect(toImmutableList());
+  }
+
+  /** The same for a caller who has just read the CIB. Hidden members of a resource count. */
+  public static ImmutableList<String> missed(List<Goal> goals, Session session, Element read)
+      throws AdminException {
+    Expectation expectation = new Expectation(ImmutableSet.of(), ImmutableList.copyOf(goals));
+    return new CibQuestion.Reached(expectation).ask(session.cib(), read).missed();
   }
 
   /** Without the goals that would reveal where a hidden resource is. */

@@ -16,10 +16,13 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
+import io.systole.admin.status.Running;
 import io.systole.admin.view.CibView;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.node.secrets.Secrets;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -178,5 +181,17 @@ public record HiddenParts(Set<String> shared) {
   private static AdminException refusal(String problem) {
     return new AdminException(
         Kind.NOT_ALLOWED, problem, "Nothing was changed. Ask an administrator.");
+  }
+
+  /** The hidden primitives of the services to which some primitives belong. */
+  public static Set<String> membersBeside(CibView view, Set<String> primitives) {
+    return Services.present(view.whole()).resources().stream()
+        .filter(one -> primitives.contains(one.configId()))
+        .map(Resource::outermost)
+        .distinct()
+        .flatMap(Running::primitives)
+        .map(Resource::configId)
+        .filter(id -> !view.visibility().shows(id))
+        .collect(toImmutableSet());
   }
 }

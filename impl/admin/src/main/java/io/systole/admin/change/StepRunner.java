@@ -15,7 +15,6 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashSet;
@@ -114,14 +113,14 @@ final class StepRunner {
   /** A later wait includes the dependents that have stopped during this one. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
-    ClusterState cluster =
-        Services.present(session.settled(Sets.union(wait.primitives(), interrupted), wait.limit()));
-    Optional<String> missed = Goal.missed(wait.goals(), cluster).stream().findFirst();
+    Element cib = session.settled(Sets.union(wait.primitives(), interrupted), wait.limit());
+    Optional<String> missed = Goal.missed(wait.goals(), session, cib).stream().findFirst();
     if (missed.isPresent()) {
       throw new AdminException(Kind.ERROR, missed.get(), "See: systole status");
     }
     interrupted.addAll(
-        Multisets.difference(Running.active(Services.present(before)), Running.active(cluster)));
+        Multisets.difference(
+            Running.active(Services.present(before)), Running.active(Services.present(cib))));
   }
 
   private void release(ChangeStep.Release release) throws AdminException {

@@ -1,5 +1,6 @@
 package io.systole.admin.view;
 
+import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
@@ -252,7 +253,10 @@ public sealed interface CibQuestion<R> {
     }
   }
 
-  /** Whether the cluster has work left, for some primitives or for any. */
+  /**
+   * Whether the cluster has work left, for some primitives or for any. The hidden members of their
+   * groups count too.
+   */
   record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<WaitForIdle.Work> {
     @Override
     public Class<WaitForIdle.Work> result() {
@@ -262,7 +266,10 @@ public sealed interface CibQuestion<R> {
     @Override
     public WaitForIdle.Work answer(CibView view) {
       return WaitForIdle.work(
-          view.whole(), primitives.filter(ids -> ids.stream().allMatch(view.visibility()::shows)));
+          view.whole(),
+          primitives
+              .filter(ids -> !ids.isEmpty() && ids.stream().allMatch(view.visibility()::shows))
+              .map(ids -> Sets.union(ids, HiddenParts.membersBeside(view, ids))));
     }
   }
 
