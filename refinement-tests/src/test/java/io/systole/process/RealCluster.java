@@ -166,7 +166,14 @@ final class RealCluster implements AutoCloseable {
     try (ClusterClient client = client(asked)) {
       client.watchCib(cib -> watch.update(ClusterStatus.of(cib)), () -> {});
       if (watch.await(wanted, PATIENCE).isEmpty()) {
-        fail(asked.name() + " does not see " + what + ", but " + watch.latest());
+        fail(
+            "%s does not see %s: %s; %s; %s"
+                .formatted(
+                    asked.name(),
+                    what,
+                    watch.latest().map(Placement::faults),
+                    watch.latest().map(ClusterStatus::failures),
+                    watch.latest()));
       }
       return watch.latest().orElseThrow();
     }

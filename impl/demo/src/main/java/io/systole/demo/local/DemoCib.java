@@ -23,6 +23,9 @@ public final class DemoCib {
 
   private static final Path FIELD_DUMMY = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");
 
+  /** The service starts a JVM on a machine that may run several clusters. */
+  private static final String START_TIMEOUT = "60s";
+
   private DemoCib() {}
 
   /** The configuration section. */
@@ -118,7 +121,7 @@ public final class DemoCib {
   private static Element operations(String id, String timeout, String interval) {
     return Element.of("operations")
         .plus(operation(id, "monitor", interval, timeout))
-        .plus(operation(id, "start", "0s", timeout))
+        .plus(operation(id, "start", "0s", START_TIMEOUT))
         .plus(operation(id, "stop", "0s", timeout));
   }
 

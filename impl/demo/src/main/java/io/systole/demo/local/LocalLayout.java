@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +29,9 @@ public record LocalLayout(
 
   private static final String ADDRESS = "127.0.0.1";
   private static final byte[] ADDRESS_BYTES = {127, 0, 0, 1};
+  private static final int FIRST_PORT = 10_000;
+  private static final int PORT_LIMIT = 32_768;
+  private static final int PORT_TRIES = 1_000;
 
   /**
    * A node of the cluster.
@@ -82,9 +84,8 @@ public record LocalLayout(
   public static LocalLayout create(Path folder, int size, boolean processPerRole)
       throws IOException {
     PrivateFiles.folder(folder);
-    byte[] random = new byte[4];
-    new SecureRandom().nextBytes(random);
-    List<Integer> ports = freePorts(size + 1);
+    SecureRandom random = new SecureRandom();
+    List<Integer> ports = freePorts(size + 1, random);
     ImmutableList.Builder<LocalNode> nodes = ImmutableList.builder();
     for (int id = 1; id <= size; id++) {
       String name = "node" + id;
@@ -92,7 +93,10 @@ public record LocalLayout(
     }
     LocalLayout layout =
         new LocalLayout(
-            folder, "demo-" + HexFormat.of().formatHex(random), nodes.build(), ports.getFirst());
+            folder,
+            "demo-" + HexFormat.of().toHexDigits(random.nextInt()),
+            nodes.build(),
+            ports.getFirst());
     layout.write(processPerRole ? "supervisor" : "node");
     return layout;
   }
@@ -185,21 +189,30 @@ public record LocalLayout(
         mode);
   }
 
-  /** Ports that nobody listened at a moment ago, all different. */
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> held = new ArrayList<>();
-    try {
-      List<Integer> ports = new ArrayList<>();
-      for (int i = 0; i < count; i++) {
-        ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByAddress(ADDRESS_BYTES));
-        held.add(socket);
-        ports.add(socket.getLocalPort());
-      }
-      return ports;
-    } finally {
-      for (ServerSocket socket : held) {
-        socket.close();
-      }
+  /**
+   * Ports that nobody listens at, all different. A port is bound long after this choice, and again
+   * after each failover. So it comes from below the range of which Linux gives ports to sockets.
+   */
+  private static List<Integer> freePorts(int count, SecureRandom random) throws IOException {
+    List<Integer> ports =
+        random
+            .ints(PORT_TRIES, FIRST_PORT, PORT_LIMIT)
+            .distinct()
+            .filter(LocalLayout::isFree)
+            .limit(count)
+            .boxed()
+            .toList();
+    if (ports.size() < count) {
+      throw new IOException("too few ports from " + FIRST_PORT + " to " + PORT_LIMIT + " are free");
+    }
+    return ports;
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByAddress(ADDRESS_BYTES))) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
     }
   }
 }
