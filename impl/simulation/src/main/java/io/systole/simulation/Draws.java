@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 
 /** Something that is left to chance in a run, from the run's seed. */
@@ -43,5 +44,9 @@ final class Draws {
   /** Seconds between the two. */
   Duration seconds(int least, int most) {
     return between(Duration.ofSeconds(least), Duration.ofSeconds(most));
+  }
+
+  <T> T pick(List<T> choices) {
+    return choices.get(below(choices.size()));
   }
 }

@@ -181,6 +181,18 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
     return subject == Subject.GUEST || subject == Subject.BUNDLE;
   }
 
+  /** A plain clone leaves one node free, so that an instance can move. */
+  int cloneMax(Service clone) {
+    return clone.is(Trait.PROMOTABLE) ? nodes.size() + (clone.is(Trait.REMOTE) ? 1 : 0) : 2;
+  }
+
+  List<Limit> limits() {
+    return services.stream()
+        .filter(one -> one.is(Trait.CLONED))
+        .map(one -> new Limit(ImmutableSortedSet.of(one.id()), cloneMax(one)))
+        .toList();
+  }
+
   ImmutableSortedSet<String> runOnce() {
     return ImmutableSortedSet.copyOf(
         services.stream()

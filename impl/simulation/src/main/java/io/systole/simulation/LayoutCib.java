@@ -178,13 +178,13 @@ record LayoutCib(Layout layout) {
           .plus(Element.of("network", "control-port", "3121"));
     }
     if (service.is(Trait.CLONED)) {
-      // A plain clone leaves one node free, so that an instance can move.
       return Element.of("clone", "id", id)
           .plus(
               meta(
                   id,
                   "notify=" + service.is(Trait.NOTIFIES),
-                  service.is(Trait.PROMOTABLE) ? "promotable=true" : "clone-max=2"))
+                  "promotable=" + service.is(Trait.PROMOTABLE),
+                  "clone-max=" + layout.cloneMax(service)))
           .plus(primitive(service));
     }
     return id.equals(service.id())

@@ -113,7 +113,10 @@ record Play(
                         one.is(call.action())
                             && one.node().equals(call.node())
                             && one.resource().equals(call.resource()))
-                ? new Pace(takes, event.type() != Event.Type.FAIL)
+                ? new Pace(
+                    takes,
+                    event.type() != Event.Type.FAIL,
+                    call.is("migrate_to") ? 100 : Pace.AT_THE_END)
                 : Pace.QUICK);
   }
 }

@@ -2,7 +2,7 @@ package io.systole.simulation;
 
 /** The promises of ARCHITECTURE.md, with their numbers there. */
 public enum Promise {
-  /** 1: a resource that may run once never runs on two nodes. */
+  /** 1: a resource that may run once never runs on two nodes, and no clone exceeds a limit. */
   RUNS_ONCE,
   /** 2: a node that may still hold resources is not treated as safe without confirmed fencing. */
   FENCED_BEFORE_RECOVERY,

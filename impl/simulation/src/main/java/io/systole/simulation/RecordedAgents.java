@@ -1,18 +1,18 @@
 package io.systole.simulation;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import io.systole.agents.AgentCall;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.cluster.inprocess.InProcessNetwork;
 import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Span;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -21,9 +21,20 @@ final class RecordedAgents implements AgentScript {
 
   static final Duration LONGEST = Duration.ofMinutes(10);
 
-  /** The course of one call. */
-  record Pace(Duration takes, boolean works) {
-    static final Pace QUICK = new Pace(Duration.ofMillis(500), true);
+  /**
+   * The course of one call.
+   *
+   * @param actsPerMille the part of the time after which the agent changes or reads the world
+   */
+  record Pace(Duration takes, boolean works, int actsPerMille) {
+
+    static final int AT_THE_END = 1000;
+    static final Pace QUICK = new Pace(Duration.ofMillis(500), true, AT_THE_END);
+
+    /** An agent that acts at once, at its end, or at any moment between. */
+    static Pace drawn(Duration takes, boolean works, Draws draws) {
+      return new Pace(takes, works, draws.pick(List.of(1, draws.below(AT_THE_END), AT_THE_END)));
+    }
   }
 
   private final Recorder recorder;
@@ -58,10 +69,18 @@ final class RecordedAgents implements AgentScript {
     Pace pace = call.is("monitor") ? Pace.QUICK : pacing.apply(call);
     Duration takes = within(order.limits().timeout(), pace.takes());
     actions.claim(order);
+    // A machine that has moved stays there, also if the agent fails afterwards.
     Supplier<OcfExitCode> effect =
-        call.is("migrate_to")
-            ? migration(actions, order, number, takes)
-            : () -> actions.end(order, pace.works());
+        Suppliers.memoize(() -> act(actions, order, pace.works() || call.is("migrate_to")));
+    if (pace.actsPerMille() < Pace.AT_THE_END) {
+      actions.after(
+          takes.multipliedBy(pace.actsPerMille()).dividedBy(Pace.AT_THE_END),
+          () -> {
+            if (recorder.isRunning(number)) {
+              var _ = effect.get();
+            }
+          });
+    }
     return new ResourceActions.Run(
         takes,
         () -> {
@@ -94,26 +113,12 @@ final class RecordedAgents implements AgentScript {
     return Optional.of(takes);
   }
 
-  /** The machine moves after a tenth of the time, also if the agent fails afterwards. */
-  private Supplier<OcfExitCode> migration(
-      ResourceActions actions, AgentCall order, int number, Duration takes) {
-    CompletableFuture<OcfExitCode> moved = new CompletableFuture<>();
-    InProcessNetwork network = cluster.get().network();
-    NodeName target = new NodeName(order.parameters().getOrDefault("CRM_meta_migrate_target", ""));
-    if (network.isUp(target)) {
-      // The timer ends with the target's power, as the stream of a migration does.
-      network
-          .engine(target, "agents")
-          .after(
-              takes.dividedBy(10),
-              () -> {
-                if (recorder.isRunning(number) && actions.end(order, true) == OcfExitCode.OK) {
-                  recorder.note(order.resource() + " has moved to " + target);
-                  moved.complete(OcfExitCode.OK);
-                }
-              });
+  private OcfExitCode act(ResourceActions actions, AgentCall order, boolean works) {
+    OcfExitCode code = actions.end(order, works);
+    if (order.action().equals("migrate_to") && code == OcfExitCode.OK) {
+      recorder.note(order.resource() + " has moved to " + ResourceActions.target(order));
     }
-    return () -> moved.getNow(OcfExitCode.ERROR);
+    return code;
   }
 
   /** The operations of a deleted resource have the default timeout. */

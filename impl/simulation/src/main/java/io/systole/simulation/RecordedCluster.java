@@ -55,13 +55,16 @@ final class RecordedCluster {
     List<NodeName> remotes = layout.remoteNode().map(NodeName::new).stream().toList();
     this.run =
         new Simulation(
-            options, new Workload(new LayoutCib(layout).cib(), layout.runOnce(), remotes, agents));
+            options,
+            new Workload(
+                new LayoutCib(layout).cib(), layout.runOnce(), layout.limits(), remotes, agents));
     this.world = run.cluster().world();
     for (Service service : layout.services()) {
       wanted.put(goal(service), service.id());
     }
     run.listen(this::stepped);
     guest().ifPresent(guest -> guest.bootOnlyIf(() -> guestHasPower));
+    guest().ifPresent(guest -> world.addGuest(guest.name(), layout.lead().id()));
     run.nodes()
         .forEach((name, node) ->
             node.onInstall(() ->
@@ -110,6 +113,13 @@ final class RecordedCluster {
 
   /** Runs the script, and checks all that happened. A broken promise ends the script. */
   List<Finding> judge(Runnable script) {
+    List<Finding> found = new ArrayList<>(judgePromises(script));
+    found.addAll(Rule.check(recorder.chronicle(layout)));
+    return found;
+  }
+
+  /** The same without the rules for calls. */
+  List<Finding> judgePromises(Runnable script) {
     List<Finding> found = new ArrayList<>();
     try {
       run.boot();
@@ -123,7 +133,6 @@ final class RecordedCluster {
           .map(Throwables::getStackTraceAsString)
           .ifPresent(recorder::note);
     }
-    found.addAll(Rule.check(recorder.chronicle(layout)));
     return found;
   }
 

@@ -4,8 +4,10 @@ import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.cluster.inprocess.InProcessNetwork;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The effects of a resource agent's actions on the world of one node. */
@@ -39,7 +41,11 @@ final class ResourceActions {
   void claim(AgentCall call) {
     switch (call.action()) {
       case "start" -> world.startBegun(node, call.resource());
-      case "promote" -> world.startBegun(node, World.promoted(call.resource()));
+      case "promote" -> {
+        if (world.isHeld(node, call.resource())) {
+          world.startBegun(node, World.promoted(call.resource()));
+        }
+      }
       default -> {}
     }
   }
@@ -72,7 +78,12 @@ final class ResourceActions {
     Draws draws = cluster.draws(RandomStream.AGENTS);
     switch (call.action()) {
       case "start" -> world.runs(node, resource, works || draws.chance(500));
-      case "promote" -> world.runs(node, promoted, works);
+      case "promote" -> {
+        // A service that does not exist cannot be promoted.
+        boolean done = works && world.isHeld(node, promoted);
+        world.runs(node, promoted, done);
+        return code(done);
+      }
       case "stop", "demote" -> {
         if (works) {
           world.stopped(node, call.action().equals("stop") ? resource : promoted);
@@ -94,18 +105,45 @@ final class ResourceActions {
     return code(works);
   }
 
+  /** Runs an action of an agent later. A cluster node's timers pause and end with it. */
+  void after(Duration delay, Runnable action) {
+    if (cluster.remotes().containsKey(node)) {
+      cluster.network().time().after(delay, action);
+    } else {
+      var _ = cluster.network().engine(node, "agents").after(delay, action);
+    }
+  }
+
+  static NodeName target(AgentCall migration) {
+    return new NodeName(migration.parameters().getOrDefault("CRM_meta_migrate_target", ""));
+  }
+
+  /** Any machine with power accepts a migration, whether its daemons run or not. */
   private boolean migrates(AgentCall call) {
-    NodeName target = new NodeName(call.parameters().getOrDefault("CRM_meta_migrate_target", ""));
+    NodeName target = target(call);
     boolean possible =
         world.isRunning(node, call.resource())
-            && cluster.network().isUp(target)
-            && !cluster.network().isPaused(target)
-            && !cluster.network().isCut(node, target)
-            && !cluster.network().isCut(target, node);
+            && !world.isInside(target, call.resource())
+            && isReachable(node)
+            && isReachable(target)
+            && !isCutFrom(target);
     if (possible) {
       world.migrated(node, target, call.resource());
     }
     return possible;
+  }
+
+  private boolean isReachable(NodeName machine) {
+    RemoteNode remote = cluster.remotes().get(machine);
+    return remote == null
+        ? cluster.network().isUp(machine) && !cluster.network().isPaused(machine)
+        : remote.isReachable();
+  }
+
+  private boolean isCutFrom(NodeName other) {
+    InProcessNetwork network = cluster.network();
+    return network.names().containsAll(List.of(node, other))
+        && (network.isCut(node, other) || network.isCut(other, node));
   }
 
   private OcfExitCode monitor(String resource, boolean works) {

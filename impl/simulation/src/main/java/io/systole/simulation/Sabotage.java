@@ -31,4 +31,9 @@ public interface Sabotage {
   default boolean disksLie() {
     return false;
   }
+
+  /** May change a daemon's reply on its way to the client. */
+  default Element replied(Element reply) {
+    return reply;
+  }
 }

@@ -166,7 +166,8 @@ final class SimulatedSocket implements Conversation, Peer {
 
     @Override
     public void reply(Element reply) {
-      end(() -> answer.complete(reply));
+      Element sent = node.cluster().sabotage().replied(reply);
+      end(() -> answer.complete(sent));
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class Simulation {
         new Cluster(
             network,
             new Wire(),
-            new World(workload.runOnce(), promises, story),
+            new World(workload, promises, story),
             promises,
             story,
             new Chances(options.seed(), options.faults().longestSync()),

@@ -72,6 +72,7 @@ record Site(Quorum quorum, int nodes, Fencing fencing, Duration fencingTakes, bo
             ? ImmutableSortedSet.of()
             : ImmutableSortedSet.of(SimulatedCib.PRIMARY),
         List.of(),
+        List.of(),
         new SlowSwitches(fencingTakes));
   }
 

@@ -25,6 +25,8 @@ public final class SlowOperations {
              ci/simulate slow [FAULTS [FIRST_SEED]]
              ci/simulate play SCENARIO/STEP/MOMENT/EVENT [DETAIL...]
              ci/simulate storm SEED [DETAIL...]
+             ci/simulate hostile [FAULTS [FIRST_SEED]]
+             ci/simulate damage SEED [DETAIL...]
              ci/simulate survivors [SEEDS [FIRST_SEED]]
              ci/simulate outages SEED
       DETAIL is preparation, logs, steps or cib.\
@@ -57,7 +59,10 @@ public final class SlowOperations {
         playAll(Sweep.sample(Integer.parseInt(word(1, "10")), number(2, 0)));
         yield finish();
       }
-      case "slow" -> storms(number(1, 100_000), number(2, 0));
+      case "slow" -> storms(number(1, 100_000), seed -> new SlowStorm(seed).run(ImmutableSet.of()));
+      case "hostile" ->
+          storms(number(1, 20_000), seed -> new HostileStorm(seed).run(ImmutableSet.of()));
+      case "damage" -> show(new HostileStorm(number(1, 0)).run(details()));
       case "play" -> show(Play.parse(word(1, "")).run(details()));
       case "storm" -> show(new SlowStorm(number(1, 0)).run(details()));
       case "survivors" -> {
@@ -96,10 +101,11 @@ public final class SlowOperations {
         index -> index < plays.size(), index -> plays.get(index.intValue()).run(ImmutableSet.of()));
   }
 
-  private boolean storms(long faults, long first) {
+  private boolean storms(long faults, Function<Long, Verdict> storm) {
+    long first = number(2, 0);
     runAll(
         index -> tally.faults() < faults && index * MIN_FAULTS_PER_STORM < faults,
-        index -> new SlowStorm(first + index).run(ImmutableSet.of()));
+        index -> storm.apply(first + index));
     return finish();
   }
 

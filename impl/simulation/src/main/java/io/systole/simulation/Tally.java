@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import io.systole.simulation.calls.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +16,14 @@ final class Tally {
   /** For each kind, the first finding of each run by the run's command. */
   private final Map<String, Map<String, Finding>> byKind = new TreeMap<>();
 
+  private final Multiset<String> counts = TreeMultiset.create();
   private int runs;
   private int failed;
   private long faults;
 
   synchronized void add(Verdict verdict) {
     runs++;
+    counts.addAll(verdict.counts());
     faults += verdict.faults();
     failed += verdict.findings().isEmpty() ? 0 : 1;
     for (Finding found : verdict.findings()) {
@@ -31,6 +35,10 @@ final class Tally {
 
   synchronized long faults() {
     return faults;
+  }
+
+  synchronized int count(String name) {
+    return counts.count(name);
   }
 
   synchronized boolean isClean() {
@@ -47,6 +55,7 @@ final class Tally {
         lines.add("  " + all.get(i).getKey() + "  # " + all.get(i).getValue().text());
       }
     });
+    counts.forEachEntry((name, count) -> lines.add(name + ": " + count));
     lines.add(failed + " of " + runs + " runs have findings; " + faults + " faults or events");
     return String.join("\n", lines);
   }

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableMultiset;
 import io.systole.simulation.calls.Finding;
 import java.util.List;
 import java.util.function.Supplier;
@@ -9,8 +10,18 @@ import java.util.function.Supplier;
  *
  * @param arguments of {@code ci/simulate}, to repeat the run
  * @param faults how many faults have struck
+ * @param counts further figures, which a campaign adds up
  */
-record Verdict(String arguments, List<Finding> findings, int faults, Supplier<String> story) {
+record Verdict(
+    String arguments,
+    List<Finding> findings,
+    int faults,
+    ImmutableMultiset<String> counts,
+    Supplier<String> story) {
+
+  Verdict(String arguments, List<Finding> findings, int faults, Supplier<String> story) {
+    this(arguments, findings, faults, ImmutableMultiset.of(), story);
+  }
 
   String command() {
     return "ci/simulate " + arguments;

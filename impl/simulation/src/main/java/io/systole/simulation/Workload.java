@@ -11,7 +11,11 @@ import java.util.List;
  * @param runOnce the resources that must not be held by two nodes
  */
 record Workload(
-    Cib cib, ImmutableSortedSet<String> runOnce, List<NodeName> remoteNodes, AgentScript script) {
+    Cib cib,
+    ImmutableSortedSet<String> runOnce,
+    List<Limit> limits,
+    List<NodeName> remoteNodes,
+    AgentScript script) {
 
   /** The fixed configuration of a theme, with quick agents. */
   static Workload of(SimulationOptions options) {
@@ -19,6 +23,7 @@ record Workload(
     return new Workload(
         SimulatedCib.of(options.names(), theme),
         SimulatedCib.runOnce(theme),
+        List.of(),
         SimulatedCib.remoteNodes(theme),
         AgentScript.QUICK);
   }

@@ -24,6 +24,7 @@ import java.util.TreeSet;
 final class World {
 
   private final ImmutableSortedSet<String> runOnce;
+  private final List<Limit> limits;
   private final Promises promises;
   private final Story story;
   private final Map<NodeName, SortedSet<String>> held = new TreeMap<>();
@@ -32,15 +33,14 @@ final class World {
   private final SortedSet<NodeName> unfenced = new TreeSet<>();
   private final SortedMap<String, Integer> startsByResource = new TreeMap<>();
   private final Map<String, Runnable> watches = new TreeMap<>();
+  private final Map<NodeName, String> machines = new TreeMap<>();
   private int starts;
   private int fencings;
   private int writeTimeouts;
 
-  /**
-   * @param runOnce the resources that must not be held by two nodes
-   */
-  World(ImmutableSortedSet<String> runOnce, Promises promises, Story story) {
-    this.runOnce = runOnce;
+  World(Workload workload, Promises promises, Story story) {
+    this.runOnce = workload.runOnce();
+    this.limits = workload.limits();
     this.promises = promises;
     this.story = story;
   }
@@ -57,6 +57,9 @@ final class World {
           resource,
           "which crashed with it and was not fenced");
     }
+    limits.stream()
+        .filter(limit -> limit.names().contains(resource))
+        .forEach(limit -> checkRoom(limit, node, resource));
     if (resource.equals(SimulatedCib.NEEDS_STORAGE) && !unfenced.contains(node)) {
       promises.broken(Promise.UNFENCED_BEFORE_START, resource + " is started on " + node);
     }
@@ -76,6 +79,15 @@ final class World {
     stopped(from, resource);
     startBegun(to, resource);
     runs(to, resource, true);
+  }
+
+  /** Declares that a resource is the virtual machine or the container of a guest. */
+  void addGuest(NodeName guest, String machine) {
+    machines.put(guest, machine);
+  }
+
+  boolean isInside(NodeName guest, String machine) {
+    return machine.equals(machines.get(guest));
   }
 
   /** The node may use the storage until it is fenced. */
@@ -114,6 +126,30 @@ final class World {
             resource + " is started on " + node + " beside " + other.getKey() + ", " + why);
       }
     }
+  }
+
+  private void checkRoom(Limit limit, NodeName node, String resource) {
+    if (isHeld(node, resource)) {
+      return;
+    }
+    List<String> others = instances(held, limit);
+    String how = resource + " is started on " + node + " beyond its limit of " + limit.most();
+    if (others.size() >= limit.most()) {
+      promises.broken(Promise.RUNS_ONCE, how + ", beside " + others);
+    }
+    List<String> lost = instances(suspected, limit);
+    if (others.size() + lost.size() >= limit.most()) {
+      promises.broken(Promise.FENCED_BEFORE_RECOVERY, how + ", before the fencing of " + lost);
+    }
+  }
+
+  private static List<String> instances(Map<NodeName, SortedSet<String>> holders, Limit limit) {
+    return holders.entrySet().stream()
+        .flatMap(on ->
+            on.getValue().stream()
+                .filter(limit.names()::contains)
+                .map(name -> name + " on " + on.getKey()))
+        .toList();
   }
 
   /** The resource begins or ceases to work, whatever anybody thinks of it. */

@@ -65,7 +65,7 @@ class PlayTest {
               .agents()
               .pace(call ->
                   call.is("migrate_to", "promote")
-                      ? new RecordedAgents.Pace(RecordedAgents.LONGEST, true)
+                      ? new RecordedAgents.Pace(RecordedAgents.LONGEST, true, 100)
                       : RecordedAgents.Pace.QUICK);
           scenario.begin(events);
           cluster.runFor(Duration.ofMinutes(2));

@@ -106,7 +106,7 @@ record ConstraintCheck(Chronicle run) {
                 .flatMap(inner ->
                     heldAt(inner, stop.begin())
                         .filter(stay ->
-                            stay.span().until() == stop.end()
+                            stop.span().contains(stay.span().until())
                                 && !hasFailed(machine, stay.span().cutAt(stop.begin())))
                         .map(stay ->
                             Rule.STOP_ORDER.broken(
