@@ -63,7 +63,9 @@ class IncidentLawTest {
     cluster
         .agents()
         .pace(call ->
-            call.is("probe") ? RecordedAgents.Pace.QUICK : new RecordedAgents.Pace(AGENT, true));
+            call.is("probe")
+                ? RecordedAgents.Pace.QUICK
+                : new RecordedAgents.Pace(AGENT, true, 1000));
     Event breakage = new Event(Event.Type.BREAK, Layout.APP);
     for (Event event :
         List.of(
