@@ -53,6 +53,7 @@
         <includes>
           <include>lib/*.tla</include>
           <include>*/*Node.tla</include>
+          <include>recovery/ClaimRules.tla</include>
           <include>traces/*</include>
         </includes>
       </resource>

@@ -2,30 +2,30 @@
 (***************************************************************************)
 (* The DC's ledger of operations (io.systole.protocol.operations.Ledger).  *)
 (*                                                                         *)
-(* An entry is [key, call, stage, kept]; keys are numbers. A call is       *)
-(* [resource, agent, operation, recurs, node, performer], and its agent is *)
-(* "service", "connection" or "device". A request is [intent, urgent,      *)
-(* priority]. A state is a record of                                       *)
+(* An entry is [key, call, target, digest, stage, kept]; keys are numbers. *)
+(* A call is [resource, agent, operation, recurs, node, performer], and    *)
+(* its agent is "service", "connection" or "device". A request is [intent, *)
+(* urgent, priority]. A state is a record of                               *)
 (*   open        whether this node is the DC and has taken the ledger over *)
 (*   entries     the admitted operations, until they end or are released   *)
+(*   foreign     the keys that only an executor has reported               *)
 (*   waiting     the requests that are not admitted yet, by turn           *)
-(*   last        the entries of the last write to the CIB                  *)
+(*   claims      with around, as in ClaimRules                             *)
+(*   refused     the orders that the last dispatch has refused             *)
+(*   refusals    how many were refused in all                              *)
+(*   last        the entries of the last write to the CIB; lastClaims and  *)
+(*               lastRefused are the rest of it                            *)
 (*   writing     whether that write is not confirmed yet                   *)
 (*   unsent      the keys whose orders wait for that confirmation          *)
 (*   settledFor  the limits of the last dispatch, if nothing has changed   *)
 (***************************************************************************)
-EXTENDS Integers, Sequences, FiniteSets, Steps
+EXTENDS ClaimRules
 
 Closed ==
-  [open |-> FALSE, entries |-> {}, waiting |-> <<>>, last |-> {}, writing |-> FALSE,
-   unsent |-> <<>>, settledFor |-> None]
+  [open |-> FALSE, entries |-> {}, foreign |-> {}, waiting |-> <<>>, claims |-> {},
+   around |-> NoSurroundings, refused |-> <<>>, refusals |-> 0, last |-> {}, lastClaims |-> {},
+   lastRefused |-> <<>>, writing |-> FALSE, unsent |-> <<>>, settledFor |-> None]
 
-Activating == {"start", "promote", "migrate_to", "migrate_from"}
-
-IsProbe(c) == c.operation = "monitor" /\ ~c.recurs
-Migrates(c) == c.operation \in {"migrate_to", "migrate_from"}
-Activates(c) == c.operation \in Activating /\ c.agent # "device"
-ChangesRole(c) == c.operation \in Activating \cup {"stop", "demote"}
 HasEffect(c) == ~c.recurs /\ c.operation \notin {"monitor", "delete", "cancel"}
 
 Range(seq) == {seq[i] : i \in DOMAIN seq}
@@ -102,8 +102,34 @@ LedgerOpenedOutcome(s) ==
 
 LedgerOpened(s, recorded, reported) ==
   LET all == recorded \cup {e \in reported : e.key \notin Keys(recorded)}
-      to == [Closed EXCEPT !.open = TRUE, !.entries = all, !.last = recorded]
+      to == [Closed EXCEPT !.open = TRUE, !.entries = all, !.last = recorded,
+                           !.foreign = Keys(reported) \ Keys(recorded)]
   IN Guarded(LedgerOpenedOutcome(s), s, Taken(to, ForEach(UnderWay(to), StartDeadline)))
+
+Unsettled(s) == [s EXCEPT !.settledFor = None]
+DoubtIf(condition) == IF condition THEN <<[type |-> "ReportDoubt"]>> ELSE <<>>
+AnyBecameLate(s, to) == \E c \in to.claims \ s.claims : c.arrival = "LATE"
+
+ClaimsInherited(s, e) ==
+  LET first == [s EXCEPT !.lastClaims = e.recorded, !.refused = <<>>, !.refusals = e.refusals]
+  IN WhenOpen(s, Taken(Unsettled(Inherited(first, e.recorded, e.found, e.around)), <<>>))
+
+SurroundingsRead(s, around) == WhenOpen(s, Taken(Unsettled(Amid(s, around)), <<>>))
+
+Answers(s, x, key) ==
+  /\ x.exact /\ IsSome(key) /\ The(key) \notin s.foreign
+  /\ \E e \in UnderWay(s) :
+       e.key = The(key) /\ IsDecisive(e.call) /\ e.call.resource = x.resource /\ e.call.node = x.node
+
+ResourceSeen(s, x, key) ==
+  LET to == IF Answers(s, x, key) THEN Answered(s, x) ELSE Seen(s, x)
+  IN WhenOpen(s, Taken(Unsettled(to), DoubtIf(AnyBecameLate(s, to)) \o DoubtIf(IsRefuted(to, x))))
+
+FencingOrdered(s, n, again) == WhenOpen(s, Taken(Unsettled(Ordered(s, n, again)), <<>>))
+
+FencingConfirmed(s, n) ==
+  LET to == Fenced(s, n)
+  IN WhenOpen(s, Taken(Unsettled(to), DoubtIf(AnyBecameLate(s, to) \/ \E c \in to.claims : c.node = n)))
 
 LedgerClosed(s) == WhenOpen(s, Taken(Closed, ForEach(UnderWay(s), CancelDeadline)))
 
@@ -117,19 +143,30 @@ PlanDropped(s) == WhenOpen(s, Taken(Remove([s EXCEPT !.waiting = <<>>], Range(s.
 
 Admit(step, limits, request) ==
   LET s == step.to  e == request.intent
-  IN IF ~HasPlaceFor(s, limits, request) \/ IsBusy(s, e.call)
-       THEN Taken([s EXCEPT !.waiting = Append(@, request)], step.does)
+      waits == [s EXCEPT !.waiting = Append(@, request)]
+      objection == Objection(s, s.entries, e)
+      refused == SelectSeq(objection, LAMBDA one : ~Excuses(s, s.entries, one))
+  IN IF ~HasPlaceFor(s, limits, request) \/ IsBusy(s, e.call) \/ Overlaps(s, s.entries, e)
+       THEN Taken(waits, step.does)
+     ELSE IF IsSome(objection) THEN Taken([waits EXCEPT !.refused = @ \o refused], step.does)
      ELSE IF HasEffect(e.call) THEN Taken([Put(s, e) EXCEPT !.unsent = Append(@, e.key)], step.does)
      ELSE Taken(Put(s, e), step.does \o Send(e))
 
 Dispatch(s, limits) ==
   LET admitted == Fold(LAMBDA step, request : Admit(step, limits, request),
-                       Taken([s EXCEPT !.waiting = <<>>], <<>>), s.waiting)
-      to == [admitted.to EXCEPT !.settledFor = Some(limits)]
+                       Taken([s EXCEPT !.waiting = <<>>, !.refused = <<>>], <<>>), s.waiting)
+      fresh == SelectSeq(admitted.to.refused, LAMBDA one : one \notin Range(s.refused))
+      does == Fold(LAMBDA all, one : Append(all, [type |-> "ReportRefusal", order |-> one]),
+                   admitted.does, fresh)
+      to == [admitted.to EXCEPT !.settledFor = Some(limits), !.refusals = @ + Len(fresh)]
       recordable == {e \in to.entries : HasEffect(e.call)}
-  IN IF recordable = s.last /\ to.unsent = <<>> THEN Taken(to, admitted.does)
-     ELSE Taken([to EXCEPT !.last = recordable, !.writing = TRUE],
-                Append(admitted.does, [type |-> "WriteLedger", entries |-> recordable]))
+      write == [type |-> "WriteLedger", entries |-> recordable, changed |-> s.claims \ s.lastClaims,
+                ended |-> {c \in s.lastClaims : At(s, c.resource, c.node) = {}},
+                refused |-> to.refused, refusals |-> to.refusals]
+  IN IF recordable = s.last /\ s.claims = s.lastClaims /\ to.refused = s.lastRefused /\ to.unsent = <<>>
+     THEN Taken(to, does)
+     ELSE Taken([to EXCEPT !.last = recordable, !.lastClaims = s.claims, !.lastRefused = to.refused,
+                           !.writing = TRUE], Append(does, write))
 
 DispatchDueOutcome(s, limits) ==
   IF s.writing \/ s.settledFor = Some(limits) THEN "NOTHING_NEW"
@@ -155,8 +192,9 @@ End(step, e, ending) ==
                  [] ending = "UNKNOWN" -> "LOST"
                  [] OTHER -> "FAILED"
       report == [type |-> "ReportEnd", intent |-> e, ending |-> ending]
-  IN Taken(IF stays THEN Put(step.to, [e EXCEPT !.stage = stage]) ELSE Remove(step.to, {e.key}),
-           step.does \o <<CancelDeadline(e), report>>)
+      s == IF e.key \in Range(step.to.unsent) THEN step.to ELSE After(step.to, e, ending)
+  IN Taken(IF stays THEN Put(s, [e EXCEPT !.stage = stage]) ELSE Remove(s, {e.key}),
+           step.does \o DoubtIf(AnyBecameLate(step.to, s)) \o <<CancelDeadline(e), report>>)
 
 OperationEndedOutcome(s, key) ==
   IF key \notin Keys(UnderWay(s)) THEN "NOT_UNDER_WAY"
@@ -197,6 +235,11 @@ DeadlinePassed(s, key) ==
 
 Step(s, event) ==
   CASE event.type = "LedgerOpened" -> LedgerOpened(s, event.recorded, event.reported)
+    [] event.type = "ClaimsInherited" -> ClaimsInherited(s, event)
+    [] event.type = "SurroundingsRead" -> SurroundingsRead(s, event.around)
+    [] event.type = "ResourceSeen" -> ResourceSeen(s, event.sighting, event.key)
+    [] event.type = "FencingOrdered" -> FencingOrdered(s, event.node, event.again)
+    [] event.type = "FencingConfirmed" -> FencingConfirmed(s, event.node)
     [] event.type = "OrderRequested" -> OrderRequested(s, event.request)
     [] event.type = "PlanDropped" -> PlanDropped(s)
     [] event.type = "DispatchDue" -> DispatchDue(s, event.limits)

@@ -13,6 +13,9 @@
 (*             runs one operation per resource at a time                   *)
 (*   fencing   a fenced node runs nothing                                  *)
 (* So epochs need no numbers: a message that will be refused is removed.   *)
+(*                                                                         *)
+(* These resources have no claims, so the models judge the plans alone.    *)
+(* Claims.tla judges the ledger alone.                                     *)
 (***************************************************************************)
 EXTENDS RecoveryPlan, Sequences, Steps
 
@@ -98,7 +101,7 @@ NewKey(a) ==
 
 Intent(a) ==
   [key |-> NewKey(a), stage |-> "OPEN", kept |-> a.kept, task |-> a.task, peer |-> a.peer,
-   call |-> [resource |-> a.resource, agent |-> "service", recurs |-> FALSE, node |-> a.node,
+   call |-> [resource |-> a.resource, agent |-> "unclaimed", recurs |-> FALSE, node |-> a.node,
              operation |-> IF IsNotification(a) THEN "notify" ELSE a.task,
              performer |-> Performer(a.node)]]
 

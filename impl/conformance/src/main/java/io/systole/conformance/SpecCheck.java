@@ -190,7 +190,7 @@ public final class SpecCheck {
                   new FencingBinding(
                       new FencingValues(names, ImmutableList.copyOf(values.devices()))));
           case LEDGER ->
-              LedgerBinding.of(names, (LedgerState) step.pre(), (LedgerEvent) step.event());
+              LedgerBinding.of((LedgerState) step.pre(), (LedgerEvent) step.event());
           case NODES -> Optional.of(new RecordValues(names).binding());
         };
     return binding.map(one -> form(protocol, names, one));

@@ -27,6 +27,7 @@ public final class Specifications implements AutoCloseable {
           "fencing/FencingNode.tla",
           "join/JoinNode.tla",
           "nodes/NodesNode.tla",
+          "recovery/ClaimRules.tla",
           "recovery/LedgerNode.tla",
           "transition/TransitionNode.tla",
           "traces/Traces.tla",

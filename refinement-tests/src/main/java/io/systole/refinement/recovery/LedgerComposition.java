@@ -19,6 +19,7 @@ import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** {@code spec/recovery/Ledger.tla}, made of the ledger's machine. */
@@ -64,8 +65,19 @@ public final class LedgerComposition implements Composition<LedgerWorld> {
 
   private static LedgerWorld beginning(String scenario) {
     LedgerState open = MACHINE.step(LedgerState.CLOSED, NO_HANDOVER).state();
+    LedgerState first =
+        ClaimScenarios.named(scenario)
+            .flatMap(LedgerScenario::claims)
+            .map(claims -> MACHINE.step(open, claims).state())
+            .orElse(open);
     return new LedgerWorld(
-        scenario, open, ImmutableList.of(), ImmutableSet.of(), ImmutableSet.of(), NO_HANDOVER);
+        scenario,
+        first,
+        ImmutableList.of(),
+        ImmutableSet.of(),
+        ImmutableSet.of(),
+        ImmutableSet.of(),
+        NO_HANDOVER);
   }
 
   private void ofOrders(LedgerWorld world, Composition.Moves<LedgerWorld> moves) {
@@ -81,13 +93,29 @@ public final class LedgerComposition implements Composition<LedgerWorld> {
       LedgerEvent event = new LedgerEvent.DispatchDue(scenario.limits().get(i), 0);
       take(world, event, moves, "limits", Tla.of(i + 1L));
     }
+    for (int number = 1; number <= scenario.events().size(); number++) {
+      if (!world.happened().contains(number)) {
+        LedgerWorld next =
+            world.withHappened(number).after(MACHINE.step(world.node(), scenario.events().get(number - 1)));
+        moves.may("Happens", arguments("number", Tla.of(number)), next);
+      }
+    }
     take(world, new LedgerEvent.LedgerWritten(), moves);
     for (TransitionKey key : world.requested()) {
-      for (Ending ending : disturbed ? EnumSet.allOf(Ending.class) : EnumSet.of(Ending.SUCCEEDED)) {
+      for (Ending ending : possibleEndings(world.scenario())) {
         LedgerEvent event = new LedgerEvent.OperationEnded(key, ending);
         take(world, event, moves, "key", Tla.of(key.action()), "ending", Tla.of(ending.name()));
       }
     }
+  }
+
+  private Set<Ending> possibleEndings(String scenario) {
+    if (disturbed) {
+      return EnumSet.allOf(Ending.class);
+    }
+    return scenario.equals("arrival") || scenario.equals("handover")
+        ? EnumSet.of(Ending.SUCCEEDED, Ending.FAILED, Ending.UNKNOWN)
+        : EnumSet.of(Ending.SUCCEEDED);
   }
 
   private static void ofDisturbances(LedgerWorld world, Composition.Moves<LedgerWorld> moves) {

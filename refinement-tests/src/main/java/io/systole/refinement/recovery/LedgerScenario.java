@@ -8,11 +8,23 @@ import io.systole.cib.history.Intent;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrderRequest;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
-/** An element of {@code Ledger!Scenario}: a few orders, and the limits under which they compete. */
-record LedgerScenario(ImmutableList<Order> orders, ImmutableList<ActionLimits> limits) {
+/**
+ * An element of {@code Ledger!Scenario}: a few orders, and the limits under which they compete.
+ *
+ * @param claims the event that gives the ledger its first claims, if the scenario has any
+ * @param events each of these may happen once
+ */
+record LedgerScenario(
+    ImmutableList<Order> orders,
+    ImmutableList<ActionLimits> limits,
+    Optional<LedgerEvent> claims,
+    ImmutableList<LedgerEvent> events) {
   static final int REMOTE = 3;
 
   private static final ImmutableSortedSet<NodeName> BOTH = ImmutableSortedSet.of(node(1), node(2));
@@ -29,10 +41,26 @@ record LedgerScenario(ImmutableList<Order> orders, ImmutableList<ActionLimits> l
     RECURS
   }
 
-  record Order(String resource, String operation, int node, Mark mark) {}
+  record Order(String resource, String operation, int node, Mark mark, int target) {
+    Order(String resource, String operation, int node, Mark mark) {
+      this(resource, operation, node, mark, node);
+    }
+  }
 
   static LedgerScenario named(String name) {
-    return new LedgerScenario(ordersOf(name), limitsOf(name));
+    return ClaimScenarios.named(name)
+        .orElseGet(() ->
+            new LedgerScenario(
+                ordersOf(name), limitsOf(name), Optional.empty(), ImmutableList.of()));
+  }
+
+  /** Spec: {@code Ledger!Claimed}. */
+  static LedgerScenario claimed(List<Order> orders, LedgerEvent claims, LedgerEvent... events) {
+    return new LedgerScenario(
+        ImmutableList.copyOf(orders),
+        ImmutableList.of(within(TWO, 0, -1)),
+        Optional.of(claims),
+        ImmutableList.copyOf(events));
   }
 
   static NodeName node(int number) {
@@ -54,7 +82,9 @@ record LedgerScenario(ImmutableList<Order> orders, ImmutableList<ActionLimits> l
             order.mark() == Mark.RECURS ? 10_000 : 0,
             node(order.node()),
             node(order.node() == REMOTE ? 1 : order.node()));
-    Intent.Details details = new Intent.Details("", 0, Duration.ZERO, ImmutableSortedMap.of());
+    Intent.Details details = 
+        new Intent.Details(
+            "", 0, Duration.ZERO, ImmutableSortedMap.of("migrate_target", "" + order.target()));
     return new OrderRequest(
         new Intent(key(number), call, Intent.Stage.OPEN, order.mark() == Mark.KEPT, details),
         order.mark() == Mark.URGENT,

@@ -24,6 +24,7 @@ public record LedgerWorld(
     LedgerState node,
     ImmutableList<LedgerEffect> does,
     ImmutableSet<TransitionKey> requested,
+    ImmutableSet<Integer> happened,
     ImmutableSet<TransitionKey> deadlines,
     LedgerEvent.LedgerOpened handover) {
 
@@ -43,21 +44,27 @@ public record LedgerWorld(
         "node", VALUES.state(node),
         "does", Tla.tuple(does.stream().map(VALUES::effect).toList()),
         "requested", Tla.set(VALUES.keys(requested)),
+        "happened", Tla.set(happened.stream().map(number -> Tla.of(number.longValue())).toList()),
         "deadlines", Tla.set(VALUES.keys(deadlines)),
         "handover", entries);
   }
 
   LedgerWorld after(Step<LedgerState, LedgerEffect> step) {
-    return new LedgerWorld(scenario, step.state(), step.effects(), requested, deadlines, handover);
+    return new LedgerWorld(scenario, step.state(), step.effects(), requested, happened, deadlines, handover);
   }
 
   LedgerWorld withRequested(TransitionKey key) {
     ImmutableSet<TransitionKey> more = Sets.union(requested, ImmutableSet.of(key)).immutableCopy();
-    return new LedgerWorld(scenario, node, does, more, deadlines, handover);
+    return new LedgerWorld(scenario, node, does, more, happened, deadlines, handover);
+  }
+
+  LedgerWorld withHappened(int number) {
+    ImmutableSet<Integer> more = Sets.union(happened, ImmutableSet.of(number)).immutableCopy();
+    return new LedgerWorld(scenario, node, does, requested, more, deadlines, handover);
   }
 
   LedgerWorld withHandover(LedgerEvent.LedgerOpened next) {
-    return new LedgerWorld(scenario, node, does, requested, deadlines, next);
+    return new LedgerWorld(scenario, node, does, requested, happened, deadlines, next);
   }
 
   LedgerWorld withEffectsCarriedOut() {
@@ -70,7 +77,7 @@ public record LedgerWorld(
       }
     }
     return new LedgerWorld(
-        scenario, node, ImmutableList.of(), requested, ImmutableSet.copyOf(timers), handover);
+        scenario, node, ImmutableList.of(), requested, happened, ImmutableSet.copyOf(timers), handover);
   }
 
   /** The machine numbers its requests, but only their order has a meaning. */
@@ -81,6 +88,6 @@ public record LedgerWorld(
 
   @Override
   public int hashCode() {
-    return Objects.hash(scenario, node.entries(), node.writes(), does, requested, handover);
+    return Objects.hash(scenario, node.entries(), node.holdings(), node.writes(), does, requested, happened);
   }
 }

@@ -13,6 +13,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
@@ -98,6 +99,11 @@ public final class CaseRun {
         step(new StatusEvent.CibChanged(written, at));
       }
       case SpecEvent.EditsMade _ -> step(new StatusEvent.CibChanged(written, state.cibAtSeconds()));
+      case SpecEvent.LedgerChanged changed -> {
+        var claims =
+            new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0);
+        step(new StatusEvent.LedgerChanged(changed.entries(), claims));
+      }
       case SpecEvent.ScopeChanged changed -> scope = changed.scope();
       case SpecEvent.ChangesHeld changes ->
           step(new StatusEvent.ChangesHeld(changes.held().map(CibWriter::cib)));

@@ -1,5 +1,6 @@
 package io.systole.refinement.status;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
@@ -19,6 +20,8 @@ public sealed interface SpecEvent {
   record PlanStarted(int batch, int migrations, long at) implements SpecEvent {}
 
   record ResultSeen(NodeName node, String resource) implements SpecEvent {}
+
+  record LedgerChanged(ImmutableList<Intent> entries) implements SpecEvent {}
 
   /** The CIB with all proposed edits arrives. */
   record EditsMade() implements SpecEvent {}

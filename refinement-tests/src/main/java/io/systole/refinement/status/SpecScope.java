@@ -29,6 +29,7 @@ import io.systole.protocol.nodes.NodesState;
 import io.systole.protocol.nodes.Office;
 import io.systole.protocol.nodes.ParticipationState;
 import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.Claims;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.planning.PlanLinks;
 import io.systole.protocol.planning.PlanStage;
@@ -129,8 +130,12 @@ public record SpecScope(
         new LedgerState(
             true,
             TreePMap.from(Maps.uniqueIndex(ledger, Intent::key)),
+            LedgerState.CLOSED.foreign(),
             LedgerState.CLOSED.waiting(),
-            new LedgerState.Writes(ledger, false, ImmutableSet.of()),
+            LedgerState.CLOSED.holdings(),
+            LedgerState.CLOSED.refusals(),
+            new LedgerState.Writes(
+                ledger, Claims.NONE, ImmutableList.of(), false, ImmutableSet.of()),
             Optional.empty()),
         proposals());
   }

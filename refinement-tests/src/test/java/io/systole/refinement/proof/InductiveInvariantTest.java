@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 /** Z3 checks each proof, and finds a counterexample without any one of its premises. */
 class InductiveInvariantTest {
 
-  private static final String RECOVERY = "recovery/Recovery.smt2";
+  private static final String RECOVERY = "recovery/Claims.smt2";
 
   @TestFactory
   Stream<DynamicTest> recovery() throws IOException {

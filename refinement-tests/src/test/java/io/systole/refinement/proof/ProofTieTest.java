@@ -55,25 +55,18 @@ class ProofTieTest {
   private static final Subject RECOVERY =
       new Subject(
           "recovery",
-          "Recovery.smt2",
-          "RecoveryView",
-          new Tie.Mapping(ImmutableList.of(), ImmutableList.of("open", "suspect", "unsent")),
-          "RecoveryMigrationExpired",
-          ImmutableList.of("RecoveryMigration", "RecoveryPromotionRounds", "RecoveryUnrelated"),
-          ImmutableList.of(
-              "RecoveryRemotePromotion",
-              "RecoveryMigrationFaults",
-              "RecoveryOrdering",
-              "RecoveryPromotion",
-              "RecoveryRemote",
-              "RecoveryAll",
-              "RecoveryUnrelatedPromotion"),
+          "Claims.smt2",
+          "ClaimsView",
+          new Tie.Mapping(ImmutableList.of(), ImmutableList.of()),
+          "ClaimsArrival",
+          ImmutableList.of("ClaimsStarts", "ClaimsMigration", "ClaimsPromotion"),
+          ImmutableList.of(),
           ImmutableMap.of(
-              "guard.endsOnEvidence", "(or (unsent now o) (hasResult now o))",
-              "guard.distrustsBootedSource", "false",
-              "guard.lostKeepsStatus", "(not (status next p))",
-              "assume.targetHasPower", "(attached now (target o))"),
-          "Opens.TrustsABootedSource");
+              "guard.lateNeedsFurtherFencing", "false",
+              "guard.absentIsLate", "(present now n)",
+              "assume.endIsTrue", "false",
+              "assume.migrationMoves", "(not (reset now (target o)))"),
+          "Arrived.IsNeverLate");
 
   private static final Subject REPLICATION =
       new Subject(

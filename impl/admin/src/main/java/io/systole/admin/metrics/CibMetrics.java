@@ -8,6 +8,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.cib.SecretNames;
 import io.systole.cib.SecretRule;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
@@ -59,6 +60,9 @@ record CibMetrics(ClusterState cluster, Exposition out) {
         PREFIX + "maintenance_mode_enabled", cluster.options().is(ClusterOption.MAINTENANCE_MODE));
     out.flag("ha_cluster_corosync_quorate", cluster.quorate());
     out.add("systole_cib_changes_total", Values.integer(cluster.cib().attribute("epoch"), 0));
+    Element recorded = cluster.cib().child("status").orElse(Element.of("status"));
+    out.add("systole_ledger_refusals_total", (double) ClaimSection.refusals(recorded));
+    out.add("systole_ledger_refused_orders", ClaimSection.refused(recorded).size());
     lastChange()
         .ifPresent(time -> out.add(PREFIX + "config_last_change", (double) time.getEpochSecond()));
     for (FenceDeviceTest test : ClusterStatus.of(cluster.cib()).deviceTests()) {

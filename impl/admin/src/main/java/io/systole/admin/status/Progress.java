@@ -4,10 +4,12 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.plan.Forecast;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
@@ -48,12 +50,16 @@ public record Progress(
         cluster.nodes().stream().anyMatch(node -> node.unclean() && cluster.canFence(node));
     boolean waits =
         cib.has("have-quorum") && (!running.isEmpty() || fences || admission.lacksController());
-    return new Progress(
-        running,
+    List<WaitingAction> refused =
+        cib.child("status").map(ClaimSection::refused).orElse(ImmutableList.of()).stream()
+            .map(WaitingAction::of)
+            .toList();
+    List<WaitingAction> planned =
         waits
             ? new Waits(Forecast.live(cib, cluster.now(), cluster.origin()), running, admission)
                 .all()
-            : ImmutableList.of());
+            : List.of();
+    return new Progress(running, ImmutableList.copyOf(Iterables.concat(refused, planned)));
   }
 
   /** The part that concerns these resources and their members, with all instances of each. */

@@ -1,6 +1,9 @@
 package io.systole.admin.status;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.RefusedOrder;
 import io.systole.kernel.PlainText;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,8 +28,10 @@ public record WaitingAction(
     UNFENCING,
     /** As many operations run as an option allows. */
     PLACE,
-    /** The node is a member, but its controller is missing . */
-    CONTROLLER
+    /** The node is a member, but its controller is missing. */
+    CONTROLLER,
+    /** The node may still hold the resource, so the ledger refuses the operation. */
+    CLAIM
   }
 
   /**
@@ -39,7 +44,7 @@ public record WaitingAction(
   /**
    * One cause of a wait.
    *
-   * @param resource of an {@link Kind#OPERATION}
+   * @param resource of an {@link Kind#OPERATION} or a {@link Kind#CLAIM}
    * @param operation of an {@link Kind#OPERATION}
    * @param limit of a {@link Kind#PLACE}
    */
@@ -56,6 +61,10 @@ public record WaitingAction(
     static Cause ofOperation(String resource, String operation, String node) {
       return new Cause(
           Kind.OPERATION, node, Optional.of(resource), Optional.of(operation), Optional.empty());
+    }
+
+    static Cause ofClaim(String resource, String node) {
+      return new Cause(Kind.CLAIM, node, Optional.of(resource), Optional.empty(), Optional.empty());
     }
 
     static Cause ofLimit(Limit limit, String node) {
@@ -80,6 +89,7 @@ public record WaitingAction(
                 + limit.orElseThrow().count()
                 + " at once)";
         case CONTROLLER -> "the controller of " + node;
+        case CLAIM -> "the end of its claim on " + node;
       };
     }
   }
@@ -99,7 +109,29 @@ public record WaitingAction(
         + node
         + " waits for "
         + waitsFor.stream().limit(MAX_NAMED).map(Cause::text).collect(Collectors.joining(", "))
-        + (waitsFor.size() > MAX_NAMED ? " and more" : "");
+        + (waitsFor.size() > MAX_NAMED ? " and more" : "")
+        + waitsFor.stream()
+            .filter(cause -> cause.kind() == Kind.CLAIM)
+            .findFirst()
+            .map(WaitingAction::wayOut)
+            .orElse("");
+  }
+
+  private static String wayOut(Cause claim) {
+    return ". The ledger has refused it. Run 'systole resource refresh %s', or fence %s"
+        .formatted(Running.configuredId(claim.resource().orElseThrow()), claim.node());
+  }
+
+  /** An order that the ledger refuses. */
+  static WaitingAction of(RefusedOrder order) {
+    return new WaitingAction(
+        order.resource(),
+        order.operation(),
+        order.node().value(),
+        order.others().stream()
+            .limit(MAX_CAUSES)
+            .map(node -> Cause.ofClaim(order.resource(), node.value()))
+            .collect(toImmutableList()));
   }
 
   private static String noun(String operation) {

@@ -3,6 +3,7 @@ package io.systole.cib.acl;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -13,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides the entries of the ledger that concern a resource whose definition or history is hidden, or
+ * Hides the entries and claims of the ledger that concern a resource whose definition or history is hidden, or
  * a node whose state is. Access lists that were written for Pacemaker do not name the ledger.
  */
 final class LedgerRights {
@@ -43,7 +44,9 @@ final class LedgerRights {
             .collect(toImmutableSet());
     for (int i = 0; i < entries.size(); i++) {
       Element child = entries.get(i);
-      if (!hidden.allowsEntry(child)
+      if (child.is("claims")) {
+        hidden.restrictClaims(child, List.of(status, place, i), rights);
+      } else if (!hidden.allowsEntry(child)
           && !(usedMeta.contains(child.id()) && hidden.allowsMeta(child))) {
         rights.add(List.of(status, place, i), Right.DENY);
       }
@@ -66,9 +69,34 @@ final class LedgerRights {
   }
 
   private boolean allowsEntry(Element entry) {
-    return entry.is("intent")
+    return (entry.is("intent") || entry.is("refusal"))
         && !resources.contains(configured(entry.attribute("resource", "")))
-        && !nodes.contains(NodeName.key(entry.attribute("node", "")));
+        && allowsNodes(entry.attribute("node", "") + " " + entry.attribute("others", ""));
+  }
+
+  private boolean allowsNodes(String names) {
+    return Splitter.on(' ').splitToStream(names).map(NodeName::key).noneMatch(nodes::contains);
+  }
+
+  private void restrictClaims(Element claims, List<Integer> path, Rights rights) {
+    for (int i = 0; i < claims.children().size(); i++) {
+      Element holder = claims.children().get(i);
+      if (!allowsNodes(holder.id())) {
+        rights.add(below(path, i), Right.DENY);
+        continue;
+      }
+      for (int j = 0; j < holder.children().size(); j++) {
+        Element claim = holder.children().get(j);
+        if (resources.contains(configured(claim.id()))
+            || !allowsNodes(claim.attribute("sender", ""))) {
+          rights.add(below(below(path, i), j), Right.DENY);
+        }
+      }
+    }
+  }
+
+  private static List<Integer> below(List<Integer> path, int child) {
+    return ImmutableList.<Integer>builder().addAll(path).add(child).build();
   }
 
   /** The variables of a notification name all members of a cloned group. */

@@ -73,6 +73,11 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
       return ACTIVATING.contains(operation) && !agent.isFenceDevice();
     }
 
+    /** Whether the ledger keeps claims for it. A remote node accepts only one connection. */
+    public boolean isClaimed() {
+      return !agent.isFenceDevice() && !agent.isConnection();
+    }
+
     /** Whether it changes the role or the place of the resource. */
     public boolean changesRole() {
       return ACTIVATING.contains(operation) || is("stop") || is("demote");
@@ -106,6 +111,12 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
 
   public boolean isOpen() {
     return stage == Stage.OPEN;
+  }
+
+  /** The node on which it has its effect: the target of a {@code migrate_to}, else its own. */
+  public NodeName target() {
+    String target = meta("migrate_target");
+    return call.is("migrate_to") && NodeName.isValid(target) ? new NodeName(target) : call.node;
   }
 
   /** One of {@link Details#meta}, or the empty string. */

@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Iterables;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
@@ -24,7 +23,8 @@ public final class LedgerSection {
   /** An attribute of {@code <lrm_resource>}: the key of the last notification that has ended. */
   public static final String LAST_NOTIFICATION = "last-notification";
 
-  private static final String TAG = "ledger";
+  static final String TAG = "ledger";
+
   private static final String STATUS = "status";
 
   private LedgerSection() {}
@@ -37,20 +37,45 @@ public final class LedgerSection {
         .collect(toImmutableList());
   }
 
-  /** The {@code <status>} with these entries in place of its own. */
+  /** The {@code <status>} with these entries in place of its own. The claims stay. */
   public static Element with(Element status, Collection<Intent> intents) {
-    int place = Iterables.indexOf(status.children(), child -> child.is(TAG));
-    if (place >= 0) {
-      return status.withChild(place, write(intents));
+    if (intents.isEmpty() && status.child(TAG).isEmpty()) {
+      return status;
     }
-    return intents.isEmpty() ? status : status.plus(write(intents));
+    return StatusHistories.changed(
+        status,
+        TAG,
+        ledger ->
+            ledger.withChildren(
+                Stream.concat(
+                        write(intents).children().stream(),
+                        ledger.children().stream()
+                            .filter(child -> !child.is("intent") && !child.is("intent_meta")))
+                    .toList()));
   }
 
-  /** The edits after which a CIB has exactly these entries. */
-  public static ImmutableList<CibEdit> replace(Collection<Intent> intents) {
-    return ImmutableList.of(
-        new CibEdit.Modify(STATUS, Element.of(STATUS).plus(Element.of(TAG)), true),
-        new CibEdit.Replace(STATUS, write(intents)));
+  /** The {@code <status>} without entries and claims. */
+  static Element without(Element status) {
+    return status.child(TAG).isEmpty()
+        ? status
+        : StatusHistories.changed(status, TAG, _ -> Element.of(TAG));
+  }
+
+  /** The edits after which a CIB has exactly these entries, and the updated claims. */
+  public static ImmutableList<CibEdit> edits(
+      Collection<Intent> intents, ClaimSection.Update update, NodeName dc) {
+    Element ledger =
+        Element.of(TAG)
+            .withChildren(
+                Stream.concat(write(intents).children().stream(), ClaimSection.merged(update, dc))
+                    .toList());
+    String replaced = "/cib/status/ledger/*[not(self::" + ClaimSection.TAG + ")]";
+    return Stream.concat(
+            Stream.<CibEdit>of(
+                new CibEdit.At(replaced, CibEdit.At.Way.DELETE, Optional.empty(), true),
+                new CibEdit.Modify(STATUS, Element.of(STATUS).plus(ledger), true)),
+            ClaimSection.removals(update))
+        .collect(toImmutableList());
   }
 
   /** The variables of a notification are long, and equal for all instances. They stand once. */

@@ -13,7 +13,6 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -65,8 +64,7 @@ public final class RunningOperations {
           StatusHistories.edit(
               result, call(one), history -> history.withoutChildren(one.entry().element()::equals));
     }
-    return StatusHistories.changed(
-        result, "status", status -> LedgerSection.with(status, List.of()));
+    return StatusHistories.changed(result, "status", LedgerSection::without);
   }
 
   /**

@@ -43,12 +43,21 @@ public final class StatusHistories {
 
   /** The history to which a call belongs; one without entries if there is none. */
   static Element of(Element cib, Intent.Call call) {
+    return find(cib, call.resource(), call.node()).orElseGet(() -> empty(call));
+  }
+
+  /** The history of a resource on a node; one without entries and agent if there is none. */
+  public static Element of(Element cib, String resource, NodeName node) {
+    return find(cib, resource, node).orElseGet(() -> Element.of(HISTORY, "id", resource));
+  }
+
+  private static Optional<Element> find(Element cib, String resource, NodeName node) {
     return states(cib).stream()
-        .filter(state -> isOf(state, call.node()))
-        .flatMap(state -> histories(state).stream())
-        .filter(history -> history.id().equals(call.resource()))
-        .findFirst()
-        .orElseGet(() -> empty(call));
+        .filter(state -> isOf(state, node))
+        .flatMap(state -> state.at("lrm", "lrm_resources").stream())
+        .filter(all -> all.indexOf(HISTORY, resource) >= 0)
+        .map(all -> all.children().get(all.indexOf(HISTORY, resource)))
+        .findFirst();
   }
 
   static List<Entry> pending(Element cib) {

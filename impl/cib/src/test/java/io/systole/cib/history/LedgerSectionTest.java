@@ -116,7 +116,9 @@ class LedgerSectionTest {
   }
 
   private static Cib edited(Cib cib, List<Intent> entries) {
-    EditResult result = CibEdits.apply(cib, LedgerSection.replace(entries));
+    ClaimSection.Update none =
+        new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0);
+    EditResult result = CibEdits.apply(cib, LedgerSection.edits(entries, none, new NodeName("n1")));
     return assertInstanceOf(EditResult.Applied.class, result, result::toString).cib();
   }
 

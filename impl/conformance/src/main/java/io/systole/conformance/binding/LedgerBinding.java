@@ -40,7 +40,7 @@ public record LedgerBinding(
   private static final int LANE = 160;
 
   /** The binding for one step of a trace; empty if the specification does not cover that step. */
-  public static Optional<LedgerBinding> of(Names names, LedgerState pre, LedgerEvent event) {
+  public static Optional<LedgerBinding> of(LedgerState pre, LedgerEvent event) {
     List<Intent> intents = new ArrayList<>(pre.entries().values());
     byTurn(pre.waiting()).forEach(request -> intents.add(request.intent()));
     Set<NodeName> sites = new TreeSet<>(Lists.transform(intents, one -> one.call().node()));
@@ -56,11 +56,12 @@ public record LedgerBinding(
       case LedgerEvent.OrderRequested(OrderRequest request) -> intents.add(request.intent());
       default -> {}
     }
+    keys.addAll(pre.foreign());
     intents.forEach(intent -> keys.add(intent.key()));
     ImmutableList<TransitionKey> ordered = ImmutableSortedSet.copyOf(keys).asList();
     return Optional.of(
         new LedgerBinding(
-            names::node,
+            node -> Tla.of(NodeName.key(node.value())),
             key -> ordered.indexOf(key) + 1,
             limits ->
                 // The text separates limits that are equal for these nodes.
@@ -87,6 +88,20 @@ public record LedgerBinding(
           typed
               .with("recorded", intents(opened.recorded()))
               .with("reported", intents(opened.reported()));
+      case LedgerEvent.ClaimsInherited inherited ->
+          typed
+              .with("recorded", claims().of(inherited.recorded().stream()))
+              .with("found", Tla.tuple(Lists.transform(inherited.found(), claims()::of)))
+              .with("around", claims().of(inherited.around()))
+              .with("refusals", Tla.of(inherited.refusals()));
+      case LedgerEvent.SurroundingsRead read -> typed.with("around", claims().of(read.around()));
+      case LedgerEvent.ResourceSeen seen ->
+          typed
+              .with("sighting", claims().of(seen.sighting()))
+              .with("key", Tla.tuple(keys(seen.key().stream().toList())));
+      case LedgerEvent.FencingOrdered(NodeName node, boolean again) ->
+          typed.with("node", node(node)).with("again", Tla.of(again));
+      case LedgerEvent.FencingConfirmed(NodeName node) -> typed.with("node", node(node));
       case LedgerEvent.OrderRequested(OrderRequest request) ->
           typed.with("request", request(request));
       case LedgerEvent.DispatchDue due -> typed.with("limits", limits(due.limits()));
@@ -106,7 +121,14 @@ public record LedgerBinding(
         "open", Tla.of(state.open()),
         "entries", intents(state.entries().values()),
         "waiting", Tla.tuple(byTurn(state.waiting()).stream().map(this::request).toList()),
+        "foreign", Tla.set(keys(state.foreign())),
+        "claims", claims().of(state.holdings().claims().stream()),
+        "around", claims().of(state.holdings().around()),
+        "refused", claims().ofRefused(state.refusals().orders()),
+        "refusals", Tla.of(state.refusals().count()),
         "last", intents(state.writes().last()),
+        "lastClaims", claims().of(state.writes().claims().stream()),
+        "lastRefused", claims().ofRefused(state.writes().refused()),
         "writing", Tla.of(state.writes().underWay()),
         "unsent", Tla.tuple(keys(state.writes().unsent())),
         "settledFor", Tla.tuple(state.settledFor().map(this::limits).stream().toList()));
@@ -117,7 +139,16 @@ public record LedgerBinding(
     Tla type = Tla.of(effect.getClass().getSimpleName());
     return switch (effect) {
       case LedgerEffect.WriteLedger write ->
-          Tla.record("type", type, "entries", intents(write.entries()));
+          Tla.record(
+              "type", type,
+              "entries", intents(write.entries()),
+              "changed", claims().of(write.claims().changed().stream()),
+              "ended", claims().of(write.claims().ended().stream()),
+              "refused", claims().ofRefused(write.claims().refused()),
+              "refusals", Tla.of(write.claims().refusals()));
+      case LedgerEffect.ReportRefusal refusal ->
+          Tla.record("type", type, "order", claims().of(refusal.order()));
+      case LedgerEffect.ReportDoubt _ -> Tla.record("type", type);
       case LedgerEffect.SendOrder(Intent intent) ->
           Tla.record("type", type, "intent", intent(intent));
       case LedgerEffect.StartDeadline(Intent intent) ->
@@ -159,6 +190,8 @@ public record LedgerBinding(
     return Tla.record(
         "key", key(intent.key()),
         "call", call(intent.call()),
+        "target", node(intent.target()),
+        "digest", Tla.of(intent.details().digest()),
         "stage", Tla.of(intent.stage().name()),
         "kept", Tla.of(intent.kept()));
   }
@@ -166,7 +199,7 @@ public record LedgerBinding(
   private Tla call(Intent.Call call) {
     String other = call.agent().isFenceDevice() ? "device" : "service";
     return Tla.record(
-        "resource", Tla.of(call.resource()),
+        "resource", ClaimValues.id(call.resource()),
         "agent", Tla.of(call.agent().isConnection() ? "connection" : other),
         "operation", Tla.of(call.operation()),
         "recurs", Tla.of(call.recurs()),
@@ -181,6 +214,10 @@ public record LedgerBinding(
         .with("unheard", Tla.of(limits.unheard()))
         .with("batch", Tla.of(limits.batch()))
         .with("migrations", Tla.of(limits.migrations()));
+  }
+
+  private ClaimValues claims() {
+    return new ClaimValues(nodes);
   }
 
   private Tla node(NodeName node) {

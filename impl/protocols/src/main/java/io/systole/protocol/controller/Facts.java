@@ -22,6 +22,7 @@ import io.systole.protocol.nodes.Situation;
 import io.systole.protocol.operations.Authority;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.status.ClaimReader;
 import io.systole.protocol.status.NodeSettings;
 import io.systole.protocol.status.OrderReader;
 import io.systole.protocol.status.PlanReader;
@@ -100,6 +101,10 @@ record Facts(Machines machines, ControllerState state) {
 
   PlanReader plan() {
     return new PlanReader(cib());
+  }
+
+  ClaimReader claims() {
+    return new ClaimReader(cib());
   }
 
   OrderReader orders() {

@@ -113,9 +113,17 @@ final class NodeRoutes {
                   succeeded,
                   target + (task.fences() ? " was fenced" : " was unfenced")));
       case NodesEffect.SkipFencing(int action) -> PlanRoutes.confirm(to, action);
+      case NodesEffect.RecordFenced fenced -> recordFencing(to, fenced, fenced.node());
+      case NodesEffect.RecordRemoteFenced fenced -> recordFencing(to, fenced, fenced.node());
       case NodesEffect.Recording change -> to.status.send(new StatusEvent.PeerChanged(change));
       case NodesEffect.Timing timing -> time(to, timing);
     }
+  }
+
+  /** The node's entries end first, so that the fencing also ends the claims that they leave. */
+  private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
+    to.status.send(new StatusEvent.PeerChanged(change));
+    to.ledger.send(new LedgerEvent.FencingConfirmed(node));
   }
 
   private static ControllerEffect.Fence request(NodesEffect.Fence fence) {

@@ -2,6 +2,7 @@ package io.systole.protocol.controller;
 
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
@@ -13,6 +14,7 @@ import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.planning.PlanDemand;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.status.OrderReader;
 import io.systole.protocol.status.PlanReader;
@@ -29,7 +31,13 @@ final class OrderRoutes {
     Facts facts = to.facts();
     switch (effect) {
       case LedgerEffect.WriteLedger write ->
-          to.status.send(new StatusEvent.LedgerChanged(write.entries()));
+          to.status.send(new StatusEvent.LedgerChanged(write.entries(), write.claims()));
+      case LedgerEffect.ReportRefusal(RefusedOrder order) ->
+          to.emit(new ControllerEffect.Warn(order.sentence()));
+      case LedgerEffect.ReportDoubt _ ->
+          to.planner.send(
+              new PlannerEvent.PlanWanted(
+                  PlanDemand.Level.REFUTED, "a claim has not ended as planned"));
       case LedgerEffect.SendOrder(Intent intent) -> {
         to.orders.send(facts.orders().recorded(intent));
         if (intent.call().hasEffect()) {

@@ -12,6 +12,7 @@ import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.Office;
 import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.Evidence;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
@@ -37,7 +38,9 @@ final class PlanRoutes {
       case PlannerEffect.CountFailures _ -> to.status.send(new StatusEvent.StatesWritten());
       case PlannerEffect.OpenLedger _ -> {
         to.status.send(new StatusEvent.LedgerWanted());
+        to.ledger.sendWith(facts -> facts.claims().inheritance());
         to.then(facts -> facts.state().ledger().underWay().forEach(one -> inherit(to, facts, one)));
+        to.then(facts -> facts.claims().fenced().forEach(node -> fenced(to, node)));
       }
       case PlannerEffect.SetAttribute(PlannerState.Attribute attribute, String value) ->
           to.emit(
@@ -47,6 +50,9 @@ final class PlanRoutes {
       case PlannerEffect.ReadPlan plan -> to.planner.sendWith(facts -> facts.plan().read(plan));
       case PlannerEffect.StartPlan(TransitionGraph graph, long nowSeconds) -> {
         to.status.send(new StatusEvent.PlanStarted(graph, nowSeconds));
+        to.then(facts -> facts.claims().reported().forEach(to.ledger::send));
+        to.ledger.sendWith(
+            facts -> new LedgerEvent.SurroundingsRead(facts.claims().surroundings(nowSeconds)));
         // The ledger keeps the limits, since it also counts the operations of earlier plans.
         to.transition.send(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
       }
@@ -68,8 +74,20 @@ final class PlanRoutes {
   }
 
   private static void inherit(Router to, Facts facts, Intent intent) {
-    to.orders.send(
-        new OrdersEvent.EntryInherited(intent.key(), LedgerTakeover.evidence(facts.cib(), intent)));
+    Evidence evidence = LedgerTakeover.evidence(facts.cib(), intent);
+    if (evidence.succeeded().isPresent()) {
+      Intent.Call call = intent.call();
+      facts
+          .claims()
+          .seen(call.node(), call.resource(), Optional.of(intent.key()))
+          .ifPresent(to.ledger::send);
+    }
+    to.orders.send(new OrdersEvent.EntryInherited(intent.key(), evidence));
+  }
+
+  private static void fenced(Router to, NodeName node) {
+    to.ledger.send(new LedgerEvent.NodeFenced(node));
+    to.ledger.send(new LedgerEvent.FencingConfirmed(node));
   }
 
   private static void ask(Router to, long number) {
@@ -114,8 +132,12 @@ final class PlanRoutes {
   private static void perform(Router to, Facts facts, GraphAction action) {
     switch (facts.plan().task(action)) {
       case PlanTask.ForPlanner(PlannerEvent event) -> to.planner.send(event);
-      case PlanTask.Fence(NodeName target, FencingTask task, boolean empty) ->
-          to.nodes.send(new NodesEvent.FencingPlanned(target, task, empty, facts.situation()));
+      case PlanTask.Fence(NodeName target, FencingTask task, boolean empty) -> {
+        if (task.fences()) {
+          to.ledger.send(facts.claims().fencingOrdered(target));
+        }
+        to.nodes.send(new NodesEvent.FencingPlanned(target, task, empty, facts.situation()));
+      }
       case PlanTask.Shutdown(NodeName node) -> {
         ImmutableSortedSet<NodeName> members = facts.state().dc().orElseThrow().members();
         to.leadership.send(

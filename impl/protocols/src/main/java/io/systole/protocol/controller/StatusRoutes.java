@@ -43,6 +43,8 @@ final class StatusRoutes {
       case StatusEffect.UpdateLedger(LedgerEvent event) -> to.ledger.send(event);
       case StatusEffect.PassResult(SeenResult result) -> {
         to.status.send(new StatusEvent.ResultSeen(result));
+        to.ledger.sendIfAny(
+            facts -> facts.claims().seen(result.node(), result.resource(), result.key()));
         to.planner.sendWith(facts ->
             facts.result(
                 result.resource() + " on " + result.node(),

@@ -1,13 +1,21 @@
 package io.systole.protocol.operations;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
+import static java.util.function.Predicate.not;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.RefusedOrder;
+import io.systole.cib.history.Sighting;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
@@ -15,10 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import org.pcollections.TreePMap;
+import java.util.Set;
 
 /**
- * The DC's record of the operations that have begun. Every order passes it.
+ * The DC's record of the operations that have begun, and of the claims that they leave. Every order
+ * passes it.
  *
  * <ul>
  *   <li>An order waits here until its node has a free place. A new plan withdraws it.
@@ -26,6 +35,7 @@ import org.pcollections.TreePMap;
  *       DC and the node.
  *   <li>Only a result, the executor's report or a fencing ends an entry. A deadline only causes a
  *       question to the executor.
+ *   <li>An activation is refused while other claims use up what the configuration allows.
  * </ul>
  *
  * <p>Spec: LedgerNode.
@@ -39,6 +49,13 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     }
     return switch (event) {
       case LedgerEvent.LedgerOpened opened -> opened(state, opened);
+      case LedgerEvent.ClaimsInherited inherited -> inherited(state, inherited);
+      case LedgerEvent.SurroundingsRead(Surroundings around) ->
+          Step.to(state.with(state.holdings().amid(around)));
+      case LedgerEvent.ResourceSeen seen -> seen(state, seen);
+      case LedgerEvent.FencingOrdered(NodeName node, boolean again) ->
+          Step.to(state.with(state.holdings().fencingOrdered(node, again)));
+      case LedgerEvent.FencingConfirmed(NodeName node) -> confirmed(state, node);
       case LedgerEvent.OrderRequested(OrderRequest request) ->
           Step.to(state.with(state.waiting().plus(request)));
       case LedgerEvent.PlanDropped _ -> planDropped(state);
@@ -61,17 +78,67 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     if (state.open()) {
       return Step.refuse(state, LedgerRefusal.ALREADY_OPEN);
     }
+    ImmutableSortedSet<TransitionKey> foreign =
+        ImmutableSortedSet.copyOf(Sets.difference(keys(opened.reported()), keys(opened.recorded())));
     LedgerState next =
-        new LedgerState(
-            true,
-            TreePMap.empty(),
-            WaitingOrders.NONE,
-            LedgerState.Writes.done(opened.recorded()),
-            Optional.empty());
+        state.opened(foreign).with(state.writes().having(opened.recorded(), Claims.NONE));
     for (Intent intent : Iterables.concat(opened.reported(), opened.recorded())) {
       next = next.with(intent);
     }
     return Step.to(next, Lists.transform(next.underWay(), LedgerEffect.StartDeadline::new));
+  }
+
+  private static Set<TransitionKey> keys(List<Intent> intents) {
+    return intents.stream().map(Intent::key).collect(toImmutableSet());
+  }
+
+  /** Spec: LedgerNode!ClaimsInherited. */
+  private static Step<LedgerState, LedgerEffect> inherited(
+      LedgerState state, LedgerEvent.ClaimsInherited inherited) {
+    return Step.to(
+        state
+            .with(Holdings.inherited(inherited))
+            .with(new LedgerState.Refusals(ImmutableList.of(), inherited.refusals()))
+            .with(state.writes().having(state.writes().last(), Claims.of(inherited.recorded()))));
+  }
+
+  /** Spec: LedgerNode!ResourceSeen. */
+  private static Step<LedgerState, LedgerEffect> seen(
+      LedgerState state, LedgerEvent.ResourceSeen seen) {
+    Sighting sighting = seen.sighting();
+    boolean answers =
+        seen.key()
+            .filter(key -> sighting.exact() && !state.foreign().contains(key))
+            .flatMap(state::underWay)
+            .map(Intent::call)
+            .filter(call -> Guard.isDecisive(call) && call.resource().equals(sighting.resource()))
+            .filter(call -> NodeName.same(call.node().value(), sighting.node().value()))
+            .isPresent();
+    Draft draft = new Draft(state);
+    draft.hold(
+        answers ? state.holdings().answered(sighting) : state.holdings().seen(sighting),
+        sighting.resource());
+    if (draft.state.holdings().isRefutedBy(sighting)) {
+      draft.effects.add(new LedgerEffect.ReportDoubt());
+    }
+    return draft.step();
+  }
+
+  /** Spec: LedgerNode!FencingConfirmed. */
+  private static Step<LedgerState, LedgerEffect> confirmed(LedgerState state, NodeName node) {
+    Holdings next = state.holdings().fenced(node);
+    boolean doubt =
+        !next.claims().on(node).isEmpty()
+            || next.claims().stream().anyMatch(claim -> becameLate(claim, state));
+    return doubt
+        ? Step.to(state.with(next), new LedgerEffect.ReportDoubt())
+        : Step.to(state.with(next));
+  }
+
+  /** No plan foresees that. */
+  private static boolean becameLate(Claim claim, LedgerState before) {
+    return claim.arrival() == Claim.Arrival.LATE
+        && !before.holdings().claims().get(claim.resource(), claim.node()).equals(Optional.of(claim));
   }
 
   /** Spec: LedgerNode!PlanDropped. */
@@ -95,7 +162,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     }
     Draft draft = new Draft(state);
     ImmutableSet.Builder<TransitionKey> unsent = ImmutableSet.builder();
-    for (WaitingOrders.Turn turn : admitted(state, due.limits())) {
+    List<RefusedOrder> refused = new ArrayList<>();
+    for (WaitingOrders.Turn turn : admitted(state, due.limits(), refused)) {
       Intent intent = turn.request().intent().since(due.nowSeconds());
       draft.state = draft.state.with(draft.state.waiting().minus(turn)).with(intent);
       if (intent.call().hasEffect()) {
@@ -104,32 +172,38 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         draft.send(intent);
       }
     }
-    ImmutableList<Intent> entries = draft.state.recordable();
-    ImmutableSet<TransitionKey> held = unsent.build();
-    if (!held.isEmpty() || !entries.equals(state.writes().last())) {
-      draft.state = draft.state.with(new LedgerState.Writes(entries, true, held));
-      draft.effects.add(new LedgerEffect.WriteLedger(entries));
-    }
+    draft.refuse(ImmutableList.copyOf(refused));
+    draft.write(unsent.build());
     draft.state = draft.state.settled(due.limits());
     return draft.step();
   }
 
-  /** The waiting orders that have a place, by turn. */
-  private static List<WaitingOrders.Turn> admitted(LedgerState state, ActionLimits limits) {
+  /** The waiting orders that have a place, by turn. Those that the claims forbid go on waiting. */
+  private static List<WaitingOrders.Turn> admitted(
+      LedgerState state, ActionLimits limits, List<RefusedOrder> refused) {
     List<WaitingOrders.Turn> admitted = new ArrayList<>();
     if (state.waiting().isEmpty()) {
       return admitted;
     }
     Occupancy occupancy = new Occupancy(limits, state.entries().values());
+    Guard guard = new Guard(state.holdings(), state.entries().values());
     PriorityQueue<WaitingOrders.Turn> heads = new PriorityQueue<>(state.waiting().heads());
     while (!heads.isEmpty()) {
       WaitingOrders.Turn turn = heads.remove();
-      if (occupancy.hasPlaceFor(turn.request())) {
-        state.waiting().behind(turn).ifPresent(heads::add);
-        if (!occupancy.isBusy(turn.call())) {
-          occupancy.take(turn.call());
-          admitted.add(turn);
-        }
+      Intent order = turn.request().intent();
+      if (!occupancy.hasPlaceFor(turn.request())) {
+        continue;
+      }
+      state.waiting().behind(turn).ifPresent(heads::add);
+      if (occupancy.isBusy(order.call()) || guard.overlaps(order)) {
+        continue;
+      }
+      Optional<RefusedOrder> objection = guard.objection(order);
+      objection.filter(one -> !guard.excuses(one, order.call())).ifPresent(refused::add);
+      if (objection.isEmpty()) {
+        occupancy.take(order.call());
+        guard.take(order);
+        admitted.add(turn);
       }
     }
     return admitted;
@@ -140,7 +214,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     if (!state.writes().underWay()) {
       return Step.refuse(state, LedgerRefusal.NOT_WRITING);
     }
-    Draft draft = new Draft(state.with(LedgerState.Writes.done(state.writes().last())));
+    Draft draft = new Draft(state.with(state.writes().confirmed()));
     for (TransitionKey key : state.writes().unsent()) {
       draft.send(requireNonNull(state.entries().get(key)));
     }
@@ -218,7 +292,46 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       effects.add(new LedgerEffect.StartDeadline(intent));
     }
 
+    void refuse(ImmutableList<RefusedOrder> orders) {
+      LedgerState.Refusals old = state.refusals();
+      List<RefusedOrder> fresh = orders.stream().filter(not(old.orders()::contains)).toList();
+      fresh.forEach(order -> effects.add(new LedgerEffect.ReportRefusal(order)));
+      state = state.with(new LedgerState.Refusals(orders, old.count() + fresh.size()));
+    }
+
+    void write(ImmutableSet<TransitionKey> unsent) {
+      LedgerState.Writes old = state.writes();
+      ImmutableList<Intent> entries = state.recordable();
+      Claims claims = state.holdings().claims();
+      Claims.Difference difference = claims.since(old.claims());
+      ClaimSection.Update update =
+          new ClaimSection.Update(
+              difference.changed(),
+              difference.ended(),
+              state.refusals().orders(),
+              state.refusals().count());
+      boolean same =
+          entries.equals(old.last())
+              && update.changed().isEmpty()
+              && update.ended().isEmpty()
+              && update.refused().equals(old.refused());
+      if (!same || !unsent.isEmpty()) {
+        state = state.with(new LedgerState.Writes(entries, claims, update.refused(), true, unsent));
+        effects.add(new LedgerEffect.WriteLedger(entries, update));
+      }
+    }
+
+    void hold(Holdings next, String resource) {
+      if (next.claims().ofId(resource).anyMatch(claim -> becameLate(claim, state))) {
+        effects.add(new LedgerEffect.ReportDoubt());
+      }
+      state = state.with(next);
+    }
+
     void end(Intent intent, Ending ending) {
+      if (!state.writes().unsent().contains(intent.key())) {
+        hold(state.holdings().after(intent, ending), intent.call().resource());
+      }
       boolean stays =
           switch (ending) {
             case SUCCEEDED, FAILED -> intent.kept();

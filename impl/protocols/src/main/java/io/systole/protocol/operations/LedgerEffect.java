@@ -2,13 +2,22 @@ package io.systole.protocol.operations;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.RefusedOrder;
 import io.systole.kernel.NodeName;
 
 /** The commands of the ledger. */
 public sealed interface LedgerEffect {
   /** Make these the entries in the CIB; {@link LedgerEvent.LedgerWritten} follows. */
-  record WriteLedger(ImmutableList<Intent> entries) implements LedgerEffect {}
+  record WriteLedger(ImmutableList<Intent> entries, ClaimSection.Update claims)
+      implements LedgerEffect {}
+
+  /** Log that an order of the plan is refused. */
+  record ReportRefusal(RefusedOrder order) implements LedgerEffect {}
+
+  /** Plan anew: the plan takes a node for empty on which a claim stays. */
+  record ReportDoubt() implements LedgerEffect {}
 
   /** Send the order to its performer. */
   record SendOrder(Intent intent) implements LedgerEffect {}

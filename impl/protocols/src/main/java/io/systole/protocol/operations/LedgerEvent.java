@@ -2,8 +2,11 @@ package io.systole.protocol.operations;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.Sighting;
 import io.systole.kernel.NodeName;
+import java.util.Optional;
 
 /** The inputs of the ledger. */
 public sealed interface LedgerEvent {
@@ -15,6 +18,37 @@ public sealed interface LedgerEvent {
    */
   record LedgerOpened(ImmutableList<Intent> recorded, ImmutableList<Intent> reported)
       implements LedgerEvent {}
+
+  /**
+   * The claims that go with {@link LedgerOpened}.
+   *
+   * @param recorded the claims in the CIB
+   * @param found those that follow from the histories
+   * @param refusals how many orders earlier DCs have refused
+   */
+  record ClaimsInherited(
+      ImmutableList<Claim> recorded, ImmutableList<Claim> found, Surroundings around, long refusals)
+      implements LedgerEvent {}
+
+  /** A plan begins. */
+  record SurroundingsRead(Surroundings around) implements LedgerEvent {}
+
+  /**
+   * A history has changed.
+   *
+   * @param key of the order whose result has changed it
+   */
+  record ResourceSeen(Sighting sighting, Optional<TransitionKey> key) implements LedgerEvent {}
+
+  /**
+   * The DC asks for the fencing of a node.
+   *
+   * @param again whether the node is recorded as down, and no fencing of it is under way
+   */
+  record FencingOrdered(NodeName node, boolean again) implements LedgerEvent {}
+
+  /** A fence device or an administrator has confirmed that the node was off. */
+  record FencingConfirmed(NodeName node) implements LedgerEvent {}
 
   /** The inputs of an action of the plan are complete. */
   record OrderRequested(OrderRequest request) implements LedgerEvent {}
@@ -35,7 +69,7 @@ public sealed interface LedgerEvent {
   /** A result or the report of an executor has arrived. */
   record OperationEnded(TransitionKey key, Ending ending) implements LedgerEvent {}
 
-  /** A node was fenced, or is known to be down for another reason. */
+  /** A node was fenced, or counts as down for another reason. That ends entries, but no claim. */
   record NodeFenced(NodeName node) implements LedgerEvent {}
 
   /** All that had to follow an ended operation is done. */

@@ -4,9 +4,11 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.RefusedOrder;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -15,14 +17,21 @@ import org.pcollections.TreePMap;
  *
  * @param open whether this node is the DC and has taken the ledger over
  * @param entries the admitted operations, until they end or are released
+ * @param foreign the entries that only an executor has reported. This ledger does not know what ran
+ *     beside them, so their results end no claim
  * @param waiting the orders that the present plan wants and that are not admitted yet
- * @param writes how far the entries are in the CIB
+ * @param holdings the claims
+ * @param refusals the waiting orders that the claims forbid
+ * @param writes how far all that is in the CIB
  * @param settledFor the limits of the last dispatch, if nothing has changed since
  */
 public record LedgerState(
     boolean open,
     TreePMap<TransitionKey, Intent> entries,
+    ImmutableSortedSet<TransitionKey> foreign,
     WaitingOrders waiting,
+    Holdings holdings,
+    Refusals refusals,
     Writes writes,
     Optional<ActionLimits> settledFor) {
 
@@ -30,21 +39,54 @@ public record LedgerState(
       new LedgerState(
           false,
           TreePMap.empty(),
+          ImmutableSortedSet.of(),
           WaitingOrders.NONE,
-          Writes.done(ImmutableList.of()),
+          Holdings.NONE,
+          new Refusals(ImmutableList.of(), 0),
+          new Writes(ImmutableList.of(), Claims.NONE, ImmutableList.of(), false, ImmutableSet.of()),
           Optional.empty());
+
+  /**
+   * The refused orders.
+   *
+   * @param orders those of the last dispatch
+   * @param count how many were refused since the cluster has started
+   */
+  public record Refusals(ImmutableList<RefusedOrder> orders, long count) {}
 
   /**
    * The copy of the ledger in the CIB.
    *
    * @param last the entries of the last write
+   * @param claims its claims
+   * @param refused its refused orders
    * @param underWay whether that write is not confirmed yet
    * @param unsent the entries whose orders wait for that confirmation
    */
   public record Writes(
-      ImmutableList<Intent> last, boolean underWay, ImmutableSet<TransitionKey> unsent) {
-    static Writes done(ImmutableList<Intent> entries) {
-      return new Writes(entries, false, ImmutableSet.of());
+      ImmutableList<Intent> last,
+      Claims claims,
+      ImmutableList<RefusedOrder> refused,
+      boolean underWay,
+      ImmutableSet<TransitionKey> unsent) {
+
+    Writes confirmed() {
+      return new Writes(last, claims, refused, false, ImmutableSet.of());
+    }
+
+    Writes having(ImmutableList<Intent> entries, Claims recorded) {
+      return new Writes(entries, recorded, refused, underWay, unsent);
+    }
+
+    Writes without(TransitionKey key) {
+      return unsent.contains(key)
+          ? new Writes(
+              last,
+              claims,
+              refused,
+              underWay,
+              Sets.difference(unsent, ImmutableSet.of(key)).immutableCopy())
+          : this;
     }
   }
 
@@ -68,31 +110,39 @@ public record LedgerState(
         .collect(toImmutableList());
   }
 
-  LedgerState with(Intent intent) {
-    return new LedgerState(
-        open, entries.plus(intent.key(), intent), waiting, writes, Optional.empty());
+  LedgerState opened(ImmutableSortedSet<TransitionKey> reported) {
+    return new LedgerState(true, entries, reported, waiting, holdings, refusals, writes, Optional.empty());
   }
 
-  LedgerState with(WaitingOrders next) {
-    return new LedgerState(open, entries, next, writes, Optional.empty());
+  LedgerState with(Intent intent) {
+    return changed(entries.plus(intent.key(), intent), writes);
   }
 
   LedgerState with(Writes next) {
-    return new LedgerState(open, entries, waiting, next, Optional.empty());
+    return changed(entries, next);
+  }
+
+  LedgerState with(WaitingOrders next) {
+    return new LedgerState(open, entries, foreign, next, holdings, refusals, writes, Optional.empty());
+  }
+
+  LedgerState with(Holdings next) {
+    return new LedgerState(open, entries, foreign, waiting, next, refusals, writes, Optional.empty());
+  }
+
+  LedgerState with(Refusals next) {
+    return new LedgerState(open, entries, foreign, waiting, holdings, next, writes, Optional.empty());
   }
 
   LedgerState without(TransitionKey key) {
-    Writes rest =
-        writes.unsent.contains(key)
-            ? new Writes(
-                writes.last,
-                writes.underWay,
-                Sets.difference(writes.unsent, ImmutableSet.of(key)).immutableCopy())
-            : writes;
-    return new LedgerState(open, entries.minus(key), waiting, rest, Optional.empty());
+    return changed(entries.minus(key), writes.without(key));
   }
 
   LedgerState settled(ActionLimits limits) {
-    return new LedgerState(open, entries, waiting, writes, Optional.of(limits));
+    return new LedgerState(open, entries, foreign, waiting, holdings, refusals, writes, Optional.of(limits));
+  }
+
+  private LedgerState changed(TreePMap<TransitionKey, Intent> next, Writes written) {
+    return new LedgerState(open, next, foreign, waiting, holdings, refusals, written, Optional.empty());
   }
 }

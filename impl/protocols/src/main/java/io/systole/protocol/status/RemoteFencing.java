@@ -83,7 +83,7 @@ final class RemoteFencing {
 
   /**
    * Whether a lost remote node is certain to hold nothing. Its host has reported the loss itself,
-   * so no start is unknown, and each resource was last seen stopped there.
+   * the node has no claim and is about to get none, and each resource was probed there.
    */
   static boolean isEmpty(StatusView view, NodeName node) {
     Cib cib = view.cib();
@@ -100,7 +100,10 @@ final class RemoteFencing {
         view.scope().ledger().entries().values().stream()
             .map(Intent::call)
             .anyMatch(call -> call.changesRole() && call.node().equals(node));
-    return reported && !changing && StoppedResources.areAllOn(cib, node);
+    return reported
+        && !changing
+        && view.scope().ledger().holdings().claims().on(node).isEmpty()
+        && StoppedResources.areAllOn(cib, node);
   }
 
   private static boolean hasFailedMonitor(Element connection) {

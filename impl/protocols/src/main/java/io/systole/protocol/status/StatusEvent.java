@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionGraph;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -53,7 +54,8 @@ public sealed interface StatusEvent {
 
   record HistoryChanged(OrdersEffect.Write change) implements StatusEvent {}
 
-  record LedgerChanged(ImmutableList<Intent> entries) implements StatusEvent {}
+  record LedgerChanged(ImmutableList<Intent> entries, ClaimSection.Update claims)
+      implements StatusEvent {}
 
   /** The ledger of a new round is about to be opened. */
   record LedgerWanted() implements StatusEvent {}

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
@@ -101,7 +102,10 @@ public record StatusView(StatusState state, Scope scope) {
    * then may the policy {@code fence} act.
    */
   public Element question(Office office) {
-    Element status = LedgerSection.with(cib().status(), scope.ledger().entries().values());
+    Element status =
+        ClaimSection.with(
+            LedgerSection.with(cib().status(), scope.ledger().entries().values()),
+            scope.ledger().holdings().claims().stream().toList());
     Element root =
         cib()
             .root()

@@ -120,7 +120,10 @@ class LedgerLawsTest {
         }
         case LedgerEffect.StartDeadline(Intent intent) -> deadlines.add(intent.key());
         case LedgerEffect.CancelDeadline(TransitionKey key) -> deadlines.remove(key);
-        case LedgerEffect.AskExecutor _, LedgerEffect.ReportEnd _ -> {}
+        case LedgerEffect.AskExecutor _,
+            LedgerEffect.ReportEnd _,
+            LedgerEffect.ReportRefusal _,
+            LedgerEffect.ReportDoubt _ -> {}
       }
     }
 
@@ -129,9 +132,15 @@ class LedgerLawsTest {
       Set<WaitingOrders.Turn> turns = new TreeSet<>();
       before.waiting().queues().values().forEach(turns::addAll);
       Occupancy occupancy = new Occupancy(limits, before.entries().values());
+      Guard guard = new Guard(before.holdings(), before.entries().values());
       Set<TransitionKey> expected = new TreeSet<>(before.entries().keySet());
       for (WaitingOrders.Turn turn : turns) {
-        if (occupancy.hasPlaceFor(turn.request()) && !occupancy.isBusy(turn.call())) {
+        Intent order = turn.request().intent();
+        if (occupancy.hasPlaceFor(turn.request())
+            && !occupancy.isBusy(turn.call())
+            && !guard.overlaps(order)
+            && guard.objection(order).isEmpty()) {
+          guard.take(order);
           occupancy.take(turn.call());
           expected.add(turn.request().intent().key());
         }

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
@@ -94,7 +95,8 @@ class LedgerTest {
 
   @Test
   void anEndFreesItsPlace() {
-    take(opened(START), requested(OTHER), DISPATCH, ended(Ending.SUCCEEDED));
+    Intent stop = intent(1, call("a", "stop", N1));
+    take(opened(stop), requested(OTHER), DISPATCH, ended(Ending.SUCCEEDED));
     assertEffects(DISPATCH, write(OTHER));
   }
 
@@ -233,10 +235,10 @@ class LedgerTest {
     assertBreaks("ClosedIsEmpty", LedgerState.CLOSED.with(START));
     assertBreaks(
         "UnsentAwaitAWrite",
-        state.with(new LedgerState.Writes(ImmutableList.of(), false, ImmutableSet.of(key(1)))));
+        state.with(new LedgerState.Writes(ImmutableList.of(), Claims.NONE, ImmutableList.of(), false, ImmutableSet.of(key(1)))));
     assertBreaks(
         "UnsentAreEntries",
-        state.with(new LedgerState.Writes(ImmutableList.of(), true, ImmutableSet.of(key(2)))));
+        state.with(new LedgerState.Writes(ImmutableList.of(), Claims.NONE, ImmutableList.of(), true, ImmutableSet.of(key(2)))));
   }
 
   private static LedgerEvent opened(Intent... recorded) {
@@ -252,7 +254,9 @@ class LedgerTest {
   }
 
   private static LedgerEffect write(Intent... entries) {
-    return new LedgerEffect.WriteLedger(ImmutableList.copyOf(entries));
+    return new LedgerEffect.WriteLedger(
+        ImmutableList.copyOf(entries),
+        new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0));
   }
 
   private String firstStage() {

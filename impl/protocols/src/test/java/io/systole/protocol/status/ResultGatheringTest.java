@@ -9,6 +9,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.CibVersion;
+import io.systole.cib.history.ClaimSection;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.TestCluster;
 import io.systole.protocol.controller.TestGraphs;
@@ -64,7 +65,9 @@ class ResultGatheringTest {
     CibVersion before = cluster.cib.version();
     finish(MANY, 0);
     assertEquals(MANY, recorded());
-    assertEquals(before.afterStatusChange(), cluster.cib.version());
+    // The second change has the claims that these probes have made.
+    assertEquals(before.afterStatusChange().afterStatusChange(), cluster.cib.version());
+    assertEquals(MANY, ClaimSection.read(cluster.cib.status()).size());
     assertTrue(cluster.dc().state().transition().run().isEmpty());
   }
 

@@ -30,6 +30,7 @@ final class Probes {
   private final GuestProbes guests;
   private final BundleProbes bundles;
   private final Order.@Nullable End[] starts;
+  private final boolean enabled;
 
   Probes(ActionsBuilder actions) {
     this.actions = actions;
@@ -38,18 +39,19 @@ final class Probes {
     this.guests = new GuestProbes(actions);
     this.bundles = new BundleProbes(actions, this);
     this.starts = new Order.End[actions.cluster.resources().size()];
+    this.enabled = actions.cluster.options().is(ClusterOption.ENABLE_STARTUP_PROBES);
   }
 
   void add() {
-    if (!actions.cluster.options().is(ClusterOption.ENABLE_STARTUP_PROBES)) {
+    if (!enabled && actions.cluster.nodes().stream().noneMatch(Node::claimsAny)) {
       return;
     }
     List<Resource> open = actions.cluster.topLevel().stream().filter(this::mayNeedProbe).toList();
     for (Node node : actions.cluster.nodes()) {
-      if (!actions.conditions.online(node) && isCutOff(node)) {
+      if (enabled && !actions.conditions.online(node) && isCutOff(node)) {
         actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_FOR_PROBES);
       }
-      if (!actions.conditions.clean(node) || !node.probesAllowed()) {
+      if (!actions.conditions.clean(node) || !(probesAll(node) || node.claimsAny())) {
         continue;
       }
       Optional<String> complete = node.attribute("probe_complete");
@@ -67,6 +69,10 @@ final class Probes {
         }
       }
     }
+  }
+
+  private boolean probesAll(Node node) {
+    return enabled && node.probesAllowed();
   }
 
   /** False spares a look at each node, which is most of the work in a cluster at rest. */
@@ -99,7 +105,9 @@ final class Probes {
   private void addClone(Resource clone, Node node) {
     if (discovery.isExclusive(clone) && discovery.mode(clone, node) != Discovery.EXCLUSIVE) {
       actions.neverOn.put(clone, node);
-      return;
+      if (!node.claimsAny()) {
+        return;
+      }
     }
     List<Resource> instances = actions.numbered(clone);
     if (clone.unique()) {
@@ -205,6 +213,12 @@ final class Probes {
 
   private boolean wanted(Resource resource, Node node) {
     if (known(resource, node) || resource.orphan()) {
+      return false;
+    }
+    if (node.claims(resource)) {
+      return guests.needed(resource, node);
+    }
+    if (!probesAll(node)) {
       return false;
     }
     if (shouldBeOff(node) && actions.assignment.location(resource) != node) {

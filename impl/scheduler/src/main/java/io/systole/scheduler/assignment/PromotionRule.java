@@ -186,6 +186,7 @@ final class PromotionRule {
     }
     sort(clone);
     int promoted = 0;
+    long kept = assignment.children(clone).stream().filter(this::keepsRole).count();
     int[] perNode = new int[assignment.cluster.nodes().size()];
     for (Resource instance : assignment.children(clone)) {
       Node node = assignment.location(instance);
@@ -195,9 +196,10 @@ final class PromotionRule {
               instance.id(),
               node == null ? "" : node.name(),
               assignment.sortIndex[instance.index()]));
-      if (promoted < clone.promotedMax()
-          && mayBePromoted(clone, instance, perNode)
-          && !frozen(instance)) {
+      boolean keeps = keepsRole(instance);
+      boolean enough = promoted + (keeps ? 0 : kept) >= clone.promotedMax();
+      if (!enough && mayBePromoted(clone, instance, perNode) && !frozen(instance)) {
+        kept -= keeps ? 1 : 0;
         if (node != null) {
           perNode[node.index()]++;
         }
@@ -207,12 +209,21 @@ final class PromotionRule {
         promoted++;
       } else {
         if (node != null) {
-          note(instance, obstacle(instance, node, promoted >= clone.promotedMax()));
+          note(instance, obstacle(instance, node, enough));
         }
         setUnpromoted(instance);
       }
     }
     settleRole(clone);
+  }
+
+  /** Nobody demotes an unmanaged member, so its instance takes a place in {@code promoted-max}. */
+  private boolean keepsRole(Resource part) {
+    return part.isPrimitive()
+        ? !assignment.managed(part)
+            && assignment.state(part, true) == Role.PROMOTED
+            && !part.status().running().isEmpty()
+        : part.children().stream().anyMatch(this::keepsRole);
   }
 
   private void note(Resource instance, Promotion.Cause cause) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.history.Sighting;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,6 +68,10 @@ final class HistoryReader {
 
   private void readResource(Node node, RecordedHistory history, int absence) {
     List<HistoryEntry> entries = history.entries();
+    if (entries.isEmpty() && history.xml().has(Sighting.CLAIM)) {
+      node.claimed.add(history.name());
+      return;
+    }
     Resource resource = owners.find(node, history.name());
     if (resource == null) {
       if (entries.isEmpty()) {

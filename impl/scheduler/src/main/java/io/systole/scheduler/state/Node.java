@@ -7,9 +7,11 @@ import io.systole.kernel.PlainText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A node, as configuration and status describe it. Only this package's readers change it. */
@@ -48,6 +50,7 @@ public final class Node {
   final Map<String, String> digestsAll = new LinkedHashMap<>();
   final List<Resource> running = new ArrayList<>();
   final List<FenceReason> fenceReasons = new ArrayList<>();
+  final Set<String> claimed = new LinkedHashSet<>();
   @Nullable Resource connection;
 
   /**
@@ -188,6 +191,17 @@ public final class Node {
   /** Whether its executor has lost its journal. Only probes can find what it had started. */
   public boolean hasForgotten() {
     return hasForgotten;
+  }
+
+  /** Whether it may hold a primitive of which it has no results. Then a probe is due in any case. */
+  public boolean claims(Resource primitive) {
+    return !claimed.isEmpty()
+        && (claimed.contains(primitive.id)
+            || (primitive.anonymousInstance() && claimed.contains(primitive.configId)));
+  }
+
+  public boolean claimsAny() {
+    return !claimed.isEmpty();
   }
 
   /** Whether it is a guest that goes on running its resources while its connection is stopped. */

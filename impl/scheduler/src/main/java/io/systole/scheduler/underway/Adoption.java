@@ -10,7 +10,6 @@ import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
-import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -28,12 +27,14 @@ final class Adoption {
       ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
 
   private final UnderWay underWay;
+  private final OpenClaims claims;
   private final GraphDraft graph;
   private final Dependents dependents;
 
-  Adoption(UnderWay underWay, Plan plan) {
+  Adoption(UnderWay underWay, OpenClaims claims, GraphDraft graph) {
     this.underWay = underWay;
-    this.graph = new GraphDraft(plan);
+    this.claims = claims;
+    this.graph = graph;
     this.dependents = new Dependents(graph);
   }
 
@@ -53,7 +54,8 @@ final class Adoption {
     dependents.conclude();
     migrations.orderStops();
     Guests.awaitConnections(graph);
-    Guests.connectBeforeRestarts(underWay, graph);
+    Guests.connectBeforeStops(underWay, graph);
+    claims.order(underWay, graph);
     releaseTheRest();
     graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
     holdShutdowns();

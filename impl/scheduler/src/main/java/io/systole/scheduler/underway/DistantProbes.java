@@ -49,7 +49,7 @@ final class DistantProbes {
   }
 
   /** A clone may have a further instance there, even a promoted one. */
-  private static boolean runsElsewhere(Resource resource, UnderWay underWay) {
+  static boolean runsElsewhere(Resource resource, UnderWay underWay) {
     Resource present = underWay.present().resource(resource.id());
     return present != null
         && !present.top().isClone()

@@ -28,11 +28,21 @@ final class Guests {
         .map(guest -> requireNonNull(guest.connection()))
         .allMatch(connection -> {
           Resource machine = requireNonNull(connection.container());
-          return Subjects.isPlanned(plan, connection, "start")
-              && (!Subjects.isPlanned(plan, machine, "stop")
-                  || Subjects.isPlanned(plan, machine, "migrate_to")
-                  || restartsInPlace(plan, machine));
+          return stopsForGood(plan, machine)
+              || (Subjects.isPlanned(plan, connection, "start")
+                  && (!Subjects.isPlanned(plan, machine, "stop")
+                      || Subjects.isPlanned(plan, machine, "migrate_to")
+                      || restartsInPlace(plan, machine)));
         });
+  }
+
+  /** Whether a machine that works is disabled, or moves without a migration. */
+  private static boolean stopsForGood(Plan plan, Resource machine) {
+    return Subjects.isPlanned(plan, machine, "stop")
+        && !Subjects.isPlanned(plan, machine, "migrate_to")
+        && !restartsInPlace(plan, machine)
+        && !machine.status().failed()
+        && !machine.orphan();
   }
 
   private static boolean restartsInPlace(Plan plan, Resource machine) {
@@ -41,14 +51,14 @@ final class Guests {
   }
 
   /**
-   * The plan would connect such a guest only after the restart of its machine, but has to stop its
-   * resources before. So the guest is connected first, and all is planned again.
+   * The plan would connect such a guest only after the restart of its machine, or never. But it has
+   * to stop its resources before. So the guest is connected first, and all is planned again.
    */
-  static void connectBeforeRestarts(UnderWay underWay, GraphDraft graph) {
+  static void connectBeforeStops(UnderWay underWay, GraphDraft graph) {
     for (Node guest : Iterables.filter(graph.plan().cluster().nodes(), Node::reconnects)) {
       Resource connection = requireNonNull(guest.connection());
       Resource machine = requireNonNull(connection.container());
-      if (restartsInPlace(graph.plan(), machine)) {
+      if (restartsInPlace(graph.plan(), machine) || stopsForGood(graph.plan(), machine)) {
         List<Vertex> later =
             Stream.concat(
                     Stream.concat(Stream.of(connection, machine), guest.running().stream())

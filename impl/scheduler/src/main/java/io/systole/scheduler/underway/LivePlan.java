@@ -5,6 +5,7 @@ import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -31,13 +32,21 @@ public record LivePlan(Plan plan, GraphDocument graph) {
   private static LivePlan once(Element cib, Function<Element, ClusterState> reader) {
     ClusterState present = reader.apply(cib);
     UnderWay underWay = UnderWay.in(present);
-    Plan plan = plan(underWay, reader);
+    OpenClaims claims = OpenClaims.of(underWay);
+    Plan plan = plan(underWay, claims, reader);
     List<Migration> pointless = pointless(underWay, plan);
     if (!pointless.isEmpty()) {
       underWay = underWay.abandoning(pointless);
-      plan = plan(underWay, reader);
+      claims = OpenClaims.of(underWay);
+      plan = plan(underWay, claims, reader);
     }
-    return new LivePlan(plan, new Adoption(underWay, plan).graph());
+    GraphDraft graph = new GraphDraft(plan);
+    Optional<OpenClaims> doubted = claims.beyondProbes(graph);
+    if (doubted.isPresent()) {
+      claims = doubted.get();
+      graph = new GraphDraft(plan(underWay, claims, reader));
+    }
+    return new LivePlan(graph.plan(), new Adoption(underWay, claims, graph).graph());
   }
 
   /** A plan with Pacemaker's graph, for a client that keeps no ledger. */
@@ -45,8 +54,9 @@ public record LivePlan(Plan plan, GraphDocument graph) {
     return new LivePlan(plan, plan.graph());
   }
 
-  private static Plan plan(UnderWay underWay, Function<Element, ClusterState> reader) {
-    return Plan.of(Projection.of(underWay).map(reader).orElse(underWay.present()));
+  private static Plan plan(
+      UnderWay underWay, OpenClaims claims, Function<Element, ClusterState> reader) {
+    return Plan.of(Projection.of(underWay, claims).map(reader).orElse(underWay.present()));
   }
 
   private static List<Migration> pointless(UnderWay underWay, Plan plan) {

@@ -3,9 +3,12 @@ package io.systole.scheduler.underway;
 import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
+import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.HistoryEntry;
@@ -14,8 +17,10 @@ import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -29,6 +34,9 @@ final class Projection {
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
+  /** The nodes for which an earlier fencing does not count. */
+  private final Set<String> unfenced = new LinkedHashSet<>();
+
   private record Change(Intent.Call call, Function<Element, Element> ofHistory) {}
 
   private Projection(UnderWay underWay) {
@@ -36,11 +44,13 @@ final class Projection {
   }
 
   /** The CIB to plan for; empty if it is the present one. */
-  static Optional<Element> of(UnderWay underWay) {
+  static Optional<Element> of(UnderWay underWay, OpenClaims claims) {
     Projection projection = new Projection(underWay);
     underWay.single().forEach(projection::add);
     underWay.migrations().forEach(projection::add);
     underWay.doubts().forEach(projection::add);
+    claims.probed().forEach(projection::forget);
+    claims.doubted().forEach(projection::doubt);
     return projection.changes.isEmpty() ? Optional.empty() : Optional.of(projection.cib());
   }
 
@@ -77,18 +87,39 @@ final class Projection {
   }
 
   private void add(Doubt doubt) {
-    String operation = doubt.mayBePromoted(underWay) ? "promote" : "start";
     for (NodeName node : doubt.openNodes(underWay)) {
-      change(
-          doubt.call(),
-          node,
-          history ->
-              history
-                  .withoutChildren(entry -> isMigrated(new OperationRecord(entry)))
-                  .plus(
-                      entry(history, operation, node)
-                          .with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
+      doubt(doubt.call(), node, doubt.mayBePromoted(underWay));
     }
+  }
+
+  private void forget(OpenClaims.Open open) {
+    change(
+        call(open),
+        open.claim().node(),
+        history -> history.withChildren(List.of()).with(Sighting.CLAIM, "started"));
+  }
+
+  private void doubt(OpenClaims.Open open) {
+    doubt(call(open), open.claim().node(), open.claim().role() == Claim.Role.PROMOTED);
+    unfenced.add(open.node().name());
+  }
+
+  private void doubt(Intent.Call call, NodeName node, boolean promoted) {
+    change(
+        call,
+        node,
+        history ->
+            history
+                .withoutChildren(entry -> isMigrated(new OperationRecord(entry)))
+                .plus(
+                    entry(history, promoted ? "promote" : "start", node)
+                        .with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
+  }
+
+  private static Intent.Call call(OpenClaims.Open open) {
+    Claim claim = open.claim();
+    AgentName agent = StatusHistories.agentOf(open.resource().xml());
+    return new Intent.Call(claim.resource(), agent, "start", 0, claim.node(), claim.node());
   }
 
   private static boolean isMigrated(OperationRecord entry) {
@@ -159,7 +190,7 @@ final class Projection {
       return state;
     }
     return StatusHistories.changed(
-        state,
+        unfenced.contains(node.name()) ? state.without("node_fenced") : state,
         "lrm",
         lrm -> StatusHistories.changed(lrm, "lrm_resources", all -> histories(all, node)));
   }

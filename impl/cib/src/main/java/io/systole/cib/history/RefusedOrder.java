@@ -1,0 +1,41 @@
+package io.systole.cib.history;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+import java.util.stream.Collectors;
+
+/**
+ * An activation that the plan wants and the ledger does not admit. That is a defect of the plan.
+ *
+ * @param others the nodes that are in its way
+ */
+public record RefusedOrder(
+    String resource,
+    String operation,
+    NodeName node,
+    Cause cause,
+    ImmutableSortedSet<NodeName> others) {
+
+  /** Why the order is refused. */
+  public enum Cause {
+    /** The claims of the other nodes use up the instances that the configuration allows. */
+    INSTANCES,
+    /** They use up the promoted instances. */
+    PROMOTED,
+    /** The other nodes are lost, and may have received orders that this DC does not know. */
+    UNFENCED
+  }
+
+  /** A line for the log. */
+  public String sentence() {
+    String nodes = others.stream().map(NodeName::value).collect(Collectors.joining(", "));
+    String obstacle =
+        switch (cause) {
+          case INSTANCES -> "it may still be active on " + nodes;
+          case PROMOTED -> "it may still be promoted on " + nodes;
+          case UNFENCED -> "it may be active on " + nodes + ", which must be fenced first";
+        };
+    return "the ledger refuses %s of %s on %s: %s. This is a defect of the plan; see: systole why %s"
+        .formatted(operation, resource, node, obstacle, resource);
+  }
+}

@@ -1,0 +1,135 @@
+package io.systole.cib.history;
+
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The state of a resource on a node, as its history shows it.
+ *
+ * @param role empty if the resource is not there
+ * @param exact whether the last operation proves that the node holds no more than that
+ * @param digest of the parameters of the last operation
+ */
+public record Sighting(
+    String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
+
+  /** An attribute of a history without results: its node may hold the resource in this role. */
+  public static final String CLAIM = "claim";
+
+  /**
+   * Reads an {@code <lrm_resource>}. Fence devices and connections have no claims.
+   *
+   * @param ignored whether the administrator lets a failure of this operation count as a success
+   */
+  public static Optional<Sighting> of(NodeName node, Element history, Predicate<String> ignored) {
+    AgentName agent = StatusHistories.agentOf(history);
+    if (agent.isFenceDevice() || agent.isConnection()) {
+      return Optional.empty();
+    }
+    Optional<OperationRecord> last = last(history);
+    Sighting seen =
+        new Sighting(
+            history.id(),
+            node,
+            history.attribute(CLAIM).filter(_ -> last.isEmpty()).map(Sighting::role),
+            false,
+            last.map(entry -> entry.element().attribute("op-digest", "")).orElse(""));
+    if (last.isPresent()) {
+      seen = seen.after(last.get(), ignored);
+    }
+    int since = last.map(OperationRecord::callId).orElse(-1);
+    for (OperationRecord entry : OperationRecord.in(history)) {
+      if (entry.intervalMillis() > 0 && hasEnded(entry) && entry.callId() > since) {
+        seen = seen.atLeast(found(entry));
+      }
+    }
+    return Optional.of(seen).filter(one -> one.exact || one.role.isPresent());
+  }
+
+  /** The entry of the last operation that has ended, other than a recurring one. */
+  public static Optional<OperationRecord> last(Element history) {
+    return OperationRecord.in(history).stream()
+        .filter(entry -> entry.intervalMillis() == 0 && hasEnded(entry))
+        .filter(entry -> !entry.operation().equals("notify"))
+        .max(Comparator.comparingInt(OperationRecord::callId));
+  }
+
+  /** Whether it proves that the node holds less than a claim allows for. */
+  public boolean refutes(Claim claim) {
+    return exact && !reaches(claim.role());
+  }
+
+  private boolean reaches(Claim.Role least) {
+    return role.filter(own -> own.compareTo(least) >= 0).isPresent();
+  }
+
+  private static Claim.Role role(String word) {
+    return word.equals("promoted") ? Claim.Role.PROMOTED : Claim.Role.STARTED;
+  }
+
+  private static boolean hasEnded(OperationRecord entry) {
+    return !entry.isPending() && entry.status() != OperationRecord.CANCELLED;
+  }
+
+  private Sighting after(OperationRecord last, Predicate<String> ignored) {
+    String operation = last.operation();
+    int rc = OcfResult.withoutDegradation(last.rc());
+    boolean succeeded = last.isDone() && rc == OcfResult.OK;
+    return switch (operation) {
+      case "monitor" -> probed(last, ignored);
+      case "stop" ->
+          succeeded || ignored.test(operation) ? exactly(Optional.empty()) : atLeast(started());
+      case "demote" ->
+          succeeded || ignored.test(operation) ? exactly(started()) : atLeast(started());
+      case "migrate_to" -> succeeded ? exactly(Optional.of(Claim.Role.LEFT)) : atLeast(started());
+      case "promote" -> atLeast(Optional.of(Claim.Role.PROMOTED));
+      default -> atLeast(started());
+    };
+  }
+
+  /** A resource cannot run where its agent is missing, or where its parameters are invalid. */
+  private Sighting probed(OperationRecord probe, Predicate<String> ignored) {
+    int rc = OcfResult.withoutDegradation(probe.rc());
+    if (rc == OcfResult.NOT_INSTALLED
+        || rc == OcfResult.INVALID_PARAMETER
+        || probe.status() == OperationRecord.NOT_INSTALLED) {
+      return exactly(Optional.empty());
+    }
+    if (probe.isDone()
+        && (rc == OcfResult.OK || rc == OcfResult.NOT_RUNNING || rc == OcfResult.PROMOTED)) {
+      return exactly(found(probe));
+    }
+    boolean expectsNothing = probe.key().filter(key -> key.expects(OcfResult.NOT_RUNNING)).isPresent();
+    return expectsNothing && ignored.test("monitor")
+        ? exactly(Optional.empty())
+        : atLeast(found(probe));
+  }
+
+  /** A monitor that fails may have missed the resource. */
+  private static Optional<Claim.Role> found(OperationRecord monitor) {
+    return switch (OcfResult.withoutDegradation(monitor.rc())) {
+      case OcfResult.NOT_RUNNING -> started().filter(_ -> !monitor.isDone());
+      case OcfResult.PROMOTED, OcfResult.PROMOTED_FAILED -> Optional.of(Claim.Role.PROMOTED);
+      default -> started();
+    };
+  }
+
+  private static Optional<Claim.Role> started() {
+    return Optional.of(Claim.Role.STARTED);
+  }
+
+  private Sighting exactly(Optional<Claim.Role> shown) {
+    return new Sighting(resource, node, shown, true, digest);
+  }
+
+  private Sighting atLeast(Optional<Claim.Role> least) {
+    return least.isEmpty() || reaches(least.get())
+        ? this
+        : new Sighting(resource, node, least, false, digest);
+  }
+}

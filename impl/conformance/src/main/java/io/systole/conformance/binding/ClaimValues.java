@@ -1,0 +1,90 @@
+package io.systole.conformance.binding;
+
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.RefusedOrder;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.resources.Allowances;
+import io.systole.conformance.tla.Tla;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.Surroundings;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Claims and their surroundings, as {@code spec/recovery/ClaimRules} has them. */
+record ClaimValues(Function<NodeName, Tla> nodes) {
+
+  /** The configured id, and the rest with the number of an instance. */
+  static Tla id(String resource) {
+    String configured = Allowances.configuredId(resource);
+    return Tla.tuple(Tla.of(configured), Tla.of(resource.substring(configured.length())));
+  }
+
+  Tla of(Stream<Claim> claims) {
+    return Tla.set(claims.map(this::of).toList());
+  }
+
+  Tla of(Claim claim) {
+    return Tla.record(
+        "resource", id(claim.resource()),
+        "node", nodes.apply(claim.node()),
+        "role", Tla.of(claim.role().name()),
+        "digest", Tla.of(claim.digest()),
+        "sender", Tla.tuple(claim.sender().map(nodes).stream().toList()),
+        "arrival", Tla.of(claim.arrival().name()));
+  }
+
+  Tla of(Sighting sighting) {
+    return Tla.record(
+        "resource", id(sighting.resource()),
+        "node", nodes.apply(sighting.node()),
+        "role", Tla.tuple(sighting.role().stream().map(role -> Tla.of(role.name())).toList()),
+        "exact", Tla.of(sighting.exact()),
+        "digest", Tla.of(sighting.digest()));
+  }
+
+  Tla of(Surroundings around) {
+    Allowances allowed = around.allowed();
+    return Tla.record(
+        "resources", pairs(allowed.resources(), Tla::of, ClaimValues::allowance),
+        "other", allowance(allowed.other()),
+        "machines", pairs(allowed.machines(), nodes, ClaimValues::id),
+        "nodes", set(allowed.nodes()),
+        "present", set(around.present()),
+        "unfenced", set(around.unfenced()));
+  }
+
+  Tla of(RefusedOrder order) {
+    return Tla.record(
+        "resource", id(order.resource()),
+        "operation", Tla.of(order.operation()),
+        "node", nodes.apply(order.node()),
+        "cause", Tla.of(order.cause().name()),
+        "others", set(order.others()));
+  }
+
+  Tla ofRefused(List<RefusedOrder> orders) {
+    return Tla.tuple(orders.stream().map(this::of).toList());
+  }
+
+  private static Tla allowance(Allowances.Allowance one) {
+    return Tla.record(
+        "instances", Tla.of(one.instances()),
+        "promoted", Tla.of(one.promoted()),
+        "anonymous", Tla.of(one.anonymous()),
+        "needsFencing", Tla.of(one.needsFencing()));
+  }
+
+  private static <K, V> Tla pairs(Map<K, V> map, Function<K, Tla> key, Function<V, Tla> value) {
+    return Tla.set(
+        map.entrySet().stream()
+            .map(pair -> Tla.tuple(key.apply(pair.getKey()), value.apply(pair.getValue())))
+            .toList());
+  }
+
+  private Tla set(Collection<NodeName> names) {
+    return Tla.set(names.stream().map(nodes).toList());
+  }
+}

@@ -1,0 +1,168 @@
+package io.systole.protocol.operations;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Sets;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.Claim.Role;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.RefusedOrder;
+import io.systole.cib.history.RefusedOrder.Cause;
+import io.systole.cib.resources.Allowances;
+import io.systole.kernel.NodeName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides during one dispatch which orders the claims allow. No plan can get past these rules.
+ *
+ * <p>Spec: ClaimRules!Overlaps and ClaimRules!Objection.
+ */
+final class Guard {
+
+  private final Claims claims;
+  private final Surroundings around;
+
+  /** The entries of the ledger, by the configured id of their resource. */
+  private final ListMultimap<String, Intent> entries =
+      MultimapBuilder.treeKeys().arrayListValues().build();
+
+  Guard(Holdings holdings, Collection<Intent> entries) {
+    this.claims = holdings.claims();
+    this.around = holdings.around();
+    entries.forEach(this::take);
+  }
+
+  void take(Intent intent) {
+    if (isDecisive(intent.call())) {
+      entries.put(Allowances.configuredId(intent.call().resource()), intent);
+    }
+  }
+
+  /** Whether its result can end or make a claim. */
+  static boolean isDecisive(Intent.Call call) {
+    return call.isClaimed() && (call.changesRole() || call.isProbe());
+  }
+
+  /**
+   * Whether the order has to wait, because it could run beside an activation for the same node. Its
+   * result would then prove nothing.
+   */
+  boolean overlaps(Intent order) {
+    Intent.Call call = order.call();
+    if (!isDecisive(call)) {
+      return false;
+    }
+    Set<NodeName> own = ends(order);
+    return own.stream().anyMatch(node -> isAwaited(call.resource(), node))
+        || entriesOf(call)
+            .filter(other -> other.isOpen() && other.call().resource().equals(call.resource()))
+            .filter(other -> call.activates() || other.call().activates())
+            .anyMatch(other -> !Sets.intersection(own, ends(other)).isEmpty());
+  }
+
+  /** Why an activation is refused; empty if it may begin. */
+  Optional<RefusedOrder> objection(Intent order) {
+    Intent.Call call = order.call();
+    if (!call.activates() || !call.isClaimed()) {
+      return Optional.empty();
+    }
+    Allowances.Allowance allowed = around.allowed().of(call.resource());
+    if (allowed.needsFencing() && !call.migrates() && !around.unfenced().isEmpty()) {
+      return refusal(call, Cause.UNFENCED, around.unfenced().stream());
+    }
+    Set<NodeName> ends = ends(order);
+    Predicate<Claim> isAlike = claim -> allowed.anonymous() || claim.resource().equals(call.resource());
+    Map<Boolean, List<Claim>> isOwn =
+        held(call)
+            .collect(
+                Collectors.partitioningBy(
+                    claim -> ends.contains(claim.node()) && isAlike.test(claim)));
+    List<Claim> own = requireNonNull(isOwn.get(true));
+    List<Claim> others = requireNonNull(isOwn.get(false));
+    if (call.is("migrate_to") && own.stream().anyMatch(Guard::isPromoted)) {
+      return refusal(call, Cause.PROMOTED, own.stream().filter(Guard::isPromoted).map(Claim::node));
+    }
+    List<Claim> promoted = others.stream().filter(Guard::isPromoted).toList();
+    if (call.is("promote") && count(promoted, allowed) >= allowed.promoted()) {
+      return refusal(call, Cause.PROMOTED, promoted.stream().map(Claim::node));
+    }
+    // A promotion starts nothing. The source of a migration keeps its claim until its stop.
+    if (call.is("promote") && own.stream().anyMatch(claim -> claim.role() != Role.LEFT)) {
+      return Optional.empty();
+    }
+    List<Claim> active =
+        others.stream()
+            .filter(isAlike)
+            .filter(claim -> claim.role() != Role.LEFT || !call.migrates())
+            .toList();
+    return count(active, allowed) >= allowed.instances()
+        ? refusal(call, Cause.INSTANCES, active.stream().map(Claim::node))
+        : Optional.empty();
+  }
+
+  /** A migrating instance of a clone has two claims. A right plan may have to wait for one. */
+  boolean excuses(RefusedOrder refused, Intent.Call call) {
+    return refused.cause() == Cause.INSTANCES
+        && around.allowed().of(call.resource()).instances() > 1
+        && entriesOf(call).anyMatch(entry -> entry.call().migrates());
+  }
+
+  private boolean isAwaited(String resource, NodeName node) {
+    return claims
+        .get(resource, node)
+        .flatMap(Claim::sender)
+        .filter(sender -> around.counts(resource, sender))
+        .isPresent();
+  }
+
+  /** The claims of all instances of a resource, with those that its open activations will make. */
+  private Stream<Claim> held(Intent.Call call) {
+    Stream<Claim> coming =
+        entriesOf(call)
+            .filter(entry -> entry.isOpen() && entry.call().activates())
+            .map(Holdings::madeBy);
+    return Stream.concat(claims.ofAllInstances(Allowances.configuredId(call.resource())), coming)
+        .filter(claim -> around.counts(claim.resource(), claim.node()));
+  }
+
+  private Stream<Intent> entriesOf(Intent.Call call) {
+    return entries.get(Allowances.configuredId(call.resource())).stream();
+  }
+
+  private static Set<NodeName> ends(Intent intent) {
+    return ImmutableSet.of(Claim.spelling(intent.call().node()), Claim.spelling(intent.target()));
+  }
+
+  private static boolean isPromoted(Claim claim) {
+    return claim.role() == Role.PROMOTED;
+  }
+
+  private static long count(List<Claim> claims, Allowances.Allowance allowed) {
+    return claims.stream()
+        .map(claim -> claim.node() + " " + (allowed.anonymous() ? "" : claim.resource()))
+        .distinct()
+        .count();
+  }
+
+  private static Optional<RefusedOrder> refusal(
+      Intent.Call call, Cause cause, Stream<NodeName> others) {
+    return Optional.of(
+        new RefusedOrder(
+            call.resource(),
+            call.operation(),
+            call.node(),
+            cause,
+            ImmutableSortedSet.copyOf(others.toList())));
+  }
+}

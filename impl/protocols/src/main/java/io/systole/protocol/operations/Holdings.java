@@ -1,0 +1,196 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.Comparators;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.Claim.Arrival;
+import io.systole.cib.history.Claim.Role;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.Sighting;
+import io.systole.kernel.NodeName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The claims of a ledger, and the rules by which they begin and end. An open activation counts as
+ * a claim too ({@link Guard}), and becomes one when it ends.
+ *
+ * <p>Spec: ClaimRules.
+ */
+public record Holdings(Claims claims, Surroundings around) {
+
+  public static final Holdings NONE = new Holdings(Claims.NONE, Surroundings.NONE);
+
+  /** A fencing that an earlier DC has ordered may still be under way, or may have failed. */
+  static Holdings inherited(LedgerEvent.ClaimsInherited inherited) {
+    Claims claims = Claims.of(inherited.recorded());
+    for (Claim claim : inherited.recorded()) {
+      if (claim.arrival() == Arrival.FENCED_AGAIN) {
+        claims = claims.plus(claim.delivered(claim.sender(), Arrival.LATE));
+      }
+    }
+    Holdings all = new Holdings(claims, inherited.around());
+    // The claims in a guest need that of its machine.
+    for (boolean inGuests : List.of(false, true)) {
+      for (Claim claim : inherited.found()) {
+        if (inherited.around().allowed().machines().containsKey(claim.node()) == inGuests) {
+          all = all.raised(claim);
+        }
+      }
+    }
+    return all;
+  }
+
+  /**
+   * A node that was removed from the configuration counts as confirmed off. A connected remote node
+   * has reported its claims.
+   */
+  Holdings amid(Surroundings next) {
+    Holdings all = new Holdings(claims, next);
+    for (NodeName node : claims.byNode().keySet()) {
+      if (next.present().contains(node)) {
+        all = claims.get(Claim.ANY, node).map(all::ended).orElse(all);
+      } else if (!next.allowed().nodes().contains(node)) {
+        all = all.emptied(node);
+      }
+    }
+    return all;
+  }
+
+  static Claim madeBy(Intent activation) {
+    return Claim.of(
+        activation.call().resource(),
+        activation.target(),
+        activation.call().is("promote") ? Role.PROMOTED : Role.STARTED,
+        activation.details().digest());
+  }
+
+  /** An order that was sent has ended. A history may be erased, so any ending leaves a claim. */
+  Holdings after(Intent intent, Ending ending) {
+    Intent.Call call = intent.call();
+    if (!call.isClaimed()) {
+      return this;
+    }
+    String digest = intent.details().digest();
+    Holdings next = call.activates() ? raised(madeBy(intent)) : this;
+    Optional<Claim> made = next.claims.get(call.resource(), intent.target());
+    if (made.isPresent() && call.is("migrate_to")) {
+      // A host reports a failure as well when it has only lost the connection.
+      boolean relayed = !call.node().equals(call.performer());
+      return next.with(
+          ending == Ending.UNKNOWN || (relayed && ending == Ending.FAILED)
+              ? made.get().delivered(Optional.of(call.node()), made.get().arrival())
+              : arrived(made.get()));
+    }
+    boolean applies = call.is("start") || call.is("reload") || call.is("reload-agent");
+    return made.filter(_ -> applies && ending == Ending.SUCCEEDED)
+        .map(claim -> next.with(claim.using(digest)))
+        .orElse(next);
+  }
+
+  /** A history has changed, but not by an exact result of an open entry. That ends no claim. */
+  Holdings seen(Sighting sighting) {
+    return sighting
+        .role()
+        .map(role -> raised(Claim.of(sighting.resource(), sighting.node(), role, sighting.digest())))
+        .orElse(this);
+  }
+
+  /**
+   * An open entry has an exact result. {@link Guard} has let it begin only after all activations for
+   * its node, and the executor only after all earlier calls there.
+   */
+  Holdings answered(Sighting sighting) {
+    String resource = sighting.resource();
+    Holdings next = silenced(sighting.node(), claims.ofId(resource)).seen(sighting);
+    return next.claims
+        .get(resource, sighting.node())
+        .map(old ->
+            sighting
+                .role()
+                .map(role -> next.with(Claim.of(resource, old.node(), role, old.digest())))
+                .orElseGet(() -> next.ended(old)))
+        .orElse(next);
+  }
+
+  /**
+   * The DC has ordered a fencing.
+   *
+   * @param again whether the node is recorded as fenced, so that no older fencing is under way
+   */
+  Holdings fencingOrdered(NodeName node, boolean again) {
+    Holdings next = new Holdings(claims, around.without(Claim.spelling(node)));
+    for (Claim claim : claims.on(node)) {
+      if (again && claim.arrival() == Arrival.LATE && claim.sender().isEmpty()) {
+        next = next.with(claim.delivered(Optional.empty(), Arrival.FENCED_AGAIN));
+      }
+    }
+    return next;
+  }
+
+  /** The node may have booted since, and have accepted a migration. */
+  Holdings fenced(NodeName node) {
+    Holdings next = new Holdings(claims, around.fenced(Claim.spelling(node)));
+    for (Claim claim : claims.on(node)) {
+      if (claim.arrival() != Arrival.LATE && claim.sender().isEmpty()) {
+        next = next.ended(claim);
+      }
+    }
+    return next.silenced(node, next.claims.stream());
+  }
+
+  boolean isRefutedBy(Sighting sighting) {
+    return claims.get(sighting.resource(), sighting.node()).filter(sighting::refutes).isPresent();
+  }
+
+  /** A guest runs nothing unless its machine may run. */
+  private Holdings raised(Claim claim) {
+    String machine = around.allowed().machines().get(claim.node());
+    if (machine != null && claims.ofId(machine).findAny().isEmpty()) {
+      return this;
+    }
+    return with(
+        claims
+            .get(claim.resource(), claim.node())
+            .map(old -> old.in(Comparators.max(old.role(), claim.role())))
+            .orElse(claim));
+  }
+
+  private Holdings ended(Claim claim) {
+    Holdings next = new Holdings(claims.minus(claim), around);
+    if (!around.allowed().machines().containsValue(claim.resource())
+        || next.claims.ofId(claim.resource()).findAny().isPresent()) {
+      return next;
+    }
+    for (Map.Entry<NodeName, String> guest : around.allowed().machines().entrySet()) {
+      next = guest.getValue().equals(claim.resource()) ? next.emptied(guest.getKey()) : next;
+    }
+    return next;
+  }
+
+  private Holdings emptied(NodeName node) {
+    Claims rest = new Claims(claims.byNode().minus(node));
+    return new Holdings(rest, around).silenced(node, rest.stream());
+  }
+
+  /** The migrations from a node that have made these claims have ended. */
+  private Holdings silenced(NodeName source, Stream<Claim> among) {
+    Optional<NodeName> sender = Optional.of(Claim.spelling(source));
+    Holdings next = this;
+    for (Claim claim : among.filter(one -> one.sender().equals(sender)).toList()) {
+      next = next.with(arrived(claim.delivered(Optional.empty(), claim.arrival())));
+    }
+    return next;
+  }
+
+  private Claim arrived(Claim claim) {
+    return around.present().contains(claim.node())
+        ? claim
+        : claim.delivered(claim.sender(), Arrival.LATE);
+  }
+
+  private Holdings with(Claim claim) {
+    return new Holdings(claims.plus(claim), around);
+  }
+}

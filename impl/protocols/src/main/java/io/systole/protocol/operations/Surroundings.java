@@ -1,0 +1,39 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.resources.Allowances;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+
+/**
+ * The facts by which claims are judged. They come from the configuration and from the round, never
+ * from a plan. Names of nodes are in lower case.
+ *
+ * @param present the members and connected remote nodes whose fencing has not been ordered
+ * @param unfenced the lost cluster nodes. Another DC may have given them orders, so each counts as
+ *     a holder of every resource
+ */
+public record Surroundings(
+    Allowances allowed,
+    ImmutableSortedSet<NodeName> present,
+    ImmutableSortedSet<NodeName> unfenced) {
+
+  static final Surroundings NONE =
+      new Surroundings(Allowances.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
+
+  /** False for an absent node, if the administrator lets the resource start without a fencing. */
+  boolean counts(String resource, NodeName node) {
+    return allowed.of(resource).needsFencing() || present.contains(node);
+  }
+
+  Surroundings without(NodeName node) {
+    return new Surroundings(allowed, SortedCollections.without(present, node), unfenced);
+  }
+
+  Surroundings fenced(NodeName node) {
+    return new Surroundings(
+        allowed,
+        SortedCollections.without(present, node),
+        SortedCollections.without(unfenced, node));
+  }
+}

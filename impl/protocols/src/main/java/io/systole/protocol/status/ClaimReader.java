@@ -1,0 +1,219 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.NodeState;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.OptionValues;
+import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.IgnoredFailures;
+import io.systole.cib.resources.NodeDefinition;
+import io.systole.cib.resources.NodeKind;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.protocol.nodes.NodeTracker;
+import io.systole.protocol.nodes.Office;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.Surroundings;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads the facts about claims that the ledger needs from the CIB and from the round. */
+public record ClaimReader(StatusView view) {
+
+  /** The claims with which a DC begins. */
+  public LedgerEvent inheritance() {
+    Element status = view.cib().status();
+    Surroundings around = surroundings(view.state().cibAtSeconds());
+    ImmutableList.Builder<Claim> found = ImmutableList.builder();
+    for (Element state : status.children("node_state")) {
+      sightings(state)
+          .forEach(seen ->
+              seen.role()
+                  .ifPresent(
+                      role -> found.add(Claim.of(seen.resource(), seen.node(), role, seen.digest()))));
+    }
+    Optional<NodeName> writer = ClaimSection.writer(status);
+    if (writer.isEmpty()) {
+      LedgerSection.read(status).forEach(entry -> leftBy(entry).ifPresent(found::add));
+    }
+    if (writer.filter(office().members()::contains).isEmpty()) {
+      unheard(around, writer.isPresent())
+          .forEach(node -> found.add(Claim.of(Claim.ANY, node, Claim.Role.STARTED, "")));
+    }
+    return new LedgerEvent.ClaimsInherited(
+        ClaimSection.read(status), found.build(), around, ClaimSection.refusals(status));
+  }
+
+  /** The nodes that were fenced before this DC has opened the ledger. */
+  public List<NodeName> fenced() {
+    NodeTracker tracker = view.scope().nodes().tracker();
+    return tracker.fencings().keySet().stream().filter(tracker::isFenced).toList();
+  }
+
+  /** The facts at the beginning of a plan. */
+  public Surroundings surroundings(long nowSeconds) {
+    Allowances known = view.scope().ledger().holdings().around().allowed();
+    Stream<NodeName> present =
+        Stream.concat(
+            office().working().stream(),
+            NodeStates.remote(view.cib()).keySet().stream().filter(this::isConnected));
+    return new Surroundings(
+        known.renewed(view.cib(), nowSeconds),
+        spelled(present),
+        spelled(unfenced(view.cib().options(nowSeconds))));
+  }
+
+  /** The present state of a resource on a node, if it can have a claim. */
+  public Optional<LedgerEvent> seen(NodeName node, String resource, Optional<TransitionKey> key) {
+    return SeenResult.resource(view.cib().nodeState(node), resource)
+        .flatMap(history -> sighting(node, history))
+        .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
+  }
+
+  /** The claims that remote nodes have reported without any result, when they were connected. */
+  public List<LedgerEvent> reported() {
+    return NodeStates.remote(view.cib()).values().stream()
+        .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
+        .<LedgerEvent>map(sighting -> new LedgerEvent.ResourceSeen(sighting, Optional.empty()))
+        .toList();
+  }
+
+  /** The event for a fencing that the plan orders now. */
+  public LedgerEvent fencingOrdered(NodeName node) {
+    boolean down =
+        view.scope().nodes().tracker().isFenced(node)
+            || NodeStates.isExpectedDown(view.cib(), node)
+            || RemoteFencing.isFenced(view.cib(), node);
+    return new LedgerEvent.FencingOrdered(node, down && !office().isFencing(node));
+  }
+
+  /** A DC without claims has kept an entry in their place. */
+  private static Optional<Claim> leftBy(Intent entry) {
+    Intent.Call call = entry.call();
+    boolean lost = entry.stage() == Intent.Stage.LOST;
+    if (entry.isOpen() || !call.isClaimed() || !(call.is("migrate_to") || (lost && call.activates()))) {
+      return Optional.empty();
+    }
+    Claim.Role role = call.is("promote") ? Claim.Role.PROMOTED : Claim.Role.STARTED;
+    return Optional.of(Claim.of(call.resource(), entry.target(), role, entry.details().digest()));
+  }
+
+  /**
+   * The remote nodes that may hold more than the CIB shows: the status is new, or the last DC is
+   * lost together with their host.
+   */
+  private Stream<NodeName> unheard(Surroundings around, boolean recorded) {
+    return NodeDefinition.all(view.cib().configuration()).stream()
+        .filter(node -> node.kind() != NodeKind.MEMBER && node.bundle().isEmpty())
+        .map(NodeDefinition::name)
+        .filter(NodeName::isValid)
+        .map(NodeName::new)
+        .filter(node -> !around.present().contains(Claim.spelling(node)))
+        .filter(node ->
+            view.cib()
+                .nodeState(node)
+                .map(state -> new NodeState(state).isMember() && host(state).isEmpty())
+                .orElse(!recorded));
+  }
+
+  /** With {@code freeze}, the administrator lets a part without quorum restart its resources. */
+  private Stream<NodeName> unfenced(OptionValues options) {
+    NodeTracker tracker = view.scope().nodes().tracker();
+    if (!office().quorate() && options.choice(ClusterOption.NO_QUORUM_POLICY).equals("freeze")) {
+      return Stream.empty();
+    }
+    Set<NodeName> members = spelled(office().members().stream());
+    return view.cib().nodes().stream()
+        .filter(node -> !node.attribute("type", "").equals("remote"))
+        .flatMap(node -> NodeStates.name(node).stream())
+        .filter(node -> !members.contains(Claim.spelling(node)))
+        .filter(node -> !tracker.isFenced(node) && !view.isRemote(node))
+        .filter(node ->
+            view.cib()
+                .nodeState(node)
+                .map(NodeState::new)
+                .map(state ->
+                    state.isExpectedUp()
+                        && !(state.hasController() && tracker.awaited().contains(node)))
+                .orElseGet(() -> options.flag(ClusterOption.STARTUP_FENCING)));
+  }
+
+  private boolean isConnected(NodeName node) {
+    return !office().isFencing(node)
+        && view.cib()
+            .nodeState(node)
+            .filter(state -> new NodeState(state).isMember())
+            .filter(state -> !new NodeState(state).isFencedRemote())
+            .flatMap(this::host)
+            .flatMap(host -> SeenResult.resource(view.cib().nodeState(host), node.value()))
+            .flatMap(connection ->
+                OperationRecord.in(connection).stream()
+                    .filter(entry -> !entry.isPending())
+                    .max(
+                        Comparator.comparingInt(OperationRecord::callId)
+                            .thenComparingInt(OperationRecord::rc)))
+            .filter(last -> last.isDone() && last.rc() == OcfResult.OK)
+            .filter(last -> !last.operation().equals("stop"))
+            .isPresent();
+  }
+
+  /** The host of a remote node, if it is a member. */
+  private Optional<NodeName> host(Element state) {
+    return state
+        .attribute(NodeState.HOST)
+        .filter(NodeName::isValid)
+        .map(NodeName::new)
+        .filter(office().working()::contains);
+  }
+
+  private Stream<Sighting> sightings(Element state) {
+    return sightings(
+        state,
+        history ->
+            history.children().size() != 1
+                || !new OperationRecord(history.children().getFirst()).isAbsence());
+  }
+
+  private Stream<Sighting> sightings(Element state, Predicate<Element> wanted) {
+    return new NodeState(state)
+        .name().stream()
+            .flatMap(node ->
+                state.at("lrm", "lrm_resources").stream()
+                    .flatMap(all -> all.children().stream())
+                    .filter(wanted)
+                    .flatMap(history -> sighting(node, history).stream()));
+  }
+
+  private Optional<Sighting> sighting(NodeName node, Element history) {
+    return Sighting.of(
+        node,
+        history,
+        operation ->
+            IgnoredFailures.include(
+                ResolvedConfiguration.of(view.cib().root(), view.state().cibAtSeconds()),
+                history.id(),
+                operation));
+  }
+
+  private Office office() {
+    return view.scope().nodes().office().orElseThrow();
+  }
+
+  private static ImmutableSortedSet<NodeName> spelled(Stream<NodeName> nodes) {
+    return ImmutableSortedSet.copyOf(nodes.map(Claim::spelling).toList());
+  }
+}

@@ -1,0 +1,246 @@
+package io.systole.scheduler.underway;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.history.StatusHistories;
+import io.systole.cib.resources.IgnoredFailures;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The claims that neither the histories nor the ledger's entries explain. The ledger refuses to
+ * activate the resource beside them, so a plan has to end or confirm each one first.
+ *
+ * @param probed those for which a probe is planned
+ * @param doubted those that count as active, so that they are stopped or their node is fenced
+ * @param unheard the remote nodes whose claims are known only after the next connection
+ */
+record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
+
+  /**
+   * A claim with its subjects.
+   *
+   * @param refuted whether the history has results, which the plan then leaves out
+   */
+  record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
+
+  static OpenClaims of(UnderWay underWay) {
+    OpenClaims all = new OpenClaims(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    ClusterState present = underWay.present();
+    List<Claim> claims = present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
+    Set<List<String>> planned = claims.isEmpty() ? ImmutableSet.of() : planned(underWay);
+    Map<List<String>, Claim> open = new LinkedHashMap<>();
+    Set<List<String>> senders = new LinkedHashSet<>();
+    for (Claim claim : claims) {
+      open.put(place(claim.resource(), claim.node()), claim);
+    }
+    // An operation on the source shows that its migration has ended.
+    for (Claim claim : claims) {
+      claim
+          .sender()
+          .ifPresent(source -> {
+            senders.add(place(claim.resource(), source));
+            open.putIfAbsent(
+                place(claim.resource(), source),
+                Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
+          });
+    }
+    open.keySet().removeAll(planned);
+    open.forEach((place, claim) -> all.add(underWay, claim, senders.contains(place)));
+    return all;
+  }
+
+  /** The same claims, where those count as active whose probe this plan could not make. */
+  Optional<OpenClaims> beyondProbes(GraphDraft graph) {
+    Map<Boolean, List<Open>> unprobed =
+        probed.stream().collect(Collectors.partitioningBy(one -> cannotBeProbed(one, graph)));
+    List<Open> more = requireNonNull(unprobed.get(true));
+    return more.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new OpenClaims(
+                requireNonNull(unprobed.get(false)),
+                Stream.concat(doubted.stream(), more.stream()).toList(),
+                unheard));
+  }
+
+  /** Lets the activations wait until the claims in their way are known. */
+  void order(UnderWay underWay, GraphDraft graph) {
+    for (Open one : probed) {
+      Node node = graph.subjects().node(one.claim.node());
+      List<Vertex> probes =
+          graph.of(one.claim.resource(), node).stream().filter(Vertex::isProbe).toList();
+      if (one.refuted) {
+        probes.forEach(probe -> probe.mark(LedgerMarks.REPLANS));
+      }
+      hold(
+          graph.subjects().named(one.claim.resource()).stream()
+              .flatMap(resource -> graph.of(resource).stream()),
+          probes.isEmpty() ? probesOfAccess(node, graph) : probes);
+    }
+    for (Node remote : unheard) {
+      Resource connection = graph.subjects().node(new NodeName(remote.name())).connection();
+      if (connection != null) {
+        hold(
+            graph.all().stream().filter(one -> mayBeUnheard(one, underWay)),
+            connecting(connection, underWay, graph));
+      }
+    }
+  }
+
+  /** The places that the rest of a migration, a doubt or a running operation takes care of. */
+  private static Set<List<String>> planned(UnderWay underWay) {
+    Set<List<String>> places = new LinkedHashSet<>();
+    underWay.single().stream()
+        .filter(one -> one.call().changesRole())
+        .forEach(one -> places.add(place(one.call().resource(), one.call().node())));
+    for (Migration migration : underWay.migrations()) {
+      Stream.of(migration.source(), migration.target())
+          .filter(node -> !underWay.isDown(node))
+          .forEach(node -> places.add(place(migration.resource(), node)));
+    }
+    for (Doubt doubt : underWay.doubts()) {
+      doubt.openNodes(underWay).forEach(node -> places.add(place(doubt.call().resource(), node)));
+    }
+    return places;
+  }
+
+  private static List<String> place(String resource, NodeName node) {
+    return List.of(resource, NodeName.key(node.value()));
+  }
+
+  private void add(UnderWay underWay, Claim claim, boolean sends) {
+    Node node = underWay.present().node(claim.node().value());
+    if (node == null) {
+      return;
+    }
+    if (claim.resource().equals(Claim.ANY)) {
+      unheard.add(node);
+      return;
+    }
+    Optional<Resource> resource =
+        underWay.subjects().on(claim.resource(), node).filter(one -> !one.orphan());
+    if (resource.isEmpty() || (!sends && isShown(underWay, claim, node))) {
+      return;
+    }
+    Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
+    Open open = new Open(claim, resource.get(), node, Sighting.last(history).isPresent());
+    if (underWay.isDown(claim.node())) {
+      if (resource.get().needsFencing()) {
+        doubted.add(open);
+      }
+    } else if (!(node.isMember() && node.unclean()) && (sends || asksForProbe(underWay, open, history))) {
+      probed.add(open);
+    }
+  }
+
+  private static boolean isShown(UnderWay underWay, Claim claim, Node node) {
+    return underWay.subjects().named(claim.resource()).stream()
+        .filter(one -> one.status().running().contains(node))
+        .anyMatch(
+            one -> claim.role() != Claim.Role.PROMOTED || one.status().role() == Role.PROMOTED);
+  }
+
+  /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
+  private static boolean asksForProbe(UnderWay underWay, Open open, Element history) {
+    ClusterState present = underWay.present();
+    return switch (Sighting.last(history).map(OperationRecord::operation).orElse("")) {
+      case "migrate_to", "migrate_from" -> false;
+      case "monitor", "stop", "demote" ->
+          Sighting.of(
+                  open.claim.node(),
+                  history,
+                  operation ->
+                      IgnoredFailures.include(
+                          ResolvedConfiguration.of(present.cib(), present.now()),
+                          history.id(),
+                          operation))
+              .filter(seen -> seen.refutes(open.claim))
+              .isPresent();
+      default -> true;
+    };
+  }
+
+  /** A guest is probed after the migration of its machine. */
+  private static boolean cannotBeProbed(Open open, GraphDraft graph) {
+    Node node = graph.subjects().node(open.claim.node());
+    Resource connection = node.connection();
+    Resource machine = connection == null ? null : connection.container();
+    boolean later =
+        machine != null
+            && (machine.status().running().isEmpty()
+                || Subjects.isPlanned(graph.plan(), machine, "migrate_to"));
+    return graph.of(open.claim.resource(), node).stream().noneMatch(Vertex::isProbe)
+        && probesOfAccess(node, graph).isEmpty()
+        && !later
+        && !node.pending()
+        && (open.resource.needsFencing() || Subjects.isReachable(node));
+  }
+
+  /** The probes that show whether a remote node is connected. */
+  private static List<Vertex> probesOfAccess(Node node, GraphDraft graph) {
+    Resource connection = node.connection();
+    return connection == null || node.online()
+        ? List.of()
+        : Stream.concat(Stream.of(connection), Stream.ofNullable(connection.container()))
+            .flatMap(one -> graph.of(one).stream())
+            .filter(Vertex::isProbe)
+            .toList();
+  }
+
+  private static boolean mayBeUnheard(Vertex vertex, UnderWay underWay) {
+    Resource resource = vertex.resource();
+    return resource != null
+        && resource.needsFencing()
+        && !resource.isFenceDevice()
+        && !DistantProbes.runsElsewhere(resource, underWay);
+  }
+
+  /** The DC plans anew when the node has connected. A guest that has to boot holds nothing. */
+  private static List<Vertex> connecting(Resource connection, UnderWay underWay, GraphDraft graph) {
+    Resource machine = connection.container();
+    if (machine != null && machine.status().running().stream().noneMatch(Subjects::isReachable)) {
+      return graph.of(machine).stream().filter(Vertex::isProbe).toList();
+    }
+    return Stream.concat(
+            graph.of(connection).stream().filter(one -> one.isOrder() && one.is("start")),
+            underWay.entriesOf(connection.id()).stream()
+                .filter(one -> one.call().is("start") && underWay.runs(one))
+                .map(graph::await))
+        .toList();
+  }
+
+  /** An activation that these actions need goes first all the same. */
+  private static void hold(Stream<Vertex> actions, List<Vertex> first) {
+    List<Vertex> activations =
+        actions.filter(one -> one.isOrder() && Intent.Call.ACTIVATING.contains(one.task())).toList();
+    if (!activations.isEmpty()) {
+      Set<Vertex> needed = Vertex.withInputs(first);
+      activations.stream()
+          .filter(one -> !needed.contains(one))
+          .forEach(one -> first.forEach(one::waitFor));
+    }
+  }
+}
