@@ -119,6 +119,10 @@ final class SimulatedAgents implements Agents {
 
   @Override
   public AgentMetadata metadata(AgentName agent) {
+    return description(agent);
+  }
+
+  static AgentMetadata description(AgentName agent) {
     AgentMetadata plain =
         described(
             agent.type(),

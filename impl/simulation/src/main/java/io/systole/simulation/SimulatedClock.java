@@ -7,7 +7,7 @@ import java.time.Instant;
 /** The time of day of one node. It may show any date from 1970 to 2200. No timer follows it. */
 final class SimulatedClock {
 
-  private static final Instant RIGHT_START = Instant.parse("2026-01-01T00:00:00Z");
+  static final Instant RIGHT_START = Instant.parse("2026-01-01T00:00:00Z");
 
   /** No daemon starts in the first seconds of a boot. */
   private static final Instant EARLIEST = Instant.parse("1970-01-01T00:00:10Z");
