@@ -9,10 +9,13 @@
 (* executor has its epoch, has no work, and shows the resource as stopped; *)
 (* and here only when it is not elsewhere. Orders of a replaced DC may     *)
 (* still arrive. They are lost with the executor, whose socket holds them. *)
+(* Where no journal is lost, the DC needs no probe: it trusts the claim.   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Steps
 
-CONSTANTS Epochs, MostOrders
+CONSTANTS
+  Epochs, MostOrders,
+  Troubled    \* TRUE: full disks, lost journals and the administrator. FALSE: clean-ups, joins and orderly stops
 
 VARIABLES
   executor,   \* None while no process runs
@@ -74,6 +77,23 @@ Ended(stopped) ==
      IN Take(step, step.to # N!Lasting(The(executor)), None)
   /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
 
+(* The unit tests have a clean-up during a reprobe. *)
+CleanedUp ==
+  /\ ~Troubled
+  /\ IsSome(executor)
+  /\ The(executor).last # "unknown"
+  /\ agent # Some("reprobe")
+  /\ Take(N!CleanedUp(The(executor)), TRUE, agent)
+  /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
+
+(* A host of the present DC connects. The earlier connection ends, with the orders that are in it. *)
+Joined ==
+  /\ ~Troubled
+  /\ IsSome(executor)
+  /\ Take(N!Joined(The(executor), epoch), TRUE, agent)
+  /\ orders' = {}
+  /\ UNCHANGED <<full, orphans, active, elsewhere, epoch>>
+
 (* It kills what is left by the marks of open calls, whatever the journal has. *)
 (* It writes the journal anew, and forgets all if it can't.                    *)
 Restarted ==
@@ -103,11 +123,21 @@ Crash ==
   /\ UNCHANGED <<journal, full, active, elsewhere, epoch>>
 
 DiskChanges ==
+  /\ Troubled
   /\ full' = ~full
   /\ UNCHANGED <<executor, journal, agent, orphans, active, elsewhere, epoch, orders>>
 
-(* It is damaged, or the node has stopped in order. *)
+(* The node has stopped in order, or it is a remote node. *)
+JournalReduced ==
+  /\ ~Troubled
+  /\ executor = None
+  /\ journal # N!OnlyClaim(journal)
+  /\ journal' = N!OnlyClaim(journal)
+  /\ UNCHANGED <<executor, full, agent, orphans, active, elsewhere, epoch, orders>>
+
+(* It is damaged. *)
 JournalLost ==
+  /\ Troubled
   /\ executor = None
   /\ journal # N!Started
   /\ journal' = N!Started
@@ -115,6 +145,7 @@ JournalLost ==
 
 (* The administrator knows where the service runs, and starts no second copy. *)
 AdministratorActs ==
+  /\ Troubled
   /\ executor = None
   /\ ~elsewhere
   /\ active' = ~active
@@ -134,7 +165,10 @@ Order(op) ==
 StartElsewhere ==
   /\ ~elsewhere
   /\ IsSome(executor)
-  /\ [The(executor) EXCEPT !.failed = FALSE] = [N!Started EXCEPT !.epoch = epoch, !.last = "stopped"]
+  /\ LET s == The(executor)
+     IN IF Troubled
+        THEN [s EXCEPT !.failed = FALSE] = [N!Started EXCEPT !.epoch = epoch, !.last = "stopped"]
+        ELSE s.epoch = epoch /\ ~s.claim /\ \A i \in DOMAIN s.waiting : s.waiting[i] # "start"
   /\ <<epoch, "start">> \notin orders
   /\ elsewhere' = TRUE
   /\ UNCHANGED <<executor, journal, full, agent, orphans, active, epoch, orders>>
@@ -153,10 +187,13 @@ Next ==
   \/ EpochSeen
   \/ \E e \in 1..Epochs, op \in Operations, o \in {"Taken", "STALE_EPOCH"} : Ordered(e, op, o)
   \/ \E stopped \in BOOLEAN : Ended(stopped)
+  \/ CleanedUp
+  \/ Joined
   \/ Restarted
   \/ \E op \in {"start", "stop"} : AgentActs(op)
   \/ Crash
   \/ DiskChanges
+  \/ JournalReduced
   \/ JournalLost
   \/ AdministratorActs
   \/ \E op \in Operations : Order(op)
@@ -171,12 +208,27 @@ Spec == Init /\ [][Next]_vars
 (* While it runs elsewhere it does not run here, and no process here is about to start it. *)
 RunsOnce == elsewhere => (~active /\ "start" \notin Processes)
 
+(* Whatever was forgotten, the next join reports a resource that may be active. *)
+ActiveIsClaimed == (active \/ "start" \in Processes) => journal.claim
+
+(* With the next property: an operation begins only after each earlier agent of the resource has ended. *)
+EachAgentIsKnown ==
+  IsSome(executor) => /\ orphans = {}
+                      /\ IsSome(agent) => IsSome(The(executor).running)
+
+NoAgentIsReplaced ==
+  [][(IsSome(agent) /\ IsSome(executor') /\ agent' # agent) => \E stopped \in BOOLEAN : Ended(stopped)]_vars
+
+(* Only an order that waits can begin. Neither a new connection nor a new epoch leaves one. *)
+NoOlderOrderBegins ==
+  [][(Joined \/ EpochSeen) => (The(executor').waiting = <<>> /\ agent' = agent)]_vars
+
 (* The next executor finds the results of this one, or none. *)
 JournalIsCurrent == IsSome(executor) => journal \in {N!Started, N!Lasting(The(executor))}
 
 InterruptedStartsFail ==
   [][(executor = None /\ IsSome(executor') /\ ~full /\ IsSome(journal.running))
-       => (The(journal.running).op = "start" => The(executor').failed)]_vars
+       => (The(journal.running).op = "start" /\ The(journal.running).wanted => The(executor').failed)]_vars
 
 StartsAreRemembered ==
   [][(agent' = Some("start") /\ agent # agent') => Some(journal') = executor']_vars

@@ -4,15 +4,21 @@
 (* "start", "stop" and "monitor" (a probe). A state is a record of         *)
 (*   epoch    the greatest that it has seen                                *)
 (*   waiting  the operations that were ordered and have not begun          *)
-(*   running  None, or the operation that runs, with its order's epoch     *)
+(*   running  None, or the operation that runs, with its order's epoch and *)
+(*            whether its result is wanted                                 *)
 (*   last     what its history shows: "unknown", "stopped" or "held"       *)
 (*   failed   whether its history has a failure                            *)
+(*   claim    whether the resource may be active on this node              *)
 (* A "reprobe" is a probe that the executor runs without an order.         *)
 (* The effect of a step is the operation whose agent is to be run, if any. *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, Steps
 
-Started == [epoch |-> 0, waiting |-> <<>>, running |-> None, last |-> "unknown", failed |-> FALSE]
+Started ==
+  [epoch |-> 0, waiting |-> <<>>, running |-> None, last |-> "unknown", failed |-> FALSE, claim |-> FALSE]
+
+(* The journal after an orderly stop, and as the new daemon of a remote node reads it. *)
+OnlyClaim(s) == [Started EXCEPT !.claim = s.claim]
 
 (* The journal has all but a reprobe: each new process decides on its own. *)
 Lasting(s) ==
@@ -22,7 +28,8 @@ Lasting(s) ==
 GoOn(s) ==
   IF s.running = None /\ s.waiting # <<>>
   THEN Taken([s EXCEPT !.waiting = Tail(@),
-                       !.running = Some([op |-> Head(s.waiting), epoch |-> s.epoch])],
+                       !.claim = @ \/ Head(s.waiting) = "start",
+                       !.running = Some([op |-> Head(s.waiting), epoch |-> s.epoch, wanted |-> TRUE])],
              <<Head(s.waiting)>>)
   ELSE Taken(s, <<>>)
 
@@ -40,12 +47,27 @@ Ordered(s, epoch, op) ==
 
 (* Only a stop that succeeded and a probe that found nothing show that it is stopped. *)
 Ended(s, stopped) ==
-  GoOn([s EXCEPT !.running = None, !.last = IF stopped THEN "stopped" ELSE "held",
-                 !.failed = @ \/ ~stopped])
+  LET call == The(s.running)
+      idle == [s EXCEPT !.running = None, !.claim = ~stopped /\ (@ \/ call.op \in {"monitor", "reprobe"})]
+  IN GoOn(IF call.wanted
+          THEN [idle EXCEPT !.last = IF stopped THEN "stopped" ELSE "held", !.failed = @ \/ ~stopped]
+          ELSE idle)
+
+(* A refresh or clean-up forgets the history, and not the claim. *)
+CleanedUp(s) == Taken([s EXCEPT !.last = "unknown", !.failed = FALSE], <<>>)
+
+(* A new connection to a remote node. The call that runs keeps the next one waiting. *)
+Joined(s, epoch) ==
+  Taken([OnlyClaim(s) EXCEPT
+           !.epoch = epoch,
+           !.running = IF s.running = None THEN None
+                       ELSE Some([The(s.running) EXCEPT !.epoch = epoch, !.wanted = FALSE])],
+        <<>>)
 
 (* A start that was cut short has failed. Anything else is repeated, unless its DC was replaced. *)
 Interrupted(s) ==
   IF s.running = None THEN s
+  ELSE IF ~The(s.running).wanted THEN [s EXCEPT !.running = None]
   ELSE LET call == The(s.running)
            idle == [s EXCEPT !.running = None]
        IN CASE call.op = "start" -> [idle EXCEPT !.last = "held", !.failed = TRUE]

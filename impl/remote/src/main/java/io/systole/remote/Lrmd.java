@@ -40,6 +40,18 @@ public final class Lrmd {
 
   public static final String EVIDENCE = "systole_evidence";
 
+  /** Only between Systole's daemons: the child of a registration that asks for a join. */
+  public static final String JOIN = "systole_join";
+
+  /** The code of a registration whose join wants to resume a connection that is over. */
+  public static final int NOT_RESUMED = -116;
+
+  /** The request with a message for the executor of a joined node. It has no reply. */
+  public static final String RELAY = "systole_relay";
+
+  /** The notification with the messages of that executor. */
+  public static final String NEWS = "systole_news";
+
   private Lrmd() {}
 
   /** A number in a message, or {@code otherwise} if there is none. */

@@ -86,6 +86,17 @@ public final class RemoteLink {
    * @return the state in which the remote node wants to begin; empty text if it names none
    */
   public String register(String name, Consumer<TunnelMessage> tunnel) throws IOException {
+    return register(name, Optional.empty(), tunnel, _ -> {});
+  }
+
+  /**
+   * The same with a {@link Lrmd#JOIN}.
+   *
+   * @param news receives each {@link Lrmd#NEWS}
+   */
+  public String register(
+      String name, Optional<Element> join, Consumer<TunnelMessage> tunnel, Consumer<Element> news)
+      throws IOException {
     var _ =
         channel
             .ended()
@@ -95,16 +106,20 @@ public final class RemoteLink {
                     .forEach(answer -> answer.completeExceptionally(new IOException(why))));
     Thread.ofVirtual()
         .name("remote-reader")
-        .start(() -> channel.receive(message -> received(message, tunnel)));
+        .start(() -> channel.receive(message -> received(message, tunnel, news)));
     Element hello =
         command("register")
             .with("lrmd_clientname", name)
             .with("lrmd_protocol_version", Lrmd.VERSION)
-            .with("lrmd_is_ipc_provider", "true");
+            .with("lrmd_is_ipc_provider", "true")
+            .withChildren(join.stream().toList());
     Element reply = reply(hello, PATIENCE);
     int code = code(reply);
     if (code != 0) {
-      String why = "it refuses protocol version " + Lrmd.VERSION + " with code " + code;
+      String why =
+          code == Lrmd.NOT_RESUMED
+              ? "its daemon was restarted, or has had another connection"
+              : "it refuses protocol version " + Lrmd.VERSION + " with code " + code;
       close(why);
       throw new Handshake.RejectedException(why, null);
     }
@@ -134,6 +149,11 @@ public final class RemoteLink {
    * @throws Handshake.RejectedException if the remote executor does not take the operation
    */
   public Optional<Element> execute(Operation operation) throws IOException {
+    return execute(operation, Duration.ZERO);
+  }
+
+  /** The same for an operation that may wait there for as long as {@code queued}. */
+  public Optional<Element> execute(Operation operation, Duration queued) throws IOException {
     Element resource = Element.of("lrmd_rsc", Lrmd.RESOURCE, operation.resource());
     AgentName agent = operation.agent();
     if (!agent.equals(registered.get(operation.resource()))) {
@@ -155,7 +175,7 @@ public final class RemoteLink {
               .child(operation.parameters())
               .build(),
           operation);
-      return result(token, result, operation.timeout().plus(PATIENCE));
+      return result(token, result, operation.timeout().plus(PATIENCE), queued);
     } finally {
       awaited.remove(token);
       paused.remove(token);
@@ -166,14 +186,16 @@ public final class RemoteLink {
    * A paused operation is awaited while the remote executor answers, since that bounds the pause.
    */
   private Optional<Element> result(
-      String token, CompletableFuture<Element> result, Duration timeout) throws IOException {
+      String token, CompletableFuture<Element> result, Duration timeout, Duration queued)
+      throws IOException {
+    long begun = System.nanoTime();
     do {
       try {
         return Optional.of(await(result, timeout));
       } catch (TimeoutException e) {
         poke(PATIENCE);
       }
-    } while (paused.contains(token));
+    } while (paused.contains(token) || System.nanoTime() - begun < queued.toNanos());
     return Optional.empty();
   }
 
@@ -198,6 +220,11 @@ public final class RemoteLink {
             .with("lrmd_class", agent.standard())
             .with("lrmd_type", agent.type());
     return agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider());
+  }
+
+  /** Sends to the executor of a node that has accepted the join. */
+  public void relay(Element message) {
+    channel.send("request", nextId(), command(Lrmd.RELAY).plus(message));
   }
 
   /** Sends to a tool on the remote node. */
@@ -267,10 +294,12 @@ public final class RemoteLink {
     }
   }
 
-  private void received(Element message, Consumer<TunnelMessage> tunnel) {
+  private void received(Element message, Consumer<TunnelMessage> tunnel, Consumer<Element> news) {
     if (message.attribute(Lrmd.TYPE, "").equals("reply")) {
       welcomed = true;
       complete(message.attribute(Lrmd.ID, ""), message);
+    } else if (message.is(Lrmd.NEWS)) {
+      news.accept(message);
     } else if (message.is(TunnelMessage.NAME)) {
       tunnel.accept(new TunnelMessage(message));
     } else if (welcomed && message.attribute(Lrmd.OPERATION, "").equals("lrmd_rsc_new_client")) {

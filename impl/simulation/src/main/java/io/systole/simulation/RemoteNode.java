@@ -1,21 +1,16 @@
 package io.systole.simulation;
 
-import io.systole.agents.AgentCall;
-import io.systole.agents.AgentResult;
+import io.systole.daemons.executor.RemoteExecutor;
+import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import io.systole.xml.XmlException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * A machine that runs agents for the cluster node that has connected last. The operations of one
- * resource run in their order, also across connections.
- */
+/** A machine whose daemon runs the real {@link RemoteExecutor}. */
 final class RemoteNode implements Computer {
 
   private static final Duration RESTART = Duration.ofSeconds(2);
@@ -23,17 +18,26 @@ final class RemoteNode implements Computer {
   private final Cluster cluster;
   private final NodeName name;
   private final Health health = new Health();
-  private final Map<String, Deque<Runnable>> queues = new TreeMap<>();
+  private final SimulatedDisk disk;
+  private final RemoteNodeAgents agents;
+  private Optional<Running> daemon = Optional.empty();
   private Optional<SimulatedConnection> holder = Optional.empty();
   private Duration silentUntil = Duration.ZERO;
-  private Duration listensFrom = Duration.ZERO;
   private BooleanSupplier canBoot = () -> true;
   private boolean up;
-  private long life;
+  private boolean joins = true;
+  private NodeName host;
+  private long boots;
+  private long processes;
+
+  private record Running(RemoteProcess process, RemoteExecutor executor) {}
 
   RemoteNode(Cluster cluster, NodeName name) {
     this.cluster = cluster;
     this.name = name;
+    this.host = name;
+    this.disk = new SimulatedDisk(RemoteProcess.RUN, cluster.draws(RandomStream.DISKS), health);
+    this.agents = new RemoteNodeAgents(cluster, this);
   }
 
   @Override
@@ -61,17 +65,19 @@ final class RemoteNode implements Computer {
     if (!canBoot.getAsBoolean()) {
       return;
     }
+    boots += up ? 0 : 1;
     up = true;
-    listensFrom = now().plus(RESTART);
+    restartDaemon();
     cluster.world().booted(name);
   }
 
   @Override
   public void crash() {
     up = false;
-    life++;
     holder = Optional.empty();
-    queues.clear();
+    endDaemon();
+    agents.vanish();
+    var _ = disk.losePower(false);
   }
 
   /** No packet passes for a while. TCP delivers them afterwards. */
@@ -79,10 +85,20 @@ final class RemoteNode implements Computer {
     silentUntil = now().plus(span);
   }
 
-  /** The daemon is killed and started again. The resources go on. */
+  /** The daemon is killed and started again. The resources and the agents go on. */
   void killDaemon() {
     dropHolder();
-    listensFrom = now().plus(RESTART);
+    restartDaemon();
+  }
+
+  /** From now on it ignores the join of a new connection, as Pacemaker's daemon does. */
+  void ignoreJoins() {
+    joins = false;
+  }
+
+  /** The cluster node that has connected last. */
+  NodeName host() {
+    return host;
   }
 
   boolean isReachable() {
@@ -97,38 +113,86 @@ final class RemoteNode implements Computer {
     return holder.filter(SimulatedConnection::isOpen).isPresent();
   }
 
-  /** Takes a connection in place of the former one, if the daemon can be reached. */
-  boolean accepts(SimulatedConnection connection) {
-    if (!isReachable() || now().compareTo(listensFrom) < 0) {
+  boolean listens() {
+    return isReachable() && daemon.isPresent();
+  }
+
+  /**
+   * Takes a connection in place of the former one.
+   *
+   * @return false if the daemon refuses it
+   */
+  boolean accepts(SimulatedConnection connection, Optional<Element> offer, Consumer<Element> news) {
+    Optional<Element> join = offer.filter(_ -> joins);
+    if (!join.map(daemon.orElseThrow().executor()::accepts).orElse(true)) {
       return false;
     }
     dropHolder();
     holder = Optional.of(connection);
+    host = connection.host();
+    ask(executor -> {
+      if (join.isPresent()) {
+        executor.join(join.get(), news);
+      } else {
+        executor.serveSingleCalls();
+      }
+    });
     return true;
   }
 
-  void execute(NodeName host, AgentCall call, Consumer<AgentResult> done) {
-    Deque<Runnable> queue = queues.computeIfAbsent(call.resource(), _ -> new ArrayDeque<>());
-    queue.add(() -> run(host, call, queue, done));
-    if (queue.size() == 1) {
-      queue.element().run();
+  /** Has the daemon do something in its next turn. */
+  void ask(Request request) {
+    daemon.ifPresent(running -> {
+      Runnable turn =
+          () -> {
+            try {
+              request.to(running.executor());
+            } catch (XmlException e) {
+              running.process().fatal(e);
+            }
+          };
+      running.process().loop().post("request", turn);
+    });
+  }
+
+  @FunctionalInterface
+  interface Request {
+    void to(RemoteExecutor executor) throws XmlException;
+  }
+
+  private void restartDaemon() {
+    endDaemon();
+    long mine = processes;
+    cluster
+        .network()
+        .time()
+        .after(
+            RESTART,
+            () -> {
+              if (up && processes == mine) {
+                startDaemon();
+              }
+            });
+  }
+
+  private void startDaemon() {
+    RemoteProcess process =
+        new RemoteProcess(
+            cluster,
+            new RemoteProcess.Machine(name, Long.toString(boots), disk, agents),
+            processes);
+    try {
+      daemon = Optional.of(new Running(process, new RemoteExecutor(process)));
+    } catch (RoleException e) {
+      process.fatal(e);
     }
   }
 
-  private void run(
-      NodeName host, AgentCall call, Deque<Runnable> queue, Consumer<AgentResult> done) {
-    long begunIn = life;
-    ResourceActions.Run run =
-        cluster.script().begin(new ResourceActions(cluster, this), host, call);
-    Runnable end =
-        () -> {
-          if (life == begunIn) {
-            done.accept(run.end().get());
-            queue.remove();
-            Optional.ofNullable(queue.peek()).ifPresent(Runnable::run);
-          }
-        };
-    cluster.network().time().after(run.takes(), end);
+  private void endDaemon() {
+    processes++;
+    daemon.ifPresent(running -> running.process().loop().stop());
+    daemon = Optional.empty();
+    disk.unlock();
   }
 
   private void dropHolder() {

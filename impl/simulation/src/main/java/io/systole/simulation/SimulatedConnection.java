@@ -2,17 +2,21 @@ package io.systole.simulation;
 
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
-import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.watch.Watcher;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.executor.RemoteConnection;
 import io.systole.daemons.executor.RemoteDialer;
+import io.systole.daemons.executor.RemoteExecutor;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -34,22 +38,29 @@ final class SimulatedConnection implements RemoteConnection {
   private final CompletableFuture<RemoteNode> link = new CompletableFuture<>();
   private final CompletableFuture<String> ended = new CompletableFuture<>();
 
+  /** The messages of both directions that are on their way. They keep their order. */
+  private final Deque<Runnable> underWay = new ArrayDeque<>();
+
+  /** Completes when the last message was sent. The next one follows it. */
+  private CompletableFuture<RemoteNode> sent = link;
+
   SimulatedConnection(Cluster cluster, InProcessEngine process) {
     this.cluster = cluster;
     this.process = process;
   }
 
   @Override
-  public void connect(RemoteDialer dialer, Runnable lost) {
+  public void connect(RemoteDialer dialer, Consumer<Element> news, Runnable lost) {
     NodeName name = new NodeName(dialer.order().resource());
     RemoteNode node = Objects.requireNonNull(cluster.remotes().get(name));
     var _ = ended.thenRun(lost);
-    process.after(LATENCY, () -> dial(node));
+    process.after(LATENCY, () -> dial(node, dialer.join(), news));
     endUnless(link, Duration.ofMillis(dialer.order().timeoutMillis()));
   }
 
   @Override
   public void close() {
+    onceLinked(node -> send(node, () -> node.ask(RemoteExecutor::disconnected)));
     ended.complete("this node has no connection to the remote node");
   }
 
@@ -76,17 +87,26 @@ final class SimulatedConnection implements RemoteConnection {
   }
 
   @Override
-  public AgentRun start(AgentCall call) {
-    CompletableFuture<AgentResult> result = failing(OperationStatus.NOT_CONNECTED);
+  public void send(Element message) {
+    sent =
+        sent.thenApply(node -> {
+          if (!isLost()) {
+            send(node, () -> node.ask(executor -> executor.received(message)));
+          }
+          return node;
+        });
+  }
+
+  @Override
+  public CompletableFuture<Optional<AgentResult>> run(AgentCall call, Duration queued) {
+    CompletableFuture<Optional<AgentResult>> result =
+        failing(OperationStatus.NOT_CONNECTED).thenApply(Optional::of);
     onceLinked(node -> {
-      send(
-          node,
-          () ->
-              node.execute(
-                  process.self(), call, done -> answer(node, () -> result.complete(done))));
-      process.after(call.limits().timeout().plus(PATIENCE), () -> overdue(result));
+      Consumer<AgentResult> done = end -> answer(node, () -> result.complete(Optional.of(end)));
+      send(node, () -> node.ask(executor -> executor.run(call, () -> {}, done)));
+      process.after(call.limits().timeout().plus(PATIENCE).plus(queued), () -> overdue(result));
     });
-    return new AgentRun(result, () -> {});
+    return result;
   }
 
   @Override
@@ -114,6 +134,10 @@ final class SimulatedConnection implements RemoteConnection {
     };
   }
 
+  NodeName host() {
+    return process.self();
+  }
+
   boolean isOpen() {
     return !isLost() && process.isAlive();
   }
@@ -123,28 +147,30 @@ final class SimulatedConnection implements RemoteConnection {
     process.after(LATENCY, () -> ended.complete("connection reset"));
   }
 
-  private void dial(RemoteNode node) {
+  private void dial(RemoteNode node, Optional<Element> join, Consumer<Element> news) {
     if (isLost()) {
       return;
     }
-    if (node.accepts(this)) {
+    if (!node.listens()) {
+      process.after(RETRY, () -> dial(node, join, news));
+    } else if (node.accepts(this, join, message -> answer(node, () -> news.accept(message)))) {
       cluster.story().told(process.self() + " connects to " + node.name());
-      link.complete(node);
+      node.ask(_ -> answer(node, () -> link.complete(node)));
     } else {
-      process.after(RETRY, () -> dial(node));
+      ended.complete("it does not resume the connection");
     }
   }
 
-  private void overdue(CompletableFuture<AgentResult> result) {
+  private void overdue(CompletableFuture<Optional<AgentResult>> result) {
     if (!result.isDone()) {
-      AgentResult timeout =
-          AgentResult.notRun(OperationStatus.TIMEOUT, OcfExitCode.ERROR, "no result");
-      var _ = poke(PATIENCE).thenRun(() -> result.complete(isLost() ? lost() : timeout));
+      var _ = poke(PATIENCE).thenRun(() -> result.complete(lost()));
     }
   }
 
-  private AgentResult lost() {
-    return AgentResult.notRun(OperationStatus.NOT_CONNECTED, OcfExitCode.ERROR, ended.join());
+  private Optional<AgentResult> lost() {
+    return Optional.ofNullable(ended.getNow(null))
+        .map(
+            reason -> AgentResult.notRun(OperationStatus.NOT_CONNECTED, OcfExitCode.ERROR, reason));
   }
 
   private void onceLinked(Consumer<RemoteNode> work) {
@@ -158,29 +184,27 @@ final class SimulatedConnection implements RemoteConnection {
 
   /** A request still arrives after this side has closed, unless another node has connected. */
   private void send(RemoteNode node, Runnable arrival) {
-    transmit(
-        node,
-        LATENCY,
-        () -> {
-          if (node.isHeldBy(this)) {
-            arrival.run();
-          } else {
-            reset();
-          }
-        });
+    underWay.add(() -> {
+      if (node.isHeldBy(this)) {
+        arrival.run();
+      } else {
+        reset();
+      }
+    });
+    transmit(node, LATENCY);
   }
 
   private void answer(RemoteNode node, Runnable arrival) {
     send(node, () -> process.after(Duration.ZERO, arrival));
   }
 
-  private void transmit(RemoteNode node, Duration delay, Runnable arrival) {
+  private void transmit(RemoteNode node, Duration delay) {
     Runnable attempt =
         () -> {
           if (node.isReachable()) {
-            arrival.run();
+            underWay.remove().run();
           } else if (isOpen() || node.isHeldBy(this)) {
-            transmit(node, RETRY, arrival);
+            transmit(node, RETRY);
           }
         };
     cluster.network().time().after(delay, attempt);

@@ -41,10 +41,12 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
   private final ExecutorMachine machine = new ExecutorMachine();
   private final int epochs;
   private final int mostOrders;
+  private final boolean troubled;
 
   public ExecutorComposition(Bounds bounds) {
     epochs = bounds.number("Epochs");
     mostOrders = bounds.number("MostOrders");
+    troubled = bounds.constants().getOrDefault("Troubled", "").equals("TRUE");
   }
 
   @Override
@@ -70,10 +72,14 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
           });
       var step = machine.step(begun.journal, new ExecutorEvent.Restarted(0));
       moves.may("Restarted", arguments(), after(begun, step));
-      if (!world.elsewhere) {
+      ExecutorState claims = world.journal.onlyClaims(_ -> true);
+      if (!troubled && !ExecutorWorld.state(claims).equals(ExecutorWorld.state(world.journal))) {
+        moves.may("JournalReduced", arguments(), world.changed(w -> w.journal = recalled(claims)));
+      }
+      if (troubled && !world.elsewhere) {
         moves.may("AdministratorActs", arguments(), world.changed(w -> w.active = !w.active));
       }
-      if (!world.journal.equals(ExecutorWorld.STARTED)) {
+      if (troubled && !world.journal.equals(ExecutorWorld.STARTED)) {
         moves.may(
             "JournalLost", arguments(), world.changed(w -> w.journal = ExecutorWorld.STARTED));
       }
@@ -83,7 +89,9 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
       moves.may(
           "AgentActs", arguments("op", Tla.of(acting)), world.changed(w -> w.active = !w.active));
     }
-    moves.may("DiskChanges", arguments(), world.changed(w -> w.full = !w.full));
+    if (troubled) {
+      moves.may("DiskChanges", arguments(), world.changed(w -> w.full = !w.full));
+    }
     if (world.elsewhere) {
       moves.may("StopElsewhere", arguments(), world.changed(w -> w.elsewhere = false));
     }
@@ -114,6 +122,22 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
           }
         });
     moves.may("Crash", arguments(), world.changed(ExecutorComposition::crash));
+    if (!troubled) {
+      forgetting(world, state, moves);
+    }
+  }
+
+  private void forgetting(ExecutorWorld world, ExecutorState state, Moves<ExecutorWorld> moves) {
+    if (!ExecutorWorld.last(state).equals("unknown") && !state.isReprobing()) {
+      TransitionKey key = new TransitionKey(0, 0, 0, "dc");
+      var forget = new ExecutorEvent.ForgetOrdered(state.epoch(), key, ExecutorWorld.RESOURCE);
+      moves.may("CleanedUp", arguments(), after(world, machine.step(state, forget)));
+    }
+    var joined = new ExecutorEvent.Joined(new Epoch(world.epoch, ExecutorWorld.NODE), 0);
+    moves.may(
+        "Joined",
+        arguments(),
+        after(world.changed(w -> w.orders.clear()), machine.step(state, joined)));
   }
 
   private void ofDc(ExecutorWorld world, ExecutorState state, Moves<ExecutorWorld> moves) {
@@ -128,12 +152,17 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
     }
     if (!world.elsewhere
         && state.epoch().number() == world.epoch
-        && !state.isBusy()
-        && !state.isReprobing()
-        && ExecutorWorld.last(state).equals("stopped")
+        && isCleared(state)
         && !world.orders.contains(new Order(world.epoch, START))) {
       moves.may("StartElsewhere", arguments(), world.changed(w -> w.elsewhere = true));
     }
+  }
+
+  private boolean isCleared(ExecutorState state) {
+    return troubled
+        ? !state.isBusy() && !state.isReprobing() && ExecutorWorld.last(state).equals("stopped")
+        : !ExecutorWorld.claim(state)
+            && ExecutorWorld.waiting(state).stream().noneMatch(call -> call.order().activates());
   }
 
   private static ExecutorEvent ordered(ExecutorState state, Order order) {

@@ -8,6 +8,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.LocalClaim;
 import io.systole.protocol.executor.ManagedResource;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -91,6 +92,10 @@ public final class ExecutorWorld {
         .orElse("unknown");
   }
 
+  static boolean claim(ExecutorState state) {
+    return resource(state).filter(resource -> resource.claim() != LocalClaim.NONE).isPresent();
+  }
+
   private static Optional<ManagedResource> resource(ExecutorState state) {
     return Optional.ofNullable(state.resources().get(RESOURCE));
   }
@@ -114,21 +119,30 @@ public final class ExecutorWorld {
         .buildOrThrow();
   }
 
-  private static Tla state(ExecutorState state) {
+  static Tla state(ExecutorState state) {
+    boolean wanted = resource(state).filter(ManagedResource::unwanted).isEmpty();
     return Tla.record(
         "epoch",
         Tla.of(state.epoch().number()),
         "waiting",
         Tla.tuple(waiting(state).stream().map(c -> Tla.of(operation(c))).toList()),
         "running",
-        Tla.tuple(running(state).stream().map(ExecutorWorld::call).toList()),
+        Tla.tuple(running(state).stream().map(call -> call(call, wanted)).toList()),
         "last",
         Tla.of(last(state)),
         "failed",
-        Tla.of(resource(state).flatMap(r -> r.history().failure()).isPresent()));
+        Tla.of(resource(state).flatMap(r -> r.history().failure()).isPresent()),
+        "claim",
+        Tla.of(claim(state)));
   }
 
-  private static Tla call(Call call) {
-    return Tla.record("op", Tla.of(operation(call)), "epoch", Tla.of(call.epoch().number()));
+  private static Tla call(Call call, boolean wanted) {
+    return Tla.record(
+        "op",
+        Tla.of(operation(call)),
+        "epoch",
+        Tla.of(call.epoch().number()),
+        "wanted",
+        Tla.of(wanted));
   }
 }

@@ -89,7 +89,9 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
       Element result =
           body.child("lrm_resource").orElseGet(() -> Element.of("lrm_resource", "id", resource));
       events.executed(body);
-      link.report(new ControllerEvent.Executed(key.get(), rc, result));
+      // The result of a new connection carries the claims of its remote node.
+      Element whole = body.child("remote-node").map(result::plus).orElse(result);
+      link.report(new ControllerEvent.Executed(key.get(), rc, whole));
       alerts.executed(body);
     }
   }

@@ -41,7 +41,10 @@ final class OwnStartState {
   void received(ControllerEvent event) {
     if (event instanceof ControllerEvent.HistoryTold told && !historyKnown) {
       historyKnown = true;
-      wanted = wanted.filter(_ -> told.history().children("lrm_resource").isEmpty());
+      wanted =
+          wanted.filter(_ ->
+              told.history().children("lrm_resource").stream()
+                  .allMatch(one -> one.children().isEmpty()));
     } else if (event.equals(new ControllerEvent.Disconnected(Service.CIB))) {
       sent = false;
     }

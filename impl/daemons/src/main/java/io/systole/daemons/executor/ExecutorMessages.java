@@ -20,9 +20,12 @@ import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.Watches;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts the executor's requests, replies and events to and from XML. */
 final class ExecutorMessages {
@@ -39,6 +42,17 @@ final class ExecutorMessages {
     } catch (CibException e) {
       throw new XmlException(Math.max(1, request.line()), 1, String.valueOf(e.getMessage()));
     }
+  }
+
+  /** The {@code <rsc_op>} of an {@code <execute>}. */
+  static Element operation(Element request) throws XmlException {
+    return request
+        .child("rsc_op")
+        .orElseThrow(() -> new XmlException(1, 1, "<execute> has no <rsc_op>"));
+  }
+
+  static OperationOrder order(Element request) throws XmlException {
+    return OperationOrder.parse(operation(request));
   }
 
   /** The operation that a {@code <cancel>} names. */
@@ -80,6 +94,25 @@ final class ExecutorMessages {
   /** The primitives that a {@code <set-watches>} or {@code <watches>} names. */
   static ImmutableSortedSet<String> watched(Element request) {
     return ImmutableSortedSet.copyOf(Lists.transform(request.children("primitive"), Element::id));
+  }
+
+  /** A {@code <watch>} for each of these subjects, by resource, that is of these primitives. */
+  static Stream<Element> watches(
+      NodeName node, Map<String, String> subjects, ImmutableSortedSet<String> primitives) {
+    return subjects.entrySet().stream()
+        .filter(one -> primitives.contains(Watches.primitive(one.getKey())))
+        .map(one ->
+            Element.of(
+                "watch", "node", node.value(), "rsc", one.getKey(), "subject", one.getValue()));
+  }
+
+  /** A remote node's event under the name that the cluster has for that node. */
+  static Element on(NodeName node, Element executed) {
+    return executed.is(OperationRecord.TAG)
+        ? executed.with("on_node", node.value())
+        : executed.children().isEmpty()
+            ? executed
+            : executed.withChildren(Lists.transform(executed.children(), part -> on(node, part)));
   }
 
   /** A call whose agent has ended. */
@@ -156,20 +189,23 @@ final class ExecutorMessages {
     return told.build();
   }
 
+  static IpcError staleEpoch(Element request, Epoch seen) {
+    return new IpcError(
+        "stale-epoch",
+        "the order is of epoch "
+            + request.attribute("epoch", "")
+            + " of "
+            + request.attribute("coordinator", "")
+            + ", and epoch "
+            + seen
+            + " was seen",
+        "the coordinator was replaced; it has to join again");
+  }
+
   /** Why an order is not taken. */
   static IpcError refused(ExecutorRefusal refusal, Element request, ExecutorState state) {
     return switch (refusal) {
-      case STALE_EPOCH ->
-          new IpcError(
-              "stale-epoch",
-              "the order is of epoch "
-                  + request.attribute("epoch", "")
-                  + " of "
-                  + request.attribute("coordinator", "")
-                  + ", and epoch "
-                  + state.epoch()
-                  + " was seen",
-              "the coordinator was replaced; it has to join again");
+      case STALE_EPOCH -> staleEpoch(request, state.epoch());
       case STALE_TRANSITION ->
           new IpcError(
               "stale-transition",

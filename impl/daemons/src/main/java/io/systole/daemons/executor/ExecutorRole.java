@@ -17,14 +17,16 @@ import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.node.secrets.Secrets;
+import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.status.NodePlaces;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +64,7 @@ public final class ExecutorRole implements Role {
 
   /** The parts that exist once the role has started. */
   private record Parts(
-      EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
+      NodeName node, EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
 
   public ExecutorRole() {
     this(RemoteAgents::new);
@@ -89,13 +91,7 @@ public final class ExecutorRole implements Role {
             ExecutorState.initial(
                 new Epoch(0, context.node()), NodePlaces.PER_PROCESSOR * platform.processors()));
     Agents agents = platform.agents();
-    OpenCalls open =
-        new OpenCalls(
-            platform.disk(),
-            context.configuration().run().resolve("calls"),
-            Operations.markPrefix(context.configuration()),
-            context.incarnation());
-    killLeftovers(agents, open, state);
+    OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
     AgentDescriptions descriptions = new AgentDescriptions(agents, context);
     Reports reports = new Reports();
     RemoteNodes remote =
@@ -111,7 +107,8 @@ public final class ExecutorRole implements Role {
                     : pauses.watch(call, agents.start(call), () -> {}),
             descriptions,
             Optional.of(open),
-            agents::watcher);
+            agents::watcher,
+            Secrets.remembered(context.configuration()));
     var runner =
         MachineShell.runner(
             context,
@@ -122,9 +119,14 @@ public final class ExecutorRole implements Role {
             context, new ExecutorShell.Parts(context.node(), store, runner, site), reports);
     parts =
         Optional.of(
-            new Parts(context.loop(), local, remote, EpochGroup.join(context, this::epochSeen)));
+            new Parts(
+                context.node(),
+                context.loop(),
+                local,
+                remote,
+                EpochGroup.join(context, this::epochSeen)));
     remote.resume();
-    local.resume();
+    var _ = local.take(new ExecutorEvent.Restarted(platform.nowMillis()));
   }
 
   @Override
@@ -133,8 +135,8 @@ public final class ExecutorRole implements Role {
     try {
       switch (body.name()) {
         case "execute" -> execute(request);
-        case "cancel" -> cancel(request);
-        case "forget-failure" -> forgetFailure(request);
+        case "cancel" -> pass(request, Element.of("cancelled"));
+        case "forget-failure" -> pass(request, Element.of("failure-forgotten"));
         case "set-watches" -> {
           ImmutableSortedSet<String> wanted = ExecutorMessages.watched(body);
           shells().forEach(shell -> shell.watchesWanted(wanted));
@@ -191,6 +193,7 @@ public final class ExecutorRole implements Role {
       p.epochs().close();
       p.remote().close();
       p.local().close();
+      p.local().store().close();
     });
     parts = Optional.empty();
   }
@@ -202,7 +205,7 @@ public final class ExecutorRole implements Role {
   private void controllerSeen() {
     if (!controllerSeen) {
       controllerSeen = true;
-      shells().forEach(ExecutorShell::controllerSeen);
+      shells().forEach(NodeExecutor::controllerSeen);
       if (parts().local().state().isReprobing()) {
         var _ = parts().loop().after(MAX_HISTORY_WAIT, "wait for reprobes", this::historyOverdue);
       }
@@ -224,7 +227,7 @@ public final class ExecutorRole implements Role {
   }
 
   private Element history(Element request) {
-    Element local = parts().local().history();
+    Element local = LrmHistory.resources(parts().local().state(), parts().node());
     if (parts().local().store().hasForgotten()) {
       local = local.with(NodeState.FORGOTTEN, "true");
     }
@@ -239,17 +242,13 @@ public final class ExecutorRole implements Role {
       return;
     }
     controllerSeen();
-    Element operation =
-        request
-            .body()
-            .child("rsc_op")
-            .orElseThrow(() -> new XmlException(1, 1, "<execute> has no <rsc_op>"));
+    Element operation = ExecutorMessages.operation(request.body());
     OperationOrder order = OperationOrder.parse(operation);
     Optional<NodeName> remote = RemoteConnections.target(operation);
     try {
-      ExecutorShell shell =
+      NodeExecutor executor =
           remote.isEmpty() ? parts().local() : parts().remote().executorFor(remote.get(), order);
-      shell.execute(request, order);
+      executor.requested(ExecutorRequest.of(request));
     } catch (RoleException e) {
       request.fail(
           new IpcError(
@@ -257,34 +256,18 @@ public final class ExecutorRole implements Role {
     }
   }
 
-  private void cancel(IpcRequest request) throws XmlException {
-    Optional<ExecutorShell> shell = shellFor(request);
-    if (shell.isPresent()) {
-      shell.get().cancel(request);
-    } else {
-      request.reply(Element.of("cancelled"));
-    }
-  }
-
-  private void forgetFailure(IpcRequest request) throws XmlException {
-    Optional<ExecutorShell> shell = shellFor(request);
-    if (shell.isPresent()) {
-      shell.get().forgetFailure(request);
-    } else {
-      request.reply(Element.of("failure-forgotten"));
-    }
-  }
-
-  /** Empty if the request names a remote node that this node does not hold. */
-  private Optional<ExecutorShell> shellFor(IpcRequest request) {
-    return request
+  /** A request about a remote node that this node does not hold has nothing to do. */
+  private void pass(IpcRequest request, Element done) {
+    request
         .body()
         .attribute("node")
         .map(parts().remote()::executor)
-        .orElse(Optional.of(parts().local()));
+        .orElse(Optional.of(parts().local()))
+        .ifPresentOrElse(
+            executor -> executor.requested(ExecutorRequest.of(request)), () -> request.reply(done));
   }
 
-  private Stream<ExecutorShell> shells() {
+  private Stream<NodeExecutor> shells() {
     return parts.stream().flatMap(p -> Stream.concat(Stream.of(p.local()), p.remote().executors()));
   }
 
@@ -300,28 +283,16 @@ public final class ExecutorRole implements Role {
     }
   }
 
-  private final class Reports implements ExecutorShell.Listener {
+  private final class Reports implements NodeExecutor.Listener {
     @Override
     public void publish(Element executed) {
-      subscribers.publish(executed);
+      subscribers.publish(parts().remote().withClaims(executed));
     }
 
     @Override
     public void callEnded() {
       answerHistory();
       answerFinishing();
-    }
-  }
-
-  /** Ends what an earlier process of this role had started and did not see the end of. */
-  private static void killLeftovers(Agents agents, OpenCalls open, ExecutorState state)
-      throws RoleException {
-    try {
-      open.killLeftovers(agents, state);
-    } catch (IOException e) {
-      throw new RoleException(
-          "agents of an earlier executor can't be ended: " + e.getMessage() + "; end them by hand",
-          e);
     }
   }
 }

@@ -4,36 +4,37 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.math.LongMath;
 import io.systole.agents.AgentResult;
-import io.systole.daemons.log.AgentLog;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.ipc.IpcRequest;
+import io.systole.ipc.IpcError;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Refusal;
 import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
+import io.systole.kernel.Trace;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorEffect;
 import io.systole.protocol.executor.ExecutorEvent;
+import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorRefusal;
 import io.systole.protocol.executor.ExecutorState;
-import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.Outcome;
-import io.systole.protocol.executor.Watches;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.stream.Stream;
 
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
  * Carries out what {@link ExecutorMachine} decides for one node, this or a remote one. For the
  * event loop alone.
  */
-final class ExecutorShell {
+final class ExecutorShell implements NodeExecutor {
   private static final int GRID_POINTS_PER_INTERVAL = 50;
   private static final long MAX_GRID_MILLIS = 1000;
 
@@ -52,9 +53,11 @@ final class ExecutorShell {
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final Operations operations;
   private final OpenWatches watches;
-  private final AgentLog agentLog;
+  private final ResultLog results;
   private final KeyedTimers<Long> timers;
-  private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
+
+  /** The calls of an earlier process for whose end a probe waits. */
+  private final Set<Long> awaited = new HashSet<>();
 
   /** Agents call the node's commands, so reprobes wait for a sign that its other daemons run. */
   private final List<Runnable> heldReprobes = new ArrayList<>();
@@ -67,19 +70,34 @@ final class ExecutorShell {
       NodeName node,
       ExecutorStore store,
       Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
-      Operations.Site site) {}
+      Operations.Site site) {
 
-  /** Receives what all executors of a process report. */
-  interface Listener {
-    void publish(Element executed);
-
-    void callEnded();
+    /** Those of a remote node, whose steps are in no trace. */
+    static Parts untraced(
+        RoleContext context,
+        NodeName node,
+        ExecutorStore store,
+        ExecutorState state,
+        Operations.Site site) {
+      return new Parts(
+          node,
+          store,
+          new Runner<>(
+              "Executor",
+              node,
+              context.incarnation(),
+              new ExecutorMachine(),
+              state,
+              ExecutorInvariants.ALL,
+              Trace.NONE),
+          site);
+    }
   }
 
   ExecutorShell(RoleContext context, Parts parts, Listener listener) {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
-    this.agentLog = new AgentLog(context.log());
+    this.results = new ResultLog(context, parts.node());
     this.listener = listener;
     this.node = parts.node();
     this.store = parts.store();
@@ -93,51 +111,34 @@ final class ExecutorShell {
                 context.loop().post("end of call", () -> ended(callId, result, started, restart)));
   }
 
-  /** Continues with what an earlier process has left. */
-  void resume() {
-    step(new ExecutorEvent.Restarted(context.platform().nowMillis()), new Cause.Local("start"));
+  /** Has the machine take an event that is no request. Returns why it was refused. */
+  Optional<Refusal> take(ExecutorEvent event) {
+    return step(event, new Cause.Local("start")).refusal();
   }
 
-  /** The node's controller has connected. */
-  void controllerSeen() {
+  @Override
+  public void controllerSeen() {
     controllerSeen = true;
     heldReprobes.forEach(Runnable::run);
     heldReprobes.clear();
   }
 
-  /** Nothing runs or is reported from now on. */
-  void close() {
+  /** Kills the agents that run. The store stays open. */
+  @Override
+  public void close() {
     closed = true;
     timers.cancelAll();
     watches.close();
     operations.killAll();
-    store.close();
-  }
-
-  /** Completes on the event loop when nothing runs or waits but what recurs. */
-  CompletableFuture<Boolean> idle() {
-    CompletableFuture<Boolean> idle = new CompletableFuture<>();
-    awaitingIdle.add(idle);
-    reportIdle();
-    return idle;
-  }
-
-  private void reportIdle() {
-    while (!awaitingIdle.isEmpty() && !state().isBusy()) {
-      awaitingIdle.removeFirst().complete(true);
-    }
   }
 
   ExecutorStore store() {
     return store;
   }
 
-  ExecutorState state() {
+  @Override
+  public ExecutorState state() {
     return runner.state();
-  }
-
-  Element history() {
-    return LrmHistory.resources(state(), node);
   }
 
   /** Repeats the monitors of a resource ahead of their time. */
@@ -147,27 +148,40 @@ final class ExecutorShell {
         .forEach(recurrence -> setTimer(recurrence.call().id(), 0));
   }
 
-  void watchesWanted(ImmutableSortedSet<String> resources) {
+  @Override
+  public void watchesWanted(ImmutableSortedSet<String> resources) {
     if (!resources.equals(state().watches().wanted())) {
       step(new ExecutorEvent.WatchesWanted(resources), new Cause.Local("request"));
     }
   }
 
-  /** A {@code <watch>} for each watched resource among these primitives. */
-  Stream<Element> watches(ImmutableSortedSet<String> primitives) {
-    return watches.subjects().entrySet().stream()
-        .filter(one -> primitives.contains(Watches.primitive(one.getKey())))
-        .map(one ->
-            Element.of(
-                "watch", "node", node.value(), "rsc", one.getKey(), "subject", one.getValue()));
+  @Override
+  public Stream<Element> watches(ImmutableSortedSet<String> primitives) {
+    return ExecutorMessages.watches(node, watches.subjects(), primitives);
   }
 
   private void hinted(String resource, String evidence) {
-    context.log().info(place() + resource + ": " + evidence + ", so its monitor is due");
+    results.hint(resource, evidence);
     step(new ExecutorEvent.Hinted(resource, evidence), new Cause.Local("watch"));
   }
 
-  void cancel(IpcRequest request) throws XmlException {
+  @Override
+  public void requested(ExecutorRequest request) {
+    Element body = request.body();
+    try {
+      switch (body.name()) {
+        case "execute" -> execute(request, ExecutorMessages.order(body));
+        case "cancel" -> cancel(request);
+        case "forget-failure" ->
+            answer(request, ExecutorMessages.cleaned(body), Element.of("failure-forgotten"));
+        default -> request.fail().accept(IpcError.unknownRequest(ExecutorRole.NAME, body.name()));
+      }
+    } catch (XmlException e) {
+      request.fail().accept(IpcError.badRequest(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private void cancel(ExecutorRequest request) throws XmlException {
     Element body = request.body();
     answer(
         request,
@@ -178,11 +192,7 @@ final class ExecutorShell {
         Element.of("cancelled"));
   }
 
-  void forgetFailure(IpcRequest request) throws XmlException {
-    answer(request, ExecutorMessages.cleaned(request.body()), Element.of("failure-forgotten"));
-  }
-
-  void execute(IpcRequest request, OperationOrder order) throws XmlException {
+  private void execute(ExecutorRequest request, OperationOrder order) throws XmlException {
     Element body = request.body();
     Epoch epoch = ExecutorMessages.epoch(body);
 
@@ -211,7 +221,7 @@ final class ExecutorShell {
   }
 
   /** Has the machine take an event and answers for it; whether that is as was asked. */
-  private boolean answer(IpcRequest request, ExecutorEvent event, Element answer) {
+  private boolean answer(ExecutorRequest request, ExecutorEvent event, Element answer) {
     Step<ExecutorState, ExecutorEffect> step = decide(event, new Cause.Local("request"));
     Optional<ExecutorRefusal> refusal = step.refusal().map(ExecutorRefusal.class::cast);
     boolean isAsAsked =
@@ -221,15 +231,16 @@ final class ExecutorShell {
     remember(step);
     // The answer comes before any result of what it is about.
     if (isAsAsked) {
-      request.reply(answer);
+      request.reply().accept(answer);
     } else {
-      request.fail(ExecutorMessages.refused(refusal.get(), request.body(), state()));
+      request.fail().accept(ExecutorMessages.refused(refusal.get(), request.body(), state()));
     }
     act(step, Optional.empty());
     return isAsAsked;
   }
 
-  void epochSeen(Epoch epoch) {
+  @Override
+  public void epochSeen(Epoch epoch) {
     step(new ExecutorEvent.EpochSeen(epoch), new Cause.Local("epoch"));
   }
 
@@ -248,48 +259,32 @@ final class ExecutorShell {
           Level.WARNING, "the next executor will kill what call " + callId + " has started", e);
     }
     Optional<Call> call = state().running(callId).flatMap(ManagedResource::running);
-    call.ifPresent(ran -> logErrors(ran, bare));
+    call.ifPresent(ran -> results.errors(ran.order(), bare.errors()));
     AgentResult result =
         call.filter(ran -> hasFailed(ran, bare)).isPresent() ? bare.explained() : bare;
+    Outcome outcome =
+        awaited.remove(callId)
+            ? Outcome.INTERRUPTED
+            : new Outcome(
+                result.exitCode(), result.status().code(), result.reason(), restartParameters);
     Step<ExecutorState, ExecutorEffect> step =
         decide(
-            new ExecutorEvent.Ended(
-                callId,
-                new Outcome(
-                    result.exitCode(), result.status().code(), result.reason(), restartParameters),
-                startedMillis,
-                result.took().toMillis()),
+            new ExecutorEvent.Ended(callId, outcome, startedMillis, result.took().toMillis()),
             new Cause.Local("result"));
     remember(step);
     act(step, call.map(ran -> new ExecutorMessages.Ran(ran, result)));
-    reportIdle();
     listener.callEnded();
-  }
-
-  private void logErrors(Call call, AgentResult result) {
-    if (call.operation().isRecurring()) {
-      agentLog.writeIfNew(subject(call.order()), result.errors());
-    } else {
-      agentLog.write(subject(call.order()), result.errors());
-    }
   }
 
   private static boolean hasFailed(Call call, AgentResult result) {
     return new Outcome(result.exitCode(), result.status().code(), "").isFailureOf(call.order());
   }
 
-  private String subject(OperationOrder order) {
-    return place() + order.resource() + "_" + order.operation();
-  }
-
-  private String place() {
-    return node.equals(context.node()) ? "" : node + ": ";
-  }
-
-  private void step(ExecutorEvent event, Cause cause) {
+  private Step<ExecutorState, ExecutorEffect> step(ExecutorEvent event, Cause cause) {
     Step<ExecutorState, ExecutorEffect> step = decide(event, cause);
     remember(step);
     act(step, Optional.empty());
+    return step;
   }
 
   private Step<ExecutorState, ExecutorEffect> decide(ExecutorEvent event, Cause cause) {
@@ -306,6 +301,7 @@ final class ExecutorShell {
         case ExecutorEffect.RememberResource resource ->
             news.add(ExecutorJournalCodec.of(resource));
         case ExecutorEffect.Run _,
+            ExecutorEffect.Await _,
             ExecutorEffect.Kill _,
             ExecutorEffect.SetTimer _,
             ExecutorEffect.CancelTimer _,
@@ -320,6 +316,7 @@ final class ExecutorShell {
     ImmutableList<Element> all = news.build();
     if (!all.isEmpty()) {
       store.remember(all, step.state());
+      listener.remembered(all, step.state());
     }
   }
 
@@ -328,6 +325,10 @@ final class ExecutorShell {
     for (ExecutorEffect effect : step.effects()) {
       switch (effect) {
         case ExecutorEffect.Run(Call call, boolean started) -> run(call, started);
+        case ExecutorEffect.Await(Call probe) -> {
+          awaited.add(probe.id());
+          operations.run(probe, false, store.isComplete());
+        }
         case ExecutorEffect.Kill(long callId) -> operations.kill(callId);
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
@@ -349,12 +350,14 @@ final class ExecutorShell {
 
   /**
    * A non-recurring call counts as running during its start delay, so that no other call overtakes
-   * it.
+   * it. It does not begin if its result is unwanted by then.
    */
   private void run(Call call, boolean startedFenceDevice) {
     Runnable run =
         () -> {
-          if (!closed) {
+          if (state().running(call.id()).filter(ManagedResource::unwanted).isPresent()) {
+            operations.cancelled(call);
+          } else if (!closed) {
             operations.run(call, startedFenceDevice, store.isComplete());
           }
         };
@@ -369,18 +372,9 @@ final class ExecutorShell {
   }
 
   private void reportResult(Entry entry, Optional<ExecutorMessages.Ran> ran) {
-    context.log().log(
-        Level.INFO,
-        "{0}: rc {1}, status {2}, {3} ms ({4}) {5}",
-        new Object[] {
-          subject(entry.order()),
-          Integer.toString(entry.outcome().rcCode()),
-          Integer.toString(entry.outcome().opStatus()),
-          Long.toString(entry.times().tookMillis()),
-          AgentResult.describe(entry.outcome().opStatus(), entry.outcome().rcCode()),
-          entry.outcome().exitReason()
-        });
-    listener.publish(ExecutorMessages.executed(entry, ran, node));
+    Element executed = ExecutorMessages.executed(entry, ran, node);
+    results.write(executed);
+    listener.publish(executed);
   }
 
   private void setTimer(long callId, long delayMillis) {

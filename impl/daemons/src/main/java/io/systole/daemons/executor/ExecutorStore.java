@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -51,6 +52,9 @@ final class ExecutorStore implements AutoCloseable {
   /** Begins the name of the file that exists while the journal lacks something of this run. */
   private static final String INCOMPLETE = "incomplete-";
 
+  /** The first line has this attribute while the journal is a copy of that of a remote node. */
+  private static final String COPY = "copy";
+
   static final String RUN = "run";
 
   /** A journal of more than this and twice its size when it was last written whole is rewritten. */
@@ -65,6 +69,7 @@ final class ExecutorStore implements AutoCloseable {
   private Optional<Disk.OpenFile> stateLock = Optional.empty();
   private long rewriteAt;
   private boolean broken;
+  private boolean copy;
   private boolean forgotten;
 
   private ExecutorStore(Disk disk, Path folder, String mark, Logger log)
@@ -153,12 +158,35 @@ final class ExecutorStore implements AutoCloseable {
       setAside(e);
       return initial;
     }
+    replace(state);
+    return state;
+  }
+
+  /** The same, but all except the claims is forgotten. */
+  ExecutorState recallClaims(ExecutorState initial) {
+    ExecutorState claims = recall(initial).onlyClaims(_ -> true);
+    replace(claims);
+    return claims;
+  }
+
+  /** Remembers this state in place of all else. */
+  void replace(ExecutorState state) {
     try {
       rewrite(state);
     } catch (IOException e) {
       abandon(e);
     }
-    return state;
+  }
+
+  /** Remembers this state in place of all else, and whether it is a copy. */
+  void replace(ExecutorState state, boolean isCopy) {
+    copy = isCopy;
+    replace(state);
+  }
+
+  /** Whether the executor of this journal runs on its remote node. */
+  boolean isCopy() {
+    return copy;
   }
 
   /** Whether resources may be active that are missing from what was recalled. */
@@ -209,6 +237,15 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
+  /** Forgets all but the claims on these resources, when the node's daemons have ended. */
+  void forgetAllButClaims(ExecutorState recalled, Predicate<String> kept) {
+    ExecutorState claims = recalled.onlyClaims(kept);
+    forget();
+    if (!claims.resources().isEmpty()) {
+      replace(claims);
+    }
+  }
+
   @Override
   public void close() {
     try {
@@ -235,6 +272,7 @@ final class ExecutorStore implements AutoCloseable {
           log.info("the node was restarted, so the history of its resources begins anew");
           return initial;
         }
+        copy = element.has(COPY);
         first = false;
       } else {
         state = ExecutorJournalCodec.recall(state, element);
@@ -249,7 +287,8 @@ final class ExecutorStore implements AutoCloseable {
     Disk.OpenFile next = disk.open(folder.resolve(NEW));
     try {
       next.empty();
-      next.append(lines(ImmutableList.of(Element.of(RUN, "id", mark))));
+      Element run = Element.of(RUN, "id", mark);
+      next.append(lines(ImmutableList.of(copy ? run.with(COPY, "true") : run)));
       next.append(lines(ExecutorJournalCodec.all(state)));
       files.rename(NEW, JOURNAL);
     } catch (IOException e) {

@@ -3,6 +3,8 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
 import io.systole.node.disk.Disk;
 import io.systole.protocol.executor.ExecutorState;
 import java.io.IOException;
@@ -34,6 +36,25 @@ final class OpenCalls {
     this.folder = folder;
     this.prefix = prefix;
     this.incarnation = incarnation;
+  }
+
+  /** Those of a new process. It first ends the calls whose end no earlier process has seen. */
+  static OpenCalls afterKillingLeftovers(RoleContext context, Agents agents, ExecutorState recalled)
+      throws RoleException {
+    OpenCalls open =
+        new OpenCalls(
+            context.platform().disk(),
+            context.configuration().run().resolve("calls"),
+            Operations.markPrefix(context.configuration()),
+            context.incarnation());
+    try {
+      open.killLeftovers(agents, recalled);
+    } catch (IOException e) {
+      throw new RoleException(
+          "agents of an earlier executor can't be ended: " + e.getMessage() + "; end them by hand",
+          e);
+    }
+    return open;
   }
 
   /** Names a call in the environment of its processes. */

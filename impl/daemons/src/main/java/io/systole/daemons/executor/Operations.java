@@ -15,6 +15,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.SortedCollections;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.SecretSource;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.OperationOrder;
@@ -35,7 +36,7 @@ final class Operations {
   private final Site site;
   private final Platform platform;
 
-  private final Secrets secrets;
+  private final SecretSource secrets;
   private final Logger log;
 
   private final Listener listener;
@@ -65,12 +66,13 @@ final class Operations {
       BiFunction<OperationOrder, AgentCall, AgentRun> start,
       AgentDescriptions descriptions,
       Optional<OpenCalls> open,
-      Supplier<Watcher> watcher) {}
+      Supplier<Watcher> watcher,
+      SecretSource secrets) {}
 
   Operations(Site site, RoleContext context, Listener listener) {
     this.site = site;
     this.platform = context.platform();
-    this.secrets = Secrets.remembered(context.configuration());
+    this.secrets = site.secrets();
     this.log = context.log();
     this.listener = listener;
   }
@@ -140,6 +142,14 @@ final class Operations {
                         ended,
                         started,
                         known.flatMap(AgentMetadata::restartParameters)));
+  }
+
+  /** Ends a call whose agent has not begun. */
+  void cancelled(Call call) {
+    listener.ended(
+        call.id(),
+        AgentResult.notRun(OperationStatus.CANCELLED, OcfExitCode.ERROR, ""),
+        platform.nowMillis());
   }
 
   /** Older agents have another name for it. */
@@ -212,7 +222,7 @@ final class Operations {
    * the node fenced. So a missing secret keeps its placeholder, as under Pacemaker.
    */
   static ImmutableSortedMap<String, String> forStop(
-      Secrets secrets, OperationOrder order, Logger log) {
+      SecretSource secrets, OperationOrder order, Logger log) {
     TreeMap<String, String> parameters = new TreeMap<>(order.parameters());
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {
       try {

@@ -2,10 +2,12 @@ package io.systole.daemons.executor;
 
 import io.systole.daemons.runtime.BootId;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.kernel.Epoch;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.Disk;
 import io.systole.node.disk.LocalDisk;
+import io.systole.protocol.executor.ExecutorState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.logging.Level;
@@ -16,7 +18,7 @@ public final class OrderlyStop {
 
   private OrderlyStop() {}
 
-  /** Empties the journal, after the executor has ended. The cluster then probes all resources. */
+  /** Leaves only the claims, after the executor has ended. The cluster then probes all. */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
     if (hasFolder(configuration, log)) {
       String runId = BootId.of(AgentEnvironment.memory(configuration), log);
@@ -28,7 +30,8 @@ public final class OrderlyStop {
   public static void forgetResources(
       Disk disk, NodeConfiguration configuration, String runId, Logger log) {
     try (ExecutorStore store = ExecutorStore.ofNode(disk, configuration, runId, log)) {
-      store.forget();
+      ExecutorState initial = ExecutorState.initial(new Epoch(0, configuration.node()), 1);
+      store.forgetAllButClaims(store.recall(initial), _ -> true);
     } catch (RoleException e) {
       log.log(Level.WARNING, "the history of the resources stays until the next start", e);
     }

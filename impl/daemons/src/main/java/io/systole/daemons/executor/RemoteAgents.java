@@ -2,17 +2,20 @@ package io.systole.daemons.executor;
 
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
-import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.watch.Watcher;
 import io.systole.protocol.executor.AgentParameters;
 import io.systole.remote.Handshake;
 import io.systole.remote.RemoteLink;
+import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A connection to a remote node by TLS, in the protocol of {@code pacemaker-remoted}. */
 final class RemoteAgents implements RemoteConnection {
@@ -22,15 +25,18 @@ final class RemoteAgents implements RemoteConnection {
 
   private final Watcher watcher = new RemoteWatcher(link);
 
+  /** Completes when the last message was sent. The next one follows it. */
+  private CompletableFuture<RemoteLink> sent = link;
+
   @FunctionalInterface
-  private interface Work {
-    AgentResult on(RemoteLink link) throws IOException;
+  private interface Work<T> {
+    T on(RemoteLink link) throws IOException;
   }
 
   @Override
-  public void connect(RemoteDialer dialer, Runnable lost) {
+  public void connect(RemoteDialer dialer, Consumer<Element> news, Runnable lost) {
     var _ = link.thenCompose(RemoteLink::ended).whenComplete((_, _) -> lost.run());
-    Thread.ofVirtual().name("remote-dialer").start(() -> dialer.dial(link));
+    Thread.ofVirtual().name("remote-dialer").start(() -> dialer.dial(link, news));
   }
 
   @Override
@@ -60,7 +66,16 @@ final class RemoteAgents implements RemoteConnection {
   }
 
   @Override
-  public AgentRun start(AgentCall call) {
+  public synchronized void send(Element message) {
+    sent =
+        sent.thenApply(open -> {
+          open.relay(message);
+          return open;
+        });
+  }
+
+  @Override
+  public CompletableFuture<Optional<AgentResult>> run(AgentCall call, Duration queued) {
     RemoteLink.Operation operation =
         new RemoteLink.Operation(
             call.resource(),
@@ -68,16 +83,10 @@ final class RemoteAgents implements RemoteConnection {
             call.action(),
             AgentParameters.write("attributes", call.parameters()),
             call.limits().timeout());
-    Work work =
-        open ->
-            open.execute(operation)
-                .map(RemoteResults::read)
-                .orElseGet(() ->
-                    AgentResult.notRun(
-                        OperationStatus.TIMEOUT,
-                        OcfExitCode.ERROR,
-                        "the remote node has reported no result"));
-    return new AgentRun(aside(work, OperationStatus.NOT_CONNECTED), () -> {});
+    return aside(
+        open -> open.execute(operation, queued).map(RemoteResults::read),
+        OperationStatus.NOT_CONNECTED,
+        Optional::of);
   }
 
   @Override
@@ -89,19 +98,24 @@ final class RemoteAgents implements RemoteConnection {
     return AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.ERROR, cause.toString());
   }
 
-  private CompletableFuture<AgentResult> aside(Work work, OperationStatus ifLost) {
+  private CompletableFuture<AgentResult> aside(Work<AgentResult> work, OperationStatus ifLost) {
+    return aside(work, ifLost, failure -> failure);
+  }
+
+  private <T> CompletableFuture<T> aside(
+      Work<T> work, OperationStatus ifLost, Function<AgentResult, T> ofFailure) {
     return link.handleAsync(
             (open, failure) -> {
               try {
                 return open == null
-                    ? failed(Objects.requireNonNull(failure), ifLost)
+                    ? ofFailure.apply(failed(Objects.requireNonNull(failure), ifLost))
                     : work.on(open);
               } catch (IOException e) {
-                return failed(e, ifLost);
+                return ofFailure.apply(failed(e, ifLost));
               }
             },
             Thread::startVirtualThread)
-        .exceptionally(RemoteAgents::broken);
+        .exceptionally(cause -> ofFailure.apply(broken(cause)));
   }
 
   private static AgentResult failed(Throwable cause, OperationStatus ifLost) {

@@ -10,27 +10,32 @@ import io.systole.protocol.executor.OperationOrder;
 import io.systole.remote.Handshake;
 import io.systole.remote.Lrmd;
 import io.systole.remote.RemoteLink;
+import io.systole.xml.Element;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tries to reach a remote node, with growing pauses, until the timeout of the order is over.
  *
  * @param starts whether the node comes online by it; not so after a hand-over or a restart here
+ * @param join is offered to the node. A daemon without an executor ignores it
  */
-public record RemoteDialer(RoleContext context, OperationOrder order, boolean starts) {
+public record RemoteDialer(
+    RoleContext context, OperationOrder order, boolean starts, Optional<Element> join) {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
   private static final int MAX_PORT = 65_535;
 
   /** Completes {@code link}. Whoever completes it earlier ends the attempts. */
-  void dial(CompletableFuture<RemoteLink> link) {
+  void dial(CompletableFuture<RemoteLink> link, Consumer<Element> news) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(order.timeoutMillis());
     CountDownLatch over = new CountDownLatch(1);
     var _ = link.whenComplete((_, _) -> over.countDown());
@@ -46,7 +51,7 @@ public record RemoteDialer(RoleContext context, OperationOrder order, boolean st
     do {
       pause = Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
       try {
-        attempt(link);
+        attempt(link, news);
       } catch (Handshake.RejectedException e) {
         link.completeExceptionally(new Handshake.RejectedException(failure(e.getMessage()), e));
       } catch (IOException e) {
@@ -57,7 +62,8 @@ public record RemoteDialer(RoleContext context, OperationOrder order, boolean st
     } while (!Uninterruptibles.awaitUninterruptibly(over, pause));
   }
 
-  private void attempt(CompletableFuture<RemoteLink> link) throws IOException {
+  private void attempt(CompletableFuture<RemoteLink> link, Consumer<Element> news)
+      throws IOException {
     Integer port = Ints.tryParse(port().strip());
     if (port == null || port < 1 || port > MAX_PORT) {
       throw new Handshake.RejectedException("a port is a number from 1 to " + MAX_PORT, null);
@@ -68,7 +74,7 @@ public record RemoteDialer(RoleContext context, OperationOrder order, boolean st
     if (!link.isDone()) {
       Tunnel tunnel = new Tunnel(context, order.resource(), made::forward);
       var _ = made.ended().thenRun(tunnel::close);
-      String state = made.register("systole-" + context.node(), tunnel::received);
+      String state = made.register("systole-" + context.node(), join, tunnel::received, news);
       try {
         RemoteStartState.record(context, order.resource(), starts ? state : "");
       } catch (IOException e) {

@@ -1,213 +1,260 @@
 package io.systole.daemons.executor;
 
-import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
-import io.systole.agents.CommandRunner;
-import io.systole.agents.ProcessGroups;
+import io.systole.agents.AgentRun;
+import io.systole.agents.watch.Watcher;
+import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EventLoop;
-import io.systole.daemons.runtime.NodeAgents;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.ipc.IpcException;
+import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.AgentName;
-import io.systole.node.HostSettings;
-import io.systole.protocol.executor.AgentParameters;
+import io.systole.kernel.Epoch;
+import io.systole.protocol.executor.ExecutorEvent;
+import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorState;
-import io.systole.remote.Lrmd;
-import io.systole.remote.MessageChannel;
-import io.systole.remote.TunnelMessage;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.status.NodePlaces;
 import io.systole.xml.Element;
+import io.systole.xml.XmlException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
-/** Answers the requests of a cluster node on a remote node. For the event loop alone. */
-final class RemoteExecutor {
-  // Negative error numbers of the system, as the protocol has them.
-  private static final int NO_SUCH_RESOURCE = -19;
-  private static final int NOT_SUPPORTED = -95;
+/**
+ * The executor of a remote node: the machine, journal and open calls of a cluster node's executor,
+ * for the host that has connected last (ADR 65). For the event loop alone.
+ */
+public final class RemoteExecutor {
 
-  private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(20);
+  /** How long monitors go on without a connection, so that a restarted host can resume it. */
+  private static final Duration RESUME_LIMIT = Duration.ofMinutes(5);
 
   private final RoleContext context;
-  private final Runnable ended;
-  private final NodeAgents.ResourceAgents agents;
-  private final Optional<String> startState;
-  private final ToolSockets tools;
-  private final TimeoutPauses pauses;
-  private final Map<String, AgentName> registered = new HashMap<>();
+  private final Agents agents;
+  private final TimeoutPauses pauses = new TimeoutPauses();
+  private final SentSecrets secrets = new SentSecrets();
+  private final SingleCalls singleCalls = new SingleCalls();
+  private final ExecutorShell shell;
+  private final List<Element> unsent = new ArrayList<>();
 
-  private final Set<String> watched = new HashSet<>();
+  /** The cluster node whose orders the machine has, if that has joined. */
+  private Optional<String> host = Optional.empty();
 
-  /** Per resource. A new connection's operation waits for that of the connection before. */
-  private final Map<String, CompletableFuture<AgentResult>> last = new HashMap<>();
+  private Optional<Consumer<Element>> connection = Optional.empty();
+  private Optional<EventLoop.Timer> resumable = Optional.empty();
 
-  private Optional<MessageChannel> holder = Optional.empty();
-  private Optional<EventLoop.Timer> leaving = Optional.empty();
-
-  RemoteExecutor(RoleContext context, Runnable ended, TimeoutPauses pauses) throws IpcException {
-    this.pauses = pauses;
+  /** Kills the agents of an earlier process, and keeps its claims. */
+  public RemoteExecutor(RoleContext context) throws RoleException {
+    Platform platform = context.platform();
     this.context = context;
-    this.ended = ended;
-    this.startState = HostSettings.value(context.configuration(), HostSettings.START_STATE);
-    this.agents = NodeAgents.resources(context, new CommandRunner(new ProcessGroups()));
-    this.tools = new ToolSockets(context);
+    this.agents = platform.agents();
+    ExecutorStore store =
+        ExecutorStore.open(
+            platform.disk(),
+            context.configuration().run().resolve(RemoteExecutorRole.NAME),
+            platform.runId(),
+            context.log());
+    ExecutorState state =
+        store.recallClaims(
+            ExecutorState.initial(new Epoch(0, context.node()), NodePlaces.OF_REMOTE_NODE));
+    OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
+    Watcher reporting = new ReportingWatcher();
+    Operations.Site site =
+        new Operations.Site(
+            this::start,
+            new AgentDescriptions(agents, context),
+            Optional.of(open),
+            () -> reporting,
+            secrets);
+    this.shell =
+        new ExecutorShell(
+            context,
+            ExecutorShell.Parts.untraced(context, context.node(), store, state, site),
+            new Reports());
   }
 
-  void received(MessageChannel channel, Element request) {
-    String operation = request.attribute(Lrmd.OPERATION, "");
-    if (!operation.equals("register") && !holder.equals(Optional.of(channel))) {
-      channel.close("it does not hold this node");
-      return;
+  /** Whether a {@code <join>} is accepted. Only the host of this very process can resume. */
+  public boolean accepts(Element join) {
+    return !join.has(RelayMessages.RESUME) || host.equals(join.attribute(RelayMessages.HOST));
+  }
+
+  /**
+   * Serves a host whose {@code <join>} it {@link #accepts}.
+   *
+   * @param news receives the messages for that host, the first one before this call returns
+   */
+  public void join(Element join, Consumer<Element> news) throws XmlException {
+    Epoch epoch = ExecutorMessages.epoch(join);
+    long lastCallId = RelayMessages.number(join, RelayMessages.LAST_CALL);
+    dropConnection();
+    if (join.has(RelayMessages.RESUME)) {
+      shell.epochSeen(epoch);
+    } else {
+      beginAnew(new ExecutorEvent.Joined(epoch, lastCallId));
     }
-    Element data = request.at("lrmd_calldata", "lrmd_rsc").orElse(Element.of("lrmd_rsc"));
-    int code =
-        switch (operation) {
-          case "register" -> takeOver(channel, request.attribute("lrmd_clientname", ""));
-          case "lrmd_rsc_register" -> register(data);
-          case "lrmd_rsc_exec" -> execute(channel, data);
-          case "ipc_fwd" -> forwarded(new TunnelMessage(request));
-          case Lrmd.WATCH -> watch(channel, data);
-          case Lrmd.UNWATCH -> unwatch(data.attribute(Lrmd.RESOURCE, ""));
-          case "lrmd_rsc_poke" -> 0;
-          default -> NOT_SUPPORTED;
-        };
-    Element reply =
-        Element.builder("lrmd_reply")
-            .attribute("lrmd_rc", code)
-            .attribute(Lrmd.START_STATE, startState.filter(_ -> operation.equals("register")))
-            .attribute(Lrmd.WATCH, Optional.of("true").filter(_ -> operation.equals("register")))
-            .build();
-    channel.send("reply", request.attribute(Lrmd.ID, "0"), reply);
+    host = join.attribute(RelayMessages.HOST);
+    connection = Optional.of(news);
+    send(journal(RelayMessages.JOINED, ExecutorJournalCodec.all(shell.state()), shell.state()));
+    shell.watches(shell.state().watches().wanted()).forEach(this::send);
+    flush();
   }
 
-  void disconnected(MessageChannel channel) {
-    if (holder.equals(Optional.of(channel))) {
-      context.log().info("the cluster is disconnected: " + channel.ended().join());
-      holder = Optional.empty();
-      unwatchAll();
-      tools.use(holder);
-      leaving.ifPresent(_ -> ended.run());
+  /** Serves a host that does not join, and sends one call after another to {@link #run}. */
+  public void serveSingleCalls() {
+    dropConnection();
+    beginAnew(new ExecutorEvent.Joined(shell.state().epoch(), 0));
+  }
+
+  /** The connection has ended. */
+  public void disconnected() {
+    dropConnection();
+    resumable = Optional.of(context.loop().after(RESUME_LIMIT, "resume", this::serveSingleCalls));
+  }
+
+  /** Takes a message of the host that has joined. */
+  public void received(Element message) throws XmlException {
+    switch (message.name()) {
+      case RelayMessages.REQUEST -> shell.requested(RelayMessages.request(message, this::send));
+      case RelayMessages.EPOCH -> shell.epochSeen(ExecutorMessages.epoch(message));
+      case RelayMessages.SECRET -> secrets.received(message);
+      case RelayMessages.SET_WATCHES -> shell.watchesWanted(ExecutorMessages.watched(message));
+      default -> throw RelayMessages.wrong(message, "is not known");
     }
   }
 
-  /** The cluster moves the resources away and disconnects. Then the process ends. */
-  void leave() {
-    holder.ifPresentOrElse(
-        channel -> {
-          channel.send(
-              "notify", "0", TunnelMessage.of("shutdown_req", TunnelMessage.OWN_SESSION).element());
-          endAfter(ACKNOWLEDGEMENT);
-        },
-        ended);
+  /**
+   * Runs an agent once, behind the other calls of its resource.
+   *
+   * @param pausing runs on any thread when the agent begins to wait for the cluster
+   */
+  public void run(AgentCall call, Runnable pausing, Consumer<AgentResult> done) {
+    OperationOrder order = singleCalls.order(call, pausing, done);
+    long now = context.platform().nowMillis();
+    shell
+        .take(new ExecutorEvent.Ordered(shell.state().epoch(), order, now))
+        .ifPresent(refusal -> singleCalls.ended(order.key().toString(), "refused: " + refusal));
   }
 
-  void close() {
-    holder.ifPresent(channel -> channel.close("this node stops"));
-    tools.close();
+  /** Kills the agents that run. */
+  public void close() {
+    dropConnection();
+    shell.close();
+    shell.store().close();
   }
 
-  private void endAfter(Duration time) {
-    leaving.ifPresent(EventLoop.Timer::cancel);
-    leaving = Optional.of(context.loop().after(time, "end", ended));
+  boolean hasJoinedHost() {
+    return connection.isPresent();
   }
 
-  private int takeOver(MessageChannel channel, String name) {
-    holder.ifPresent(former -> former.close("another cluster node has connected"));
-    holder = Optional.of(channel);
-    registered.clear();
-    unwatchAll();
-    last.values().removeIf(CompletableFuture::isDone);
-    tools.use(holder);
-    context.log().info(name + " has connected");
-    return 0;
+  TimeoutPauses pauses() {
+    return pauses;
   }
 
-  private int register(Element data) {
-    if (registered.size() >= ExecutorState.MAX_RESOURCES) {
-      return NOT_SUPPORTED;
+  Watcher watcher() {
+    return agents.watcher();
+  }
+
+  private void beginAnew(ExecutorEvent.Joined joined) {
+    host = Optional.empty();
+    secrets.clear();
+    singleCalls.clear();
+    shell.watchesWanted(ImmutableSortedSet.of());
+    var _ = shell.take(joined);
+  }
+
+  private void dropConnection() {
+    resumable.ifPresent(EventLoop.Timer::cancel);
+    connection = Optional.empty();
+    unsent.clear();
+  }
+
+  private AgentRun start(OperationOrder order, AgentCall call) {
+    return singleCalls.start(
+        order, call, (given, pausing) -> pauses.watch(given, agents.start(given), pausing));
+  }
+
+  /** All that one event causes goes in one message, so a host never has a part of a step. */
+  private void send(Element news) {
+    if (connection.isPresent()) {
+      if (unsent.isEmpty()) {
+        context.loop().post("news", this::flush);
+      }
+      unsent.add(news);
     }
-    registered.put(data.attribute(Lrmd.RESOURCE, ""), agent(data));
-    return 0;
   }
 
-  private static AgentName agent(Element data) {
-    return new AgentName(
-        data.attribute("lrmd_class", ""),
-        data.attribute("lrmd_provider", ""),
-        data.attribute("lrmd_type", ""));
-  }
-
-  private int watch(MessageChannel channel, Element data) {
-    if (watched.size() >= ExecutorState.MAX_RESOURCES) {
-      return NOT_SUPPORTED;
+  private void flush() {
+    if (!unsent.isEmpty()) {
+      connection.orElseThrow().accept(Element.of(RelayMessages.NEWS).withChildren(unsent));
+      unsent.clear();
     }
-    String resource = data.attribute(Lrmd.RESOURCE, "");
-    watched.add(resource);
-    agents.watcher().watch(resource, agent(data), RemoteWatcher.sendingTo(channel, resource));
-    return 0;
   }
 
-  private int unwatch(String resource) {
-    watched.remove(resource);
-    agents.watcher().unwatch(resource);
-    return 0;
+  private static Element journal(String name, Iterable<Element> entries, ExecutorState state) {
+    return Element.of(name)
+        .withChildren(Iterables.transform(entries, e -> ExecutorJournalCodec.forHost(e, state)));
   }
 
-  private void unwatchAll() {
-    watched.forEach(agents.watcher()::unwatch);
-    watched.clear();
-  }
-
-  private int execute(MessageChannel channel, Element data) {
-    String resource = data.attribute(Lrmd.RESOURCE, "");
-    AgentName agent = registered.get(resource);
-    int timeout = Lrmd.number(data, "lrmd_timeout", 0);
-    if (agent == null) {
-      return NO_SUCH_RESOURCE;
+  private final class Reports implements NodeExecutor.Listener {
+    @Override
+    public void remembered(Iterable<Element> entries, ExecutorState state) {
+      send(journal(RelayMessages.JOURNAL, entries, state));
     }
-    if (timeout <= 0 || Lrmd.number(data, "lrmd_rsc_interval", 0) != 0) {
-      return NOT_SUPPORTED;
+
+    @Override
+    public void publish(Element executed) {
+      send(executed);
+      singleCalls.ended(
+          executed.attribute("transition-key", ""), executed.attribute("exit-reason", ""));
     }
-    AgentCall call =
-        AgentCall.of(
-            agent,
-            resource,
-            data.attribute("lrmd_rsc_action", ""),
-            data.child("attributes").map(AgentParameters::read).orElse(ImmutableSortedMap.of()),
-            Duration.ofMillis(timeout));
-    Element paused = Element.of("lrmd_notify", Lrmd.PAUSED, data.attribute(Lrmd.TOKEN, ""));
-    Supplier<CompletableFuture<AgentResult>> run =
-        () ->
-            pauses
-                .watch(call, agents.start(call), () -> channel.send("notify", "0", paused))
-                .result();
-    CompletableFuture<AgentResult> before = last.get(resource);
-    CompletableFuture<AgentResult> result =
-        before == null ? run.get() : before.thenCompose(_ -> run.get());
-    last.put(resource, result);
-    var _ =
-        result.thenAccept(done ->
-            channel.send(
-                "notify",
-                "0",
-                RemoteResults.write(done).with(Lrmd.TOKEN, data.attribute(Lrmd.TOKEN, ""))));
-    return 1;
+
+    @Override
+    public void callEnded() {
+      // The host sees that in the journal.
+    }
   }
 
-  private int forwarded(TunnelMessage message) {
-    switch (message.operation()) {
-      case "shutdown_ack" ->
-          leaving.ifPresent(
-              _ -> endAfter(context.configuration().supervision().shutdownEscalation()));
-      case "shutdown_nack" -> leaving.ifPresent(_ -> ended.run());
-      default -> tools.received(message);
+  /** Lets the host know the subject of each watch. */
+  private final class ReportingWatcher implements Watcher {
+    @Override
+    public void watch(String resource, AgentName agent, Listener listener) {
+      Element watch = Element.of(RelayMessages.WATCH, "rsc", resource);
+      send(watch);
+      Runnable report =
+          () ->
+              shell
+                  .watches(shell.state().watches().wanted())
+                  .filter(open -> open.attribute("rsc", "").equals(resource))
+                  .forEach(RemoteExecutor.this::send);
+      agents
+          .watcher()
+          .watch(
+              resource,
+              agent,
+              new Listener() {
+                @Override
+                public void watching(String subject) {
+                  listener.watching(subject);
+                  context.loop().post("subject of a watch", report);
+                }
+
+                @Override
+                public void ended(String evidence) {
+                  listener.ended(evidence);
+                }
+              });
     }
-    return 0;
+
+    @Override
+    public void unwatch(String resource) {
+      send(Element.of(RelayMessages.UNWATCH, "rsc", resource));
+      agents.watcher().unwatch(resource);
+    }
   }
 }

@@ -26,18 +26,17 @@ import java.util.Optional;
 import java.util.logging.Level;
 
 /**
- * {@code systoled remote}: runs agents for the cluster node that has connected last. It decides and
- * remembers nothing: queues, monitors and history are on the cluster node.
+ * {@code systoled remote}: accepts the connections of cluster nodes for a {@link RemoteExecutor}.
  */
 public final class RemoteExecutorRole implements Role {
   public static final String NAME = "remote";
 
   private final Runnable ended;
   private final PendingHandshakes<Socket> handshakes = new PendingHandshakes<>();
-  private final TimeoutPauses pauses = new TimeoutPauses();
   private volatile Optional<Parts> parts = Optional.empty();
 
-  private record Parts(RoleContext context, ServerSocket server, RemoteExecutor executor) {}
+  private record Parts(
+      RoleContext context, ServerSocket server, RemoteRequests requests, TimeoutPauses pauses) {}
 
   /** Makes a role that runs {@code ended} when the process may end. */
   public RemoteExecutorRole(Runnable ended) {
@@ -58,7 +57,10 @@ public final class RemoteExecutorRole implements Role {
       ServerSocket server =
           new ServerSocket(
               self.port(), PendingHandshakes.MAX_TOTAL, InetAddress.getByName(self.address()));
-      Parts begun = new Parts(context, server, new RemoteExecutor(context, ended, pauses));
+      RemoteExecutor executor = new RemoteExecutor(context);
+      Parts begun =
+          new Parts(
+              context, server, new RemoteRequests(context, ended, executor), executor.pauses());
       parts = Optional.of(begun);
       LogRotation.begin(context);
       Thread.ofVirtual().name("remote-listener").start(() -> listen(begun));
@@ -72,13 +74,13 @@ public final class RemoteExecutorRole implements Role {
 
   /** Asks the cluster to move all resources away. For any thread. */
   public void askStop() {
-    parts.ifPresentOrElse(p -> p.context().loop().post("stop", p.executor()::leave), ended);
+    parts.ifPresentOrElse(p -> p.context().loop().post("stop", p.requests()::leave), ended);
   }
 
   @Override
   public void requested(IpcRequest request) {
     if (request.body().is(TimeoutPauses.REQUEST)) {
-      pauses.requested(request);
+      parts.orElseThrow().pauses().requested(request);
     } else {
       request.fail(IpcError.unknownRequest(NAME, request.body().name()));
     }
@@ -86,14 +88,14 @@ public final class RemoteExecutorRole implements Role {
 
   @Override
   public void closed(Peer peer) {
-    pauses.closed(peer);
+    parts.ifPresent(p -> p.pauses().closed(peer));
   }
 
   @Override
   public void stop() {
     parts.ifPresent(p -> {
       close(p, p.server());
-      p.executor().close();
+      p.requests().close();
     });
   }
 
@@ -131,8 +133,8 @@ public final class RemoteExecutorRole implements Role {
 
   private static void serve(Parts p, MessageChannel channel) {
     EventLoop loop = p.context().loop();
-    channel.receive(message -> loop.post("request", () -> p.executor().received(channel, message)));
-    loop.post("end of connection", () -> p.executor().disconnected(channel));
+    channel.receive(message -> loop.post("request", () -> p.requests().received(channel, message)));
+    loop.post("end of connection", () -> p.requests().disconnected(channel));
   }
 
   private static void close(Parts p, Closeable socket) {

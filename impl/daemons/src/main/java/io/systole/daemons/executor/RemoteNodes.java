@@ -6,17 +6,14 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
-import io.systole.kernel.Trace;
-import io.systole.protocol.executor.ExecutorInvariants;
-import io.systole.protocol.executor.ExecutorMachine;
-import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.ManagedResource;
+import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.status.NodePlaces;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Map;
@@ -27,34 +24,28 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The remote nodes that this node holds: the operations of {@code ocf:pacemaker:remote}, and an
- * executor with a journal per connection. For the event loop alone, except {@link #perform}.
+ * The remote nodes that this node holds: the operations of {@code ocf:pacemaker:remote}, and a
+ * {@link HeldNode} per connection. For the event loop alone, except {@link #perform}.
  */
 final class RemoteNodes {
 
   private final RoleContext context;
-  private final AgentDescriptions descriptions;
-  private final ExecutorShell.Listener listener;
-  private final Supplier<ExecutorShell> local;
+  private final Local local;
   private final Supplier<RemoteConnection> connections;
-  private final Map<String, Held> held = new TreeMap<>();
+  private final Map<String, HeldNode> held = new TreeMap<>();
 
   /** They serve the remote node's tools until the next cluster node has connected. */
   private final Map<String, RemoteConnection> handedOver = new TreeMap<>();
 
-  private record Held(RemoteConnection agents, ExecutorShell executor) {}
-
   /** The parts of the node's own executor that those of remote nodes share. */
   record Local(
       AgentDescriptions descriptions,
-      ExecutorShell.Listener listener,
+      NodeExecutor.Listener listener,
       Supplier<ExecutorShell> executor) {}
 
   RemoteNodes(RoleContext context, Local shared, Supplier<RemoteConnection> connections) {
     this.context = context;
-    this.descriptions = shared.descriptions();
-    this.listener = shared.listener();
-    this.local = shared.executor();
+    this.local = shared;
     this.connections = connections;
   }
 
@@ -62,11 +53,12 @@ final class RemoteNodes {
    * Connects again where the executor before this one was connected. The cluster notices nothing.
    */
   void resume() throws RoleException {
-    for (ManagedResource resource : local.get().state().resources().values()) {
+    for (ManagedResource resource : own().state().resources().values()) {
       Optional<OperationOrder> order = resource.connection();
       if (order.isPresent()) {
         NodeName node = new NodeName(resource.id());
-        dial(hold(node, local.get().store().ofRemote(node), order.get()), order.get(), false);
+        hold(node, own().store().ofRemote(node), order.get())
+            .resume(order.get(), () -> own().monitorNow(resource.id()));
       }
     }
   }
@@ -75,20 +67,20 @@ final class RemoteNodes {
     ImmutableList.copyOf(Sets.union(held.keySet(), handedOver.keySet())).forEach(this::release);
   }
 
-  Stream<ExecutorShell> executors() {
-    return held.values().stream().map(Held::executor);
+  Stream<NodeExecutor> executors() {
+    return held.values().stream().map(HeldNode::executor);
   }
 
-  Optional<ExecutorShell> executor(String node) {
-    return Optional.ofNullable(held.get(node)).map(Held::executor);
+  Optional<NodeExecutor> executor(String node) {
+    return Optional.ofNullable(held.get(node)).map(HeldNode::executor);
   }
 
   /** The executor that takes an order. Without a connection it records the order as failed. */
-  ExecutorShell executorFor(NodeName node, OperationOrder order) throws RoleException {
-    Held known = held.get(node.value());
+  NodeExecutor executorFor(NodeName node, OperationOrder order) throws RoleException {
+    HeldNode known = held.get(node.value());
     if (known == null) {
       known = holdAnew(node, order);
-      known.agents().close();
+      known.disconnect();
     }
     return known.executor();
   }
@@ -103,9 +95,26 @@ final class RemoteNodes {
                     "id",
                     name,
                     "connected",
-                    Boolean.toString(!node.agents().isLost()))
-                .withChildren(node.executor().history().children())));
+                    Boolean.toString(!node.connection().isLost()))
+                .withChildren(
+                    LrmHistory.resources(node.executor().state(), new NodeName(name)).children())));
     return all.build();
+  }
+
+  /** An event with the claims of the remote node, if it reports that a connection has begun. */
+  Element withClaims(Element executed) {
+    boolean begun =
+        executed.child("lrm_resource").filter(RemoteConnections::isConnection).isPresent()
+            && OperationKey.once(executed.attribute("operation", "")).isStart();
+    return executor(executed.attribute("rsc", ""))
+        .filter(_ -> begun)
+        .map(executor -> LrmHistory.claims(executor.state()))
+        .filter(claims -> !claims.isEmpty())
+        .map(claims ->
+            executed.plus(
+                Element.of("remote-node", "id", executed.attribute("rsc", ""), "connected", "true")
+                    .withChildren(claims)))
+        .orElse(executed);
   }
 
   /** Runs an operation of a connection. For any thread. */
@@ -133,36 +142,23 @@ final class RemoteNodes {
   private CompletableFuture<AgentResult> connect(OperationOrder order) {
     release(order.resource());
     try {
-      Held node = holdAnew(new NodeName(order.resource()), order);
-      dial(node, order, order.operation().name().equals("start"));
-      return node.agents().connected();
+      HeldNode node = holdAnew(new NodeName(order.resource()), order);
+      node.connect(order, () -> own().monitorNow(order.resource()));
+      return node.connection().connected();
     } catch (RoleException e) {
       return done(OcfExitCode.ERROR, String.valueOf(e.getMessage()));
     }
   }
 
-  private void dial(Held node, OperationOrder order, boolean starts) {
-    Runnable lost =
-        () -> {
-          if (node.equals(held.get(order.resource()))) {
-            local.get().monitorNow(order.resource());
-          }
-        };
-    node.agents()
-        .connect(
-            new RemoteDialer(context, order, starts),
-            () -> context.loop().post("lost connection", lost));
-  }
-
   private CompletableFuture<AgentResult> monitor(OperationOrder order) {
-    Held node = held.get(order.resource());
+    HeldNode node = held.get(order.resource());
     boolean probe = order.operation().isProbe();
     if (handedOver.containsKey(order.resource())) {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
-    return node == null || (probe && node.agents().isLost())
+    return node == null || (probe && node.connection().isLost())
         ? done(OcfExitCode.NOT_RUNNING, "")
-        : timed(node.agents().poke(Duration.ofMillis(order.timeoutMillis())));
+        : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
 
   /** The wait for a silent node is part of the time in which its failure was not noticed. */
@@ -179,26 +175,25 @@ final class RemoteNodes {
   }
 
   private CompletableFuture<AgentResult> handOver(String name) {
-    Held node = held.get(name);
+    HeldNode node = held.get(name);
     if (node == null) {
       return done(OcfExitCode.ERROR, "there is no connection to hand over");
     }
     // Only this node can report the operations that it has begun.
-    return node.executor()
-        .idle()
+    return node.idle()
         .thenCompose(_ -> {
           held.remove(name);
-          node.executor().close();
-          handedOver.put(name, node.agents());
+          node.close();
+          handedOver.put(name, node.connection());
           return done(OcfExitCode.OK, "");
         });
   }
 
   /** Operations that are under way fail, and are reported first. */
   private CompletableFuture<AgentResult> disconnect(String name) {
-    Optional.ofNullable(held.get(name)).ifPresent(node -> node.agents().close());
-    return executor(name)
-        .map(ExecutorShell::idle)
+    Optional<HeldNode> node = Optional.ofNullable(held.get(name));
+    node.ifPresent(HeldNode::disconnect);
+    return node.map(HeldNode::idle)
         .orElse(CompletableFuture.completedFuture(true))
         .thenCompose(_ -> {
           release(name);
@@ -208,46 +203,28 @@ final class RemoteNodes {
 
   private void release(String name) {
     Optional.ofNullable(handedOver.remove(name)).ifPresent(RemoteConnection::close);
-    Held node = held.remove(name);
+    HeldNode node = held.remove(name);
     if (node != null) {
-      node.executor().close();
-      node.agents().close();
+      node.close();
+      node.connection().close();
     }
   }
 
-  private Held holdAnew(NodeName node, OperationOrder order) throws RoleException {
-    ExecutorStore store = local.get().store().ofRemote(node);
+  private HeldNode holdAnew(NodeName node, OperationOrder order) throws RoleException {
+    ExecutorStore store = own().store().ofRemote(node);
     store.forget();
     return hold(node, store, order);
   }
 
-  private Held hold(NodeName node, ExecutorStore store, OperationOrder order) {
-    ExecutorState state =
-        store.recall(
-            ExecutorState.initial(local.get().state().epoch(), NodePlaces.OF_REMOTE_NODE)
-                .withLastCall(order.lastRemoteCall()));
-    var runner =
-        new Runner<>(
-            "Executor",
-            node,
-            context.incarnation(),
-            new ExecutorMachine(),
-            state,
-            ExecutorInvariants.ALL,
-            Trace.NONE);
-    RemoteConnection agents = connections.get();
-    Operations.Site site =
-        new Operations.Site(
-            (_, call) -> agents.start(call), descriptions, Optional.empty(), agents::watcher);
-    Held made =
-        new Held(
-            agents,
-            new ExecutorShell(
-                context, new ExecutorShell.Parts(node, store, runner, site), listener));
+  private HeldNode hold(NodeName node, ExecutorStore store, OperationOrder order) {
+    RemoteRelay.Parts parts = new RemoteRelay.Parts(node, store, connections.get());
+    HeldNode made = new HeldNode(context, local, parts, order.lastRemoteCall());
     held.put(node.value(), made);
-    made.executor().resume();
-    made.executor().watchesWanted(local.get().state().watches().wanted());
     return made;
+  }
+
+  private ExecutorShell own() {
+    return local.executor().get();
   }
 
   private static CompletableFuture<AgentResult> done(OcfExitCode code, String reason) {

@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Carries watches across the connection to a remote node. Both ends are here. */
+/** Carries watches to a remote node that has not joined. Both ends are here. */
 final class RemoteWatcher implements Watcher {
   private static final int MAX_CHARACTERS = 400;
 
@@ -61,7 +61,7 @@ final class RemoteWatcher implements Watcher {
     news.attribute(Lrmd.EVIDENCE).map(RemoteWatcher::plain).ifPresent(listener::ended);
   }
 
-  private static String plain(String text) {
+  static String plain(String text) {
     return Ascii.truncate(
         CharMatcher.javaIsoControl().replaceFrom(text, '?'), MAX_CHARACTERS, "...");
   }

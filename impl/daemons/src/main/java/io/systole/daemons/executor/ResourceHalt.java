@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -89,7 +90,8 @@ public final class ResourceHalt {
       }
       stops.forEach((resource, stop) -> report(resource, stop.join()));
       // The next executor has to look what is there, as after a restart of the machine.
-      store.forget();
+      store.forgetAllButClaims(
+          known, id -> Optional.ofNullable(stops.get(id)).filter(s -> s.join().isOk()).isEmpty());
     } catch (RoleException e) {
       log.log(Level.SEVERE, "which resources run here is not known; switch this machine off", e);
     }

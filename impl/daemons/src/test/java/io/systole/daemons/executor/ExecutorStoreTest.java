@@ -227,6 +227,18 @@ final class ExecutorStoreTest {
     assertFalse(hasForgotten("run"));
   }
 
+  @Test
+  void claimsOutlastAnOrderlyStopAndNotARestartOfTheNode() throws Exception {
+    ExecutorState state = remember("run", 2);
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, "run", LOG)) {
+      store.forgetAllButClaims(store.recall(NOTHING), "r1"::equals);
+    }
+
+    assertEquals(state.onlyClaims("r1"::equals), recall("run"));
+    assertEquals(1, recall("run").resources().size());
+    assertEquals(NOTHING, recall("next run"));
+  }
+
   private boolean hasForgotten(String mark) throws RoleException {
     try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, mark, LOG)) {
       ExecutorState _ = store.recall(NOTHING);

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The executor of a cluster node holds the remote node {@code far}, which the test plays. */
+/**
+ * The executor of a cluster node holds the remote node {@code far}, which the test plays. Like
+ * Pacemaker's daemon, it ignores the join.
+ */
 class RemoteConnectionTest {
 
   private static final String OK = "DONE:0";
@@ -84,6 +87,7 @@ class RemoteConnectionTest {
     assertEquals(OK, connection("start", OperationOrder.LAST_REMOTE_CALL, "40"));
 
     orderWeb("start", "colour", "red");
+    assertEquals("monitor", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
     Element order = far.finish(OcfExitCode.NOT_RUNNING);
 
     assertEquals("start", order.attribute("lrmd_rsc_action", ""));
@@ -150,6 +154,7 @@ class RemoteConnectionTest {
     assertEquals(OK, connection("start"));
     orderWeb("start");
     orderConnection("migrate_to");
+    far.finish(OcfExitCode.NOT_RUNNING);
     far.finish(OcfExitCode.OK);
     assertEquals(OK, next("web"));
     assertEquals(OK, next("far"));
@@ -178,6 +183,34 @@ class RemoteConnectionTest {
     far.take("register");
     assertEquals(calls, calls());
     far.finish(OcfExitCode.OK);
+  }
+
+  @Test
+  void aStartThatARestartHasCutOffFailsOnlyWhenAProbeHasReturned() throws Exception {
+    startWeb();
+    orderWeb("promote");
+    far.take("lrmd_rsc_exec");
+
+    role.stop();
+    startExecutor();
+
+    assertTrue(history().orElseThrow().toString().contains("web_pending_promote_0"));
+    assertEquals("monitor", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
+    assertEquals("ERROR:1", next("web"));
+    orderWeb("stop");
+    assertEquals("stop", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
+  }
+
+  @Test
+  void aNodeThatSendsNonsenseIsDisconnected() throws Exception {
+    assertEquals(OK, connection("start"));
+    Element journal = Element.of("joined").plus(Element.of("epoch", "epoch", "none"));
+
+    far.channels().getFirst().send("notify", "0", Element.of(Lrmd.NEWS).plus(journal));
+
+    assertClosed(0);
+    orderWeb("start");
+    assertEquals("NOT_CONNECTED:1", next("web"));
   }
 
   @Test
@@ -241,6 +274,7 @@ class RemoteConnectionTest {
   private void startWeb() throws InterruptedException {
     assertEquals(OK, connection("start"));
     orderWeb("start");
+    far.finish(OcfExitCode.NOT_RUNNING);
     far.finish(OcfExitCode.OK);
     assertEquals(OK, next("web"));
   }

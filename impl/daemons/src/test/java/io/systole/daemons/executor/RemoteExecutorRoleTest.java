@@ -12,6 +12,7 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Epoch;
 import io.systole.remote.Handshake;
 import io.systole.remote.Lrmd;
 import io.systole.remote.MessageChannel;
@@ -190,6 +191,17 @@ class RemoteExecutorRoleTest {
 
     Files.writeString(pipe, "go\n");
     assertEquals("stop\n", next.news().attribute("lrmd_rsc_output", ""));
+  }
+
+  @Test
+  void aHostThatCannotResumeLeavesTheHolderAlone() throws Exception {
+    Cluster holder = holder();
+    Element join = RelayMessages.join(node.node(), new Epoch(1, node.node()), 0);
+    Element hello = Element.of("lrmd_command", Lrmd.OPERATION, "register");
+
+    assertEquals(Lrmd.NOT_RESUMED, new Cluster().ask(hello.plus(join.with("resume", "true"))));
+    assertEquals(0, holder.ask("lrmd_rsc_poke", order("monitor")));
+    assertEquals(-22, new Cluster().ask(hello.plus(join.without("epoch"))));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.systole.node.secrets;
 
 import com.google.common.collect.ImmutableSetMultimap;
-import com.google.common.collect.ImmutableSortedMap;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.RememberedFiles;
 import io.systole.posix.PrivateFiles;
@@ -16,7 +15,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <p>Source: cibsecret(8) of Pacemaker.
  */
-public final class Secrets {
+public final class Secrets implements SecretSource {
 
   /** The value in the CIB of a parameter whose value is elsewhere. */
   public static final String ELSEWHERE = "lrm://";
@@ -51,7 +49,7 @@ public final class Secrets {
 
     private static final long serialVersionUID = 1L;
 
-    SecretException(String message) {
+    public SecretException(String message) {
       super(message);
     }
   }
@@ -90,29 +88,12 @@ public final class Secrets {
     return folder;
   }
 
-  /** Returns the parameters with each {@link #ELSEWHERE} replaced by the secret value. */
-  public ImmutableSortedMap<String, String> reveal(
-      String resource, ImmutableSortedMap<String, String> parameters) throws SecretException {
-    if (!parameters.containsValue(ELSEWHERE)) {
-      return parameters;
-    }
-    ImmutableSortedMap.Builder<String, String> revealed = ImmutableSortedMap.naturalOrder();
-    for (Map.Entry<String, String> parameter : parameters.entrySet()) {
-      String value =
-          parameter.getValue().equals(ELSEWHERE)
-              ? checked(resource, parameter.getKey())
-              : parameter.getValue();
-      revealed.put(parameter.getKey(), value);
-    }
-    return revealed.buildOrThrow();
-  }
-
   /** The value, whether its digest is right or not; empty if there is none. */
   public Optional<String> get(String resource, String parameter) throws SecretException {
     return read(resource, parameter).map(Stored::value);
   }
 
-  /** The value, if it is the one that was set. */
+  @Override
   public String checked(String resource, String parameter) throws SecretException {
     String subject = "parameter " + parameter + " of " + resource + " is a secret ";
     Stored stored =

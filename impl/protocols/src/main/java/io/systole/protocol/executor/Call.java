@@ -26,6 +26,15 @@ public record Call(long id, OperationOrder order, Epoch epoch, long orderedMilli
     return order.operation();
   }
 
+  Call under(Epoch other) {
+    return new Call(id, order, other, orderedMillis, again);
+  }
+
+  /** The entry for an outcome that no agent has given. */
+  Entry unrun(Outcome outcome) {
+    return new Entry(id, order, outcome, new Entry.Times(orderedMillis, 0, 0));
+  }
+
   Call with(OperationOrder other) {
     return new Call(id, other, epoch, orderedMillis, again);
   }

@@ -38,6 +38,14 @@ public sealed interface ExecutorEffect {
    */
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 
+  /**
+   * The agent of a call may still run for an earlier process. Run this probe, which returns after
+   * it. Then report the call as {@link Outcome#INTERRUPTED}.
+   *
+   * @param probe has the id of that call
+   */
+  record Await(Call probe) implements ExecutorEffect {}
+
   /** Kill the agent of a call; {@link ExecutorEvent.Ended} still comes. */
   record Kill(long callId) implements ExecutorEffect {}
 

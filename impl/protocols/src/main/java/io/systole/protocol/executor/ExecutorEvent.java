@@ -65,4 +65,21 @@ public sealed interface ExecutorEvent {
    * @param atMillis now, since 1970
    */
   record Restarted(long atMillis) implements ExecutorEvent {}
+
+  /**
+   * On a remote node: a new connection has begun.
+   *
+   * @param epoch of its host. It counts even if it is less than an earlier one
+   * @param lastCallId the greatest that the CIB has of this node
+   */
+  record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}
+
+  /** On a host that goes on with its copy of a remote node's state: that node is not reached. */
+  record ConnectionLost(long atMillis) implements ExecutorEvent {}
+
+  /**
+   * As {@link Restarted}, on the host of a remote node that has no executor. The agents of the
+   * earlier process may still run there.
+   */
+  record Reconnected(long atMillis) implements ExecutorEvent {}
 }

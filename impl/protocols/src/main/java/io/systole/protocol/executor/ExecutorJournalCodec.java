@@ -18,6 +18,7 @@ import io.systole.protocol.executor.ExecutorEffect.RememberReceived;
 import io.systole.protocol.executor.ExecutorEffect.RememberResource;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
+import java.util.Arrays;
 import java.util.Optional;
 import org.pcollections.TreePSet;
 
@@ -27,8 +28,13 @@ import org.pcollections.TreePSet;
  */
 public final class ExecutorJournalCodec {
 
-  /** Entries of resources without a number are of the first format. */
-  private static final int FORMAT = 2;
+  /**
+   * Entries of resources without a number are of the first format. The second added {@code
+   * <started>}, and the third the claim.
+   */
+  private static final int FORMAT = 3;
+
+  private static final String NOTIFIED = "notified";
 
   private ExecutorJournalCodec() {}
 
@@ -80,6 +86,24 @@ public final class ExecutorJournalCodec {
     return all.build();
   }
 
+  /** The entries of some resources of {@code state}, and the id of its last call. */
+  public static ImmutableList<Element> part(ExecutorState state, Iterable<String> ids) {
+    ImmutableList.Builder<Element> part = ImmutableList.builder();
+    part.add(of(new RememberReceived(state.received(), state.lastCallId())));
+    for (String id : ids) {
+      part.add(of(new RememberResource(id, Optional.ofNullable(state.resources().get(id)))));
+    }
+    return part.build();
+  }
+
+  /** An entry of a remote node for the copy of its host, which also needs the last notification. */
+  public static Element forHost(Element entry, ExecutorState state) {
+    return Optional.ofNullable(entry.is("resource") ? state.resources().get(entry.id()) : null)
+        .flatMap(resource -> resource.history().notified())
+        .map(key -> entry.with(NOTIFIED, key.toString()))
+        .orElse(entry);
+  }
+
   private static Element epoch(Epoch epoch) {
     return Element.of(
         "epoch",
@@ -128,6 +152,8 @@ public final class ExecutorJournalCodec {
             .attribute("provider", agent.provider())
             .attribute("type", agent.type())
             .attribute("unwanted", Boolean.toString(resource.unwanted()))
+            .attribute(LocalClaim.ATTRIBUTE, resource.claim().word())
+            .attribute(NOTIFIED, resource.history().notified().map(TransitionKey::toString))
             .attribute("format", FORMAT);
     resource.running().ifPresent(call -> element.child(call("running", call)));
     resource.waiting().forEach(call -> element.child(call("waiting", call)));
@@ -172,9 +198,40 @@ public final class ExecutorJournalCodec {
     }
     if (element.attribute("format", "").isEmpty()) {
       resource = withStartFromHistory(resource);
+    } else if (element.child("started").isEmpty()) {
+      resource = resource.withStarted(Optional.empty());
     }
-    resource = resource.withWaiting(waiting.build());
+    if (element.has(NOTIFIED)) {
+      resource = resource.with(resource.history().withNotification(key(element, NOTIFIED)));
+    }
+    resource =
+        resource
+            .withWaiting(waiting.build())
+            .with(element.has(LocalClaim.ATTRIBUTE) ? claim(element) : claimFromHistory(resource));
     return element.attribute("unwanted", "").equals("true") ? resource.disown() : resource;
+  }
+
+  private static LocalClaim claim(Element element) throws XmlException {
+    String word = element.attribute(LocalClaim.ATTRIBUTE, "");
+    return Arrays.stream(LocalClaim.values())
+        .filter(claim -> claim.word().equals(word))
+        .findFirst()
+        .orElseThrow(() -> wrong(element, "has the claim '" + word + "'"));
+  }
+
+  /** The first two formats have no claim. A demotion that has failed may leave the role. */
+  private static LocalClaim claimFromHistory(ManagedResource resource) {
+    boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
+    if (internal || (!resource.isHeld() && resource.started().isEmpty())) {
+      return LocalClaim.NONE;
+    }
+    LocalClaim claim = LocalClaim.STARTED;
+    if (resource.history().last().isPresent()) {
+      Entry last = resource.history().last().get();
+      boolean demotion = last.order().operation().name().equals("demote");
+      claim = (demotion ? LocalClaim.PROMOTED : claim).during(last.order()).after(last);
+    }
+    return resource.running().map(Call::order).map(claim::during).orElse(claim);
   }
 
   /** The first format has no {@code <started>}. The last operation shows what was started. */

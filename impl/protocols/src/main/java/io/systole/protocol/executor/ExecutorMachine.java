@@ -11,12 +11,15 @@ import io.systole.protocol.executor.ExecutorEffect.SetTimer;
 import io.systole.protocol.executor.ExecutorEffect.Tell;
 import io.systole.protocol.executor.ExecutorEffect.TellForgotten;
 import io.systole.protocol.executor.ExecutorEvent.CancelOrdered;
+import io.systole.protocol.executor.ExecutorEvent.ConnectionLost;
 import io.systole.protocol.executor.ExecutorEvent.Ended;
 import io.systole.protocol.executor.ExecutorEvent.EpochSeen;
 import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import io.systole.protocol.executor.ExecutorEvent.ForgetOrdered;
 import io.systole.protocol.executor.ExecutorEvent.Hinted;
+import io.systole.protocol.executor.ExecutorEvent.Joined;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
+import io.systole.protocol.executor.ExecutorEvent.Reconnected;
 import io.systole.protocol.executor.ExecutorEvent.Restarted;
 import io.systole.protocol.executor.ExecutorEvent.TimerFired;
 import io.systole.protocol.executor.ExecutorEvent.WatchesWanted;
@@ -37,6 +40,7 @@ import java.util.Optional;
  *       that is killed and comes back knows what it had promised.
  *   <li>A new process does not trust the journal about the state of a resource: see {@link
  *       Reprobes}.
+ *   <li>A {@link LocalClaim} records that a resource may be active, whatever is forgotten.
  * </ul>
  */
 public final class ExecutorMachine
@@ -54,7 +58,10 @@ public final class ExecutorMachine
       case TimerFired(long callId) -> timerFired(state, callId);
       case WatchesWanted wanted -> Hints.watchesWanted(state, wanted.resources());
       case Hinted hinted -> Hints.hinted(state, hinted);
-      case Restarted(long atMillis) -> restarted(state, atMillis);
+      case Restarted(long atMillis) -> restarted(state, atMillis, /* agentsGoOn= */ false);
+      case Reconnected(long atMillis) -> restarted(state, atMillis, /* agentsGoOn= */ true);
+      case Joined joined -> Connections.joined(state, joined);
+      case ConnectionLost(long atMillis) -> Connections.lost(state, atMillis);
     };
   }
 
@@ -178,9 +185,9 @@ public final class ExecutorMachine
       return Step.refuse(state, ExecutorRefusal.UNKNOWN_CALL);
     }
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-    ManagedResource resource = found.get();
-    Call call = resource.running().orElseThrow();
+    Call call = found.get().running().orElseThrow();
     Entry entry = entry(call, event);
+    ManagedResource resource = found.get().with(found.get().claim().after(entry));
     if (resource.unwanted()) {
       draft.put(resource.idle());
     } else if (call.isReprobe()) {
@@ -254,11 +261,14 @@ public final class ExecutorMachine
     return Step.refuse(state, ExecutorRefusal.UNKNOWN_TIMER);
   }
 
-  private static Step<ExecutorState, ExecutorEffect> restarted(ExecutorState state, long atMillis) {
+  private static Step<ExecutorState, ExecutorEffect> restarted(
+      ExecutorState state, long atMillis, boolean agentsGoOn) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {
       ManagedResource resumed =
-          Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
+          agentsGoOn && resource.running().filter(c -> !c.operation().canBeRepeated()).isPresent()
+              ? Reprobes.await(draft, resource)
+              : Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
       for (Recurrence recurrence : resumed.recurring().values()) {
         Call call = recurrence.call();
         if (!resumed.isActive(call.id())) {
@@ -315,7 +325,7 @@ public final class ExecutorMachine
       ExecutorStepBuilder draft, ManagedResource resource, ImmutableList<Call> superseded) {
     ManagedResource left = resource;
     for (Call call : superseded) {
-      draft.act(withoutResult(call, Outcome.SUPERSEDED));
+      draft.act(new Tell(call.unrun(Outcome.SUPERSEDED)));
       if (call.operation().isRecurring()) {
         // The result of an earlier order would show it as recurring, so no DC would order it again.
         left = left.cease(call.operation()).with(left.history().without(call.operation()));
@@ -327,7 +337,7 @@ public final class ExecutorMachine
             .collect(ImmutableList.toImmutableList()));
   }
 
-  private static ManagedResource ceaseAll(ExecutorStepBuilder draft, ManagedResource resource) {
+  static ManagedResource ceaseAll(ExecutorStepBuilder draft, ManagedResource resource) {
     ManagedResource left = resource;
     for (OperationKey operation : resource.recurring().keySet()) {
       left = cease(draft, left, operation);
@@ -345,7 +355,7 @@ public final class ExecutorMachine
     long callId = recurrence.call().id();
     if (!recurrence.call().again()) {
       // The DC waits for its first result.
-      draft.act(withoutResult(recurrence.call(), Outcome.CEASED));
+      draft.act(new Tell(recurrence.call().unrun(Outcome.CEASED)));
     }
     ManagedResource left = resource.cease(operation);
     if (resource.running().filter(c -> c.id() == callId).isPresent()) {
@@ -354,10 +364,5 @@ public final class ExecutorMachine
     }
     draft.act(new CancelTimer(callId));
     return left;
-  }
-
-  private static Tell withoutResult(Call call, Outcome outcome) {
-    return new Tell(
-        new Entry(call.id(), call.order(), outcome, new Entry.Times(call.orderedMillis(), 0, 0)));
   }
 }

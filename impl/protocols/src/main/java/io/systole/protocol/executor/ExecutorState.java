@@ -3,6 +3,7 @@ package io.systole.protocol.executor;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * All that a node's executor knows.
@@ -80,6 +81,15 @@ public record ExecutorState(
   /** The monitor that a hint about this resource would run; empty if it is not watched. */
   public Optional<Call> watchedBy(String resource) {
     return Optional.ofNullable(resources.get(resource)).flatMap(watches::monitor);
+  }
+
+  /** The state of an executor that knows only the claims on these resources. */
+  public ExecutorState onlyClaims(Predicate<String> kept) {
+    ExecutorState left = initial(new Epoch(0, epoch.coordinator()), limit);
+    for (ManagedResource resource : resources.values()) {
+      left = kept.test(resource.id()) ? left.with(resource.onlyClaim()) : left;
+    }
+    return left;
   }
 
   ExecutorState with(Watches newWatches) {

@@ -60,6 +60,12 @@ final class ExecutorStepBuilder {
     state = state.with(state.received().without(key));
   }
 
+  /** No order counts as taken. The next call has a greater id than this. */
+  void forgetOrders(long lastCallId) {
+    orderReleased = true;
+    state = state.with(ReceivedOrders.NOTHING).withLastCall(lastCallId);
+  }
+
   void put(ManagedResource resource) {
     state = state.with(resource);
   }

@@ -41,7 +41,7 @@ public record History(
   History with(Entry entry) {
     OperationKey operation = entry.order().operation();
     if (operation.isNotification()) {
-      return new History(last, recurring, failure, Optional.of(entry.order().key()));
+      return withNotification(entry.order().key());
     }
     Optional<Entry> newFailure = entry.isFailure() ? Optional.of(entry) : failure;
     if (!operation.isRecurring()) {
@@ -79,6 +79,10 @@ public record History(
 
   History withoutFailure() {
     return new History(last, recurring, Optional.empty(), notified);
+  }
+
+  History withNotification(TransitionKey key) {
+    return new History(last, recurring, failure, Optional.of(key));
   }
 
   History withoutNotification() {

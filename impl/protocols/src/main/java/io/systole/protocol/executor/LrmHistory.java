@@ -12,7 +12,6 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An executor's history as the CIB's status section shows it, with Pacemaker's names, ids and
@@ -30,18 +29,33 @@ public final class LrmHistory {
 
   private LrmHistory() {}
 
-  /** All that is known, with what waits or runs for the first time as pending. */
+  /**
+   * All that is known, with what waits or runs for the first time as pending. A resource whose last
+   * result is forgotten shows its claim in an attribute.
+   */
   public static Element resources(ExecutorState state, NodeName node) {
     Element.Builder all = Element.builder("lrm_resources");
     for (ManagedResource resource : state.resources().values()) {
       ImmutableList<Element> operations = operations(resource, node);
-      if (!operations.isEmpty()) {
-        Element known =
+      boolean claims = resource.claim() != LocalClaim.NONE && resource.history().last().isEmpty();
+      if (claims || !operations.isEmpty()) {
+        Element shown =
             notified(resource(resource.id(), resource.agent(), operations), resource.history());
+        Element known = claims ? shown.with(LocalClaim.ATTRIBUTE, resource.claim().word()) : shown;
         all.child(resource.holdingOrder().map(order -> contained(known, order)).orElse(known));
       }
     }
     return all.build();
+  }
+
+  /** An {@code <lrm_resource>} without operations for each resource that has a claim. */
+  public static ImmutableList<Element> claims(ExecutorState state) {
+    return state.resources().values().stream()
+        .filter(resource -> resource.claim() != LocalClaim.NONE)
+        .map(held ->
+            resource(held.id(), held.agent(), ImmutableList.of())
+                .with(LocalClaim.ATTRIBUTE, held.claim().word()))
+        .collect(ImmutableList.toImmutableList());
   }
 
   /**
@@ -114,27 +128,15 @@ public final class LrmHistory {
   private static ImmutableList<Element> operations(ManagedResource resource, NodeName node) {
     Map<OperationKey, Element> pending = new LinkedHashMap<>();
     History shown = resource.history();
-    for (Call call : unreported(resource).toList()) {
+    for (Call call : resource.unreported().toList()) {
       if (call.operation().isRecurring()) {
-        shown = shown.with(underWay(call));
+        shown = shown.with(call.unrun(Outcome.UNDER_WAY));
       } else {
-        pending.put(call.operation(), pendingEntry(underWay(call), node));
+        pending.put(call.operation(), pendingEntry(call.unrun(Outcome.UNDER_WAY), node));
       }
     }
     return ImmutableList.copyOf(
         Iterables.concat(operations(resource.id(), shown, node), pending.values()));
-  }
-
-  /** Returns the calls that have not reported a result yet. */
-  private static Stream<Call> unreported(ManagedResource resource) {
-    return Stream.concat(
-        resource.running().stream().filter(call -> !resource.unwanted() && !call.again()),
-        resource.waiting().stream().filter(call -> !call.again()));
-  }
-
-  private static Entry underWay(Call call) {
-    return new Entry(
-        call.id(), call.order(), Outcome.UNDER_WAY, new Entry.Times(call.orderedMillis(), 0, 0));
   }
 
   private static ImmutableList<Element> operations(String id, History history, NodeName node) {

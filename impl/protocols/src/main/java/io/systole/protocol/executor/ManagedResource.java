@@ -9,6 +9,7 @@ import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A resource as this node's executor knows it.
@@ -28,7 +29,8 @@ public record ManagedResource(
     boolean unwanted,
     ImmutableSortedMap<OperationKey, Recurrence> recurring,
     History history,
-    Optional<OperationOrder> started) {
+    Optional<OperationOrder> started,
+    LocalClaim claim) {
 
   static ManagedResource unknown(String id, AgentName agent) {
     return new ManagedResource(
@@ -39,7 +41,8 @@ public record ManagedResource(
         false,
         ImmutableSortedMap.of(),
         History.EMPTY,
-        Optional.empty());
+        Optional.empty(),
+        LocalClaim.NONE);
   }
 
   /** Whether the order with this key waits, runs or recurs. */
@@ -56,6 +59,12 @@ public record ManagedResource(
     return waiting.isEmpty()
         ? ImmutableList.of(running.get())
         : ImmutableList.<Call>builder().add(running.get()).addAll(waiting).build();
+  }
+
+  /** The calls that have not reported a result yet. */
+  Stream<Call> unreported() {
+    return Stream.concat(running.stream().filter(_ -> !unwanted), waiting.stream())
+        .filter(call -> !call.again());
   }
 
   boolean isActive(long callId) {
@@ -81,7 +90,8 @@ public record ManagedResource(
         && running.isEmpty()
         && recurring.isEmpty()
         && history.isEmpty()
-        && started.isEmpty();
+        && started.isEmpty()
+        && claim == LocalClaim.NONE;
   }
 
   /** Whether the last thing done to it, if it is a fence device, was to start it. */
@@ -133,17 +143,41 @@ public record ManagedResource(
 
   ManagedResource with(AgentName newAgent) {
     return new ManagedResource(
-        id, newAgent, waiting, running, unwanted, recurring, history, started);
+        id, newAgent, waiting, running, unwanted, recurring, history, started, claim);
+  }
+
+  ManagedResource with(LocalClaim newClaim) {
+    return new ManagedResource(
+        id, agent, waiting, running, unwanted, recurring, history, started, newClaim);
+  }
+
+  /** Without calls and history, so that it is probed. */
+  ManagedResource onlyClaim() {
+    return unknown(id, agent).with(claim);
+  }
+
+  /** This call runs, and nobody wants its result. */
+  ManagedResource awaiting(Call call) {
+    return new ManagedResource(
+        id, agent, waiting, Optional.of(call), true, recurring, history, started, claim);
   }
 
   ManagedResource with(History newHistory) {
     return new ManagedResource(
-        id, agent, waiting, running, unwanted, recurring, newHistory, started);
+        id, agent, waiting, running, unwanted, recurring, newHistory, started, claim);
   }
 
   ManagedResource withWaiting(Iterable<Call> calls) {
     return new ManagedResource(
-        id, agent, ImmutableList.copyOf(calls), running, unwanted, recurring, history, started);
+        id,
+        agent,
+        ImmutableList.copyOf(calls),
+        running,
+        unwanted,
+        recurring,
+        history,
+        started,
+        claim);
   }
 
   ManagedResource queue(Call call) {
@@ -170,7 +204,8 @@ public record ManagedResource(
         false,
         recurring,
         history,
-        operation.isStart() ? Optional.of(call.order()) : started);
+        operation.isStart() ? Optional.of(call.order()) : started,
+        claim.during(call.order()));
   }
 
   /**
@@ -219,17 +254,18 @@ public record ManagedResource(
 
   ManagedResource withStarted(Optional<OperationOrder> newStarted) {
     return new ManagedResource(
-        id, agent, waiting, running, unwanted, recurring, history, newStarted);
+        id, agent, waiting, running, unwanted, recurring, history, newStarted, claim);
   }
 
   ManagedResource idle() {
     return new ManagedResource(
-        id, agent, waiting, Optional.empty(), false, recurring, history, started);
+        id, agent, waiting, Optional.empty(), false, recurring, history, started, claim);
   }
 
   /** The running call's result is of no interest any more. */
   ManagedResource disown() {
-    return new ManagedResource(id, agent, waiting, running, true, recurring, history, started);
+    return new ManagedResource(
+        id, agent, waiting, running, true, recurring, history, started, claim);
   }
 
   ManagedResource recur(Recurrence recurrence) {
@@ -245,7 +281,7 @@ public record ManagedResource(
 
   private ManagedResource withRecurring(ImmutableSortedMap<OperationKey, Recurrence> newRecurring) {
     return new ManagedResource(
-        id, agent, waiting, running, unwanted, newRecurring, history, started);
+        id, agent, waiting, running, unwanted, newRecurring, history, started, claim);
   }
 
   private ImmutableList<Call> only(Predicate<Call> wanted) {

@@ -53,8 +53,16 @@ public record Outcome(
       new Outcome(
           OcfResult.ERROR, CANCELLED, "a later order has ended this before its first result");
 
+  /** The order did not reach the executor of its remote node, or was dropped there. */
+  static final Outcome NEVER_BEGUN =
+      new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
+
+  /** The connection to the remote node was lost before the result came. */
+  static final Outcome CUT_OFF =
+      new Outcome(OcfResult.ERROR, NOT_CONNECTED, "the connection to the remote node was lost");
+
   /** The executor was killed while it ran, so what it achieved is not known. */
-  static final Outcome INTERRUPTED =
+  public static final Outcome INTERRUPTED =
       new Outcome(OcfResult.ERROR, ERROR, "the executor was restarted while this ran");
 
   public Outcome {

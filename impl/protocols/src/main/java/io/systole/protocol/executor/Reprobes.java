@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.OcfResult;
+import io.systole.protocol.executor.ExecutorEffect.Await;
 import io.systole.protocol.executor.ExecutorEffect.Kill;
 import io.systole.protocol.executor.ExecutorEffect.SetTimer;
 import io.systole.protocol.executor.ExecutorEffect.Tell;
@@ -51,6 +52,16 @@ final class Reprobes {
     OperationOrder probe = probe(entry.order(), resource.started());
     return resource.queueFirst(
         new Call(entry.callId(), probe, draft.state().epoch(), atMillis, true));
+  }
+
+  /**
+   * A call that may still run on a remote node goes on counting as running. Its failure would make
+   * the DC order a stop, which would wait there in a queue from which nobody can withdraw it.
+   */
+  static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
+    Call call = resource.running().orElseThrow();
+    draft.act(new Await(call.with(probe(call.order(), resource.started()))));
+    return resource;
   }
 
   /** A monitor reports a difference better than a probe: it counts as a failure. */

@@ -101,13 +101,13 @@ final class HistoryWriter {
             ? write.order().get().operation().attribute(Intent.LOCK)
             : OrderReader.entryOf(step.cib(), write.key())
                 .map(intent -> intent.details().meta().get(Intent.LOCK));
-    Element result = ShutdownLockWriter.written(write.result(), lock, known);
+    Element result = ShutdownLockWriter.written(local(write.result()), lock, known);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     edits.add(HistoryEdits.add(step.idOf(node), node, result));
     if (write.shown()) {
       edits.add(pendingRemoval(write.key()));
     }
-    edits.addAll(RemoteNodeWriter.after(step, result));
+    edits.addAll(RemoteNodeWriter.after(step, write.result()));
     RemoteNodeWriter.alive(step, node, result).ifPresent(edits::add);
     boolean connection = RemoteConnections.isConnection(result);
     if (result.children("lrm_rsc_op").stream()

@@ -2,6 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
@@ -42,7 +43,10 @@ final class RemoteNodeWriter {
         operation, OperationOrder.LAST_REMOTE_CALL, Integer.toString(last));
   }
 
-  /** The edits that go with a result, if it is that of a connection. */
+  /**
+   * The edits that go with a result, if it is that of a connection. The result of a new connection
+   * has the remote node's claims, in a {@link #HISTORY}.
+   */
   static ImmutableList<CibEdit> after(StatusStep step, Element result) {
     Optional<NodeName> node = nodeOf(result).filter(one -> !NodeIds.isMember(step.view(), one));
     Optional<Element> done =
@@ -60,9 +64,14 @@ final class RemoteNodeWriter {
               .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
               .add(HistoryEdits.dropAll(state.id()))
               .addAll(unprobed(step, node.get()))
+              .addAll(added(step, node.get(), claims(result)))
               .build();
       case "migrate_from" ->
-          ImmutableList.<CibEdit>builder().add(modify(up)).addAll(ceased(step, node.get())).build();
+          ImmutableList.<CibEdit>builder()
+              .add(modify(up))
+              .addAll(ceased(step, node.get()))
+              .addAll(added(step, node.get(), claims(result)))
+              .build();
       case "stop" -> disconnected(step, node.get());
       default -> ImmutableList.of();
     };
@@ -105,11 +114,16 @@ final class RemoteNodeWriter {
     Element state = state(step, node).with(HOST, step.self().value());
     CleanedFailures.historyTold(step, node, history);
     edits.add(modify(state)).addAll(ceased(step, node));
+    edits.addAll(
+        added(step, node, CleanedFailures.without(history, step.cib().nodeState(node)).children()));
+  }
 
-    for (Element resource :
-        CleanedFailures.without(history, step.cib().nodeState(node)).children()) {
-      edits.add(HistoryEdits.add(state.id(), node, resource));
-    }
+  private static List<Element> claims(Element result) {
+    return result.child(HISTORY).map(Element::children).orElse(ImmutableList.of());
+  }
+
+  private static List<CibEdit> added(StatusStep step, NodeName node, List<Element> resources) {
+    return Lists.transform(resources, one -> HistoryEdits.add(step.idOf(node), node, one));
   }
 
   /** A node that counts as fenced has run an agent: its next loss needs a fencing again. */

@@ -87,6 +87,7 @@ final class ExecutorMachineTest {
               + " "
               + call.operation()
               + (started ? " started" : "");
+      case ExecutorEffect.Await(Call probe) -> "await " + probe.id() + " by " + probe.operation();
       case Kill(long callId) -> "kill " + callId;
       case SetTimer(long callId, long delay) -> "timer " + callId + " " + delay;
       case CancelTimer(long callId) -> "no timer " + callId;
@@ -293,7 +294,7 @@ final class ExecutorMachineTest {
     assertEquals(are("no timer 1"), step(new CancelOrdered(FIRST, "a", MONITOR_10S)));
     assertEquals(are("NOTHING_TO_CANCEL"), step(new CancelOrdered(FIRST, "a", MONITOR_10S)));
     assertEquals(are("UNKNOWN_TIMER"), step(new TimerFired(1)));
-    assertTrue(runner.state().resources().isEmpty());
+    assertEquals(runner.state().onlyClaims(_ -> true).resources(), runner.state().resources());
   }
 
   @Test

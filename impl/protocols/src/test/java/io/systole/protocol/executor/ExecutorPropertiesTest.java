@@ -72,6 +72,7 @@ final class ExecutorPropertiesTest {
           case RememberOrder o -> remember(ExecutorJournalCodec.of(o));
           case ExecutorEffect.RememberReceived r -> remember(ExecutorJournalCodec.of(r));
           case Run(Call call, boolean _) -> run(call);
+          case ExecutorEffect.Await(Call probe) -> run(probe);
           case SetTimer(long callId, long _) -> timers.add(callId);
           case ExecutorEffect.CancelTimer(long callId) -> timers.remove(callId);
           case ExecutorEffect.Watch watch -> watched.add(watch.resource());
@@ -167,7 +168,13 @@ final class ExecutorPropertiesTest {
       if (draw < 97) {
         return new EpochSeen(epoch());
       }
-      return killed();
+      return draw < 98 ? joined() : killed();
+    }
+
+    /** The orders of a new connection are new ones, whatever their keys are. */
+    private ExecutorEvent joined() {
+      everRun.clear();
+      return new ExecutorEvent.Joined(epoch(), random.nextInt(100));
     }
 
     /** All agents are killed with the process, and the next begins with what was remembered. */
@@ -176,7 +183,11 @@ final class ExecutorPropertiesTest {
       timers.clear();
       watched.clear();
       runner = Samples.runner(remembered);
-      return new Restarted(now);
+      return switch (random.nextInt(4)) {
+        case 0 -> new ExecutorEvent.Reconnected(now);
+        case 1 -> new ExecutorEvent.ConnectionLost(now);
+        default -> new Restarted(now);
+      };
     }
   }
 

@@ -35,6 +35,20 @@ class RemoteNodeWriterTest {
   }
 
   @Test
+  void theClaimsOfARemoteNodeAreWrittenWithTheStartOfItsConnection() throws Exception {
+    Element claim = Element.of("lrm_resource", "id", "db", "claim", "promoted");
+    Element start = Xml.parse(connection("start", 0));
+
+    assertEquals(
+        List.of(
+            modified(UP + " connection_key='k'"),
+            HistoryEdits.dropAll("r"),
+            HistoryEdits.add("r", REMOTE, claim)),
+        RemoteNodeWriter.after(
+            member(remote("", "")), start.plus(Element.of("remote-node").plus(claim))));
+  }
+
+  @Test
   void anEntryOtherThanTheLastOperationChangesNothing() throws Exception {
     Element result = Xml.parse(connection("start", 0).replace("r_last_0", "r_last_failure_0"));
 

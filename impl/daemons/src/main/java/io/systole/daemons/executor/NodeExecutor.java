@@ -1,0 +1,40 @@
+package io.systole.daemons.executor;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Epoch;
+import io.systole.protocol.executor.ExecutorState;
+import io.systole.xml.Element;
+import java.util.stream.Stream;
+
+/** The executor of one node: in this process, or behind a connection. For the event loop alone. */
+interface NodeExecutor {
+
+  void requested(ExecutorRequest request);
+
+  /** Orders of earlier epochs that have not begun are dropped. */
+  void epochSeen(Epoch epoch);
+
+  /** The node's controller has connected. */
+  default void controllerSeen() {}
+
+  void watchesWanted(ImmutableSortedSet<String> primitives);
+
+  /** A {@code <watch>} for each watched resource among these primitives. */
+  Stream<Element> watches(ImmutableSortedSet<String> primitives);
+
+  ExecutorState state();
+
+  /** Nothing is reported from now on. */
+  void close();
+
+  /** Receives what the executors of a process report. */
+  interface Listener {
+    void publish(Element executed);
+
+    /** Comes after the call's result. */
+    void callEnded();
+
+    /** The journal has these new entries. They come before any report that relies on them. */
+    default void remembered(Iterable<Element> entries, ExecutorState state) {}
+  }
+}

@@ -1,0 +1,69 @@
+package io.systole.daemons.executor;
+
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentResult;
+import io.systole.agents.AgentRun;
+import io.systole.agents.OcfExitCode;
+import io.systole.agents.OperationStatus;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Runs agents on a remote node whose daemon has no executor. Such a daemon has a queue per resource
+ * that nobody can list, and from which nobody can withdraw a call. So only a monitor may enter a
+ * queue that is not known to be empty, and its return shows that it is. Safe for any thread.
+ */
+final class ProbeFirst {
+
+  /** How long a monitor may wait behind the calls of earlier connections. */
+  private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
+
+  private static final String MONITOR = "monitor";
+
+  private static final AgentResult NO_RESULT =
+      AgentResult.notRun(
+          OperationStatus.TIMEOUT, OcfExitCode.ERROR, "the remote node has reported no result");
+
+  private final RemoteConnection connection;
+
+  /** The resources whose last call on this connection has returned. */
+  private final Set<String> idle = ConcurrentHashMap.newKeySet();
+
+  ProbeFirst(RemoteConnection connection) {
+    this.connection = connection;
+  }
+
+  /** The caller runs one call of a resource at a time. None can be killed. */
+  AgentRun start(AgentCall call) {
+    CompletableFuture<Optional<AgentResult>> result;
+    if (idle.contains(call.resource())) {
+      result = send(call, Duration.ZERO);
+    } else if (call.action().equals(MONITOR)) {
+      result = send(call, LONGEST_QUEUE);
+    } else {
+      AgentCall probe =
+          new AgentCall(
+              call.agent(), call.resource(), MONITOR, call.parameters(), call.limits(), "");
+      result =
+          send(probe, LONGEST_QUEUE)
+              .thenCompose(found ->
+                  found.isEmpty()
+                      ? CompletableFuture.completedFuture(found)
+                      : send(call, Duration.ZERO));
+    }
+    return new AgentRun(result.thenApply(end -> end.orElse(NO_RESULT)), () -> {});
+  }
+
+  private CompletableFuture<Optional<AgentResult>> send(AgentCall call, Duration queued) {
+    idle.remove(call.resource());
+    return connection
+        .run(call, queued)
+        .thenApply(end -> {
+          end.ifPresent(_ -> idle.add(call.resource()));
+          return end;
+        });
+  }
+}

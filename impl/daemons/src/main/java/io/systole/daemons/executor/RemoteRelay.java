@@ -1,0 +1,308 @@
+package io.systole.daemons.executor;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcError;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.Entry;
+import io.systole.protocol.executor.ExecutorCopy;
+import io.systole.protocol.executor.ExecutorJournalCodec;
+import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.Outcome;
+import io.systole.remote.RemoteLink;
+import io.systole.xml.Element;
+import io.systole.xml.XmlException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * On a host: passes requests to the executor of a remote node, and its answers and results back. It
+ * keeps a copy of that executor's journal, so that a history never waits for the network. For the
+ * event loop alone.
+ */
+final class RemoteRelay implements NodeExecutor {
+
+  /** How often a remote node with work is asked whether it lives. */
+  private static final Duration POKE_INTERVAL = Duration.ofSeconds(30);
+
+  private static final IpcError NO_JOURNAL =
+      new IpcError("no-journal", "the order can't be recorded", "make room in the run folder");
+
+  private final RoleContext context;
+  private final NodeName node;
+  private final ExecutorStore store;
+  private final RemoteConnection connection;
+  private final Listener listener;
+  private final ResultLog results;
+  private final RelayedSecrets secrets;
+  private final EventLoop.Timer pokes;
+
+  /** By id. They are sent once the remote node has answered the join. */
+  private final Map<Long, Passed> unanswered = new TreeMap<>();
+
+  /** By transition key, the orders that were reported as cancelled when the host resumed. */
+  private final Map<String, Entry> cancelled = new HashMap<>();
+
+  private final Map<String, String> watched = new TreeMap<>();
+  private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
+  private Epoch epoch;
+  private ExecutorState reported;
+
+  /** The reported state with the orders that are on their way. The host's journal has it. */
+  private ExecutorState presumed;
+
+  private long requests;
+  private boolean joined;
+
+  private record Passed(
+      ExecutorRequest request,
+      Optional<Epoch> epoch,
+      Optional<OperationOrder> order,
+      long atMillis) {
+
+    long timeoutMillis() {
+      return order.map(OperationOrder::timeoutMillis).orElse(OperationOrder.DEFAULT_TIMEOUT_MILLIS);
+    }
+
+    /** A monitor does no harm if it begins unseen, and there may be thousands. */
+    Optional<OperationOrder> change() {
+      return order.filter(one -> !one.operation().name().matches("monitor|cancel|(lrm_)?delete"));
+    }
+  }
+
+  /** The parts of one connection. */
+  record Parts(NodeName node, ExecutorStore store, RemoteConnection connection) {}
+
+  /** Begins with the copy that the host has. */
+  RemoteRelay(RoleContext context, Parts parts, ExecutorState copy, Listener listener) {
+    this.context = context;
+    this.node = parts.node();
+    this.store = parts.store();
+    this.connection = parts.connection();
+    this.listener = listener;
+    this.epoch = copy.epoch();
+    this.reported = copy;
+    this.presumed = copy;
+    this.results = new ResultLog(context, node);
+    this.secrets = new RelayedSecrets(context, connection::send);
+    this.pokes = context.loop().every(POKE_INTERVAL, "poke", this::poke);
+  }
+
+  @Override
+  public void requested(ExecutorRequest request) {
+    Passed passed;
+    try {
+      Element body = request.body();
+      passed =
+          new Passed(
+              request,
+              body.has("epoch") ? Optional.of(ExecutorMessages.epoch(body)) : Optional.empty(),
+              body.is("execute") ? Optional.of(ExecutorMessages.order(body)) : Optional.empty(),
+              context.platform().nowMillis());
+    } catch (XmlException e) {
+      request.fail().accept(IpcError.badRequest(String.valueOf(e.getMessage())));
+      return;
+    }
+    if (isStale(passed)) {
+      refuseStale(passed);
+      return;
+    }
+    long id = ++requests;
+    unanswered.put(id, passed);
+    passed.change().ifPresent(order -> remember(List.of(), Set.of(order.resource())));
+    if (!store.isComplete() && passed.order().filter(OperationOrder::activates).isPresent()) {
+      withdraw(id).request().fail().accept(NO_JOURNAL);
+    } else if (joined) {
+      send(id, passed);
+    }
+  }
+
+  @Override
+  public void epochSeen(Epoch seen) {
+    if (seen.compareTo(epoch) <= 0) {
+      return;
+    }
+    epoch = seen;
+    if (joined) {
+      connection.send(RelayMessages.under(epoch, RelayMessages.EPOCH));
+      return;
+    }
+    for (long id : List.copyOf(unanswered.keySet())) {
+      if (isStale(Objects.requireNonNull(unanswered.get(id)))) {
+        refuseStale(withdraw(id));
+      }
+    }
+  }
+
+  @Override
+  public void watchesWanted(ImmutableSortedSet<String> primitives) {
+    wanted = primitives;
+    if (joined) {
+      List<Element> all = Lists.transform(wanted.asList(), id -> Element.of("primitive", "id", id));
+      connection.send(Element.of(RelayMessages.SET_WATCHES).withChildren(all));
+    }
+  }
+
+  @Override
+  public Stream<Element> watches(ImmutableSortedSet<String> primitives) {
+    return ExecutorMessages.watches(node, watched, primitives);
+  }
+
+  @Override
+  public ExecutorState state() {
+    return presumed;
+  }
+
+  @Override
+  public void close() {
+    pokes.cancel();
+    secrets.close();
+  }
+
+  boolean hasJoined() {
+    return joined;
+  }
+
+  /** The requests that somebody else has to answer when the relay is closed. */
+  List<ExecutorRequest> unanswered() {
+    return unanswered.values().stream().map(Passed::request).toList();
+  }
+
+  /** Takes a message of the remote node. */
+  void received(Element news) throws XmlException {
+    for (Element one : news.children()) {
+      String resource = one.attribute("rsc", "");
+      switch (one.name()) {
+        case RelayMessages.JOINED -> joined(recalled(reported.onlyClaims(_ -> false), one));
+        case RelayMessages.JOURNAL -> {
+          reported = recalled(reported, one);
+          remember(one.children(), Set.of());
+        }
+        case RelayMessages.REPLY -> {
+          long id = RelayMessages.number(one, "id");
+          if (unanswered.containsKey(id)) {
+            RelayMessages.answer(withdraw(id).request(), one);
+          }
+        }
+        case RelayMessages.EXECUTED -> report(ExecutorMessages.on(node, one));
+        case RelayMessages.WATCH ->
+            watched.put(resource, RemoteWatcher.plain(one.attribute("subject", "")));
+        case RelayMessages.UNWATCH -> watched.remove(resource);
+        default -> throw RelayMessages.wrong(one, "is not known");
+      }
+    }
+    listener.callEnded();
+  }
+
+  private void joined(ExecutorState state) {
+    ImmutableList<Entry> missed = ExecutorCopy.missed(reported, state);
+    reported = state;
+    presumed = presumed();
+    store.replace(presumed, /* isCopy= */ true);
+    for (Entry entry : missed) {
+      if (entry.outcome().opStatus() == Outcome.CANCELLED) {
+        cancelled.put(entry.order().key().toString(), entry);
+      }
+      report(ExecutorMessages.executed(entry, Optional.empty(), node));
+    }
+    joined = true;
+    connection.send(RelayMessages.under(epoch, RelayMessages.EPOCH));
+    watchesWanted(wanted);
+    ExecutorCopy.orders(state).forEach(secrets::sendFor);
+    new TreeMap<>(unanswered).forEach(this::send);
+  }
+
+  /** A controller repeats its orders to a new executor. One that counts as cancelled stays so. */
+  private void send(long id, Passed passed) {
+    Optional<Entry> end = passed.order().map(order -> cancelled.get(order.key().toString()));
+    if (end.isPresent()) {
+      withdraw(id).request().reply().accept(Element.of("accepted"));
+      report(ExecutorMessages.executed(end.get(), Optional.empty(), node));
+    } else {
+      passed.order().ifPresent(secrets::sendFor);
+      connection.send(RelayMessages.request(id, passed.request().body()));
+    }
+  }
+
+  private Passed withdraw(long id) {
+    Passed passed = Objects.requireNonNull(unanswered.remove(id));
+    passed.change().ifPresent(order -> remember(List.of(), Set.of(order.resource())));
+    return passed;
+  }
+
+  private boolean isStale(Passed passed) {
+    return passed.epoch().filter(its -> its.compareTo(epoch) < 0).isPresent();
+  }
+
+  private void refuseStale(Passed passed) {
+    ExecutorRequest request = passed.request();
+    request.fail().accept(ExecutorMessages.staleEpoch(request.body(), epoch));
+  }
+
+  /** Adds entries to the host's journal, and then the resources for which it presumes more. */
+  private void remember(List<Element> entries, Set<String> touched) {
+    Set<String> differing = new TreeSet<>(touched);
+    unanswered
+        .values()
+        .forEach(one -> one.change().ifPresent(order -> differing.add(order.resource())));
+    presumed = presumed();
+    ImmutableList.Builder<Element> news = ImmutableList.<Element>builder().addAll(entries);
+    if (!differing.isEmpty()) {
+      news.addAll(ExecutorJournalCodec.part(presumed, differing));
+    }
+    store.remember(news.build(), presumed);
+  }
+
+  private ExecutorState presumed() {
+    ExecutorState state = reported;
+    for (Passed passed : unanswered.values()) {
+      if (passed.change().isPresent()) {
+        state = ExecutorCopy.presuming(state, passed.change().get(), passed.atMillis());
+      }
+    }
+    return state;
+  }
+
+  private static ExecutorState recalled(ExecutorState from, Element entries) throws XmlException {
+    ExecutorState state = from;
+    try {
+      for (Element entry : entries.children()) {
+        state = ExecutorJournalCodec.recall(state, entry);
+      }
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw RelayMessages.wrong(entries, "has a wrong value: " + e.getMessage());
+    }
+    return state;
+  }
+
+  private void report(Element executed) {
+    results.writeWithErrors(executed);
+    listener.publish(executed);
+  }
+
+  /** A silent node loses its connection after the shortest timeout of its operations. */
+  private void poke() {
+    Stream.concat(
+            ExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),
+            unanswered.values().stream().map(Passed::timeoutMillis))
+        .min(Long::compare)
+        .filter(_ -> joined)
+        .map(timeout -> Duration.ofMillis(timeout).plus(RemoteLink.PATIENCE))
+        .ifPresent(patience -> {
+          var _ = connection.poke(patience);
+        });
+  }
+}

@@ -1,0 +1,74 @@
+package io.systole.daemons.executor;
+
+import io.systole.agents.AgentResult;
+import io.systole.agents.Output;
+import io.systole.daemons.log.AgentLog;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.remote.Lrmd;
+import io.systole.xml.Element;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Logs the operations of one node. A line names the node if it is a remote one. */
+final class ResultLog {
+  private final Logger log;
+  private final AgentLog agentLog;
+  private final String place;
+
+  ResultLog(RoleContext context, NodeName node) {
+    this.log = context.log();
+    this.agentLog = new AgentLog(log);
+    this.place = node.equals(context.node()) ? "" : node + ": ";
+  }
+
+  void hint(String resource, String evidence) {
+    log.info(place + resource + ": " + evidence + ", so its monitor is due");
+  }
+
+  /** Logs the standard error of an agent. That of a recurring one is logged when it changes. */
+  void errors(OperationOrder order, Output errors) {
+    String subject = place + order.resource() + "_" + order.operation();
+    if (order.operation().isRecurring()) {
+      agentLog.writeIfNew(subject, errors);
+    } else {
+      agentLog.write(subject, errors);
+    }
+  }
+
+  /** Logs an {@code <executed>}. */
+  void write(Element executed) {
+    int code = Lrmd.number(executed, "rc-code", 0);
+    int status = Lrmd.number(executed, "op-status", 0);
+    log.log(
+        Level.INFO,
+        "{0}: rc {1}, status {2}, {3} ms ({4}) {5}",
+        new Object[] {
+          subject(executed),
+          Integer.toString(code),
+          Integer.toString(status),
+          executed.attribute("exec-time", "0"),
+          AgentResult.describe(status, code),
+          executed.attribute("exit-reason", "")
+        });
+  }
+
+  /** The same with the agent's standard error, for a result that another process has had. */
+  void writeWithErrors(Element executed) {
+    executed
+        .child("errors")
+        .map(errors -> new Output(errors.text(), Math.max(0, Lrmd.number(errors, "dropped", 0))))
+        .ifPresent(errors -> agentLog.write(subject(executed), errors));
+    write(executed);
+  }
+
+  private String subject(Element executed) {
+    return place
+        + String.join(
+            "_",
+            executed.attribute("rsc", ""),
+            executed.attribute("operation", ""),
+            executed.attribute("interval", ""));
+  }
+}

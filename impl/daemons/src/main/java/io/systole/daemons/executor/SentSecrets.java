@@ -1,0 +1,47 @@
+package io.systole.daemons.executor;
+
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import io.systole.node.secrets.SecretSource;
+import io.systole.node.secrets.Secrets;
+import io.systole.protocol.executor.ExecutorState;
+import io.systole.xml.Element;
+import io.systole.xml.XmlException;
+
+/** On a remote node: the secrets that its host has sent. They are in memory only. */
+final class SentSecrets implements SecretSource {
+  private final Table<String, String, Element> secrets = HashBasedTable.create();
+
+  /** The message with a secret, or with the reason why the host does not have it. */
+  static Element message(SecretSource source, String resource, String parameter) {
+    Element secret = Element.of(RelayMessages.SECRET, "rsc", resource, "name", parameter);
+    try {
+      return secret.with("value", source.checked(resource, parameter));
+    } catch (Secrets.SecretException e) {
+      return secret.with("problem", String.valueOf(e.getMessage()));
+    }
+  }
+
+  void received(Element secret) throws XmlException {
+    if (secrets.size() >= ExecutorState.MAX_RESOURCES) {
+      throw RelayMessages.wrong(secret, "is one too many");
+    }
+    secrets.put(secret.attribute("rsc", ""), secret.attribute("name", ""), secret);
+  }
+
+  void clear() {
+    secrets.clear();
+  }
+
+  @Override
+  public String checked(String resource, String parameter) throws Secrets.SecretException {
+    Element secret = secrets.get(resource, parameter);
+    if (secret == null) {
+      throw new Secrets.SecretException(
+          "parameter " + parameter + " of " + resource + " is a secret that was not sent");
+    }
+    return secret
+        .attribute("value")
+        .orElseThrow(() -> new Secrets.SecretException(secret.attribute("problem", "")));
+  }
+}

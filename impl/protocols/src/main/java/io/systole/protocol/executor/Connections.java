@@ -1,0 +1,62 @@
+package io.systole.protocol.executor;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Step;
+import io.systole.protocol.executor.ExecutorEffect.Kill;
+import io.systole.protocol.executor.ExecutorEffect.SetTimer;
+import io.systole.protocol.executor.ExecutorEffect.Tell;
+import java.util.Optional;
+
+/** The steps at the beginning and at the loss of a connection to a remote node (ADR 65). */
+final class Connections {
+
+  private Connections() {}
+
+  /**
+   * Only the claims and the running calls stay. A running call keeps the next one of its resource
+   * waiting, and its result changes nothing but the claim.
+   *
+   * <p>Spec: ExecutorNode!Joined.
+   */
+  static Step<ExecutorState, ExecutorEffect> joined(
+      ExecutorState state, ExecutorEvent.Joined event) {
+    ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
+    draft.adopt(event.epoch());
+    draft.forgetOrders(Math.max(state.lastCallId(), event.lastCallId()));
+    for (ManagedResource resource : state.resources().values()) {
+      ManagedResource left = ExecutorMachine.ceaseAll(draft, resource);
+      Optional<Call> running = left.running();
+      running
+          .filter(call -> call.operation().isProbe() && !left.unwanted())
+          .ifPresent(call -> draft.act(new Kill(call.id())));
+      draft.put(
+          running
+              .map(call -> left.onlyClaim().awaiting(call.under(event.epoch())))
+              .orElse(left.onlyClaim()));
+    }
+    return draft.step();
+  }
+
+  /** Each order may have begun on the remote node, so it has failed and is not just cancelled. */
+  static Step<ExecutorState, ExecutorEffect> lost(ExecutorState state, long atMillis) {
+    ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
+    for (ManagedResource resource : state.resources().values()) {
+      ManagedResource left = resource.idle().withWaiting(ImmutableList.of());
+      for (Call call : resource.unreported().toList()) {
+        Entry entry =
+            new Entry(call.id(), call.order(), Outcome.CUT_OFF, new Entry.Times(atMillis, 0, 0));
+        left = left.with(left.history().with(entry)).with(left.claim().during(call.order()));
+        if (call.operation().isRecurring()) {
+          left = left.recur(Recurrence.first(call).told(Outcome.CUT_OFF));
+        }
+        draft.act(new Tell(entry));
+      }
+      for (Recurrence recurrence : left.recurring().values()) {
+        Call call = recurrence.call();
+        draft.act(new SetTimer(call.id(), call.operation().intervalMillis()));
+      }
+      draft.put(left);
+    }
+    return draft.step();
+  }
+}

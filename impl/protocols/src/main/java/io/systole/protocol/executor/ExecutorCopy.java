@@ -1,0 +1,82 @@
+package io.systole.protocol.executor;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.OcfResult;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads a host's copy of the state of a remote node's executor. The host needs it while that node
+ * does not answer: the DC takes an order that is missing from a history for one that never begins.
+ */
+public final class ExecutorCopy {
+
+  private ExecutorCopy() {}
+
+  /** The copy with an order that is on its way, and so may have begun. */
+  public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
+    // Under the order's own epoch, calls would be dropped that may have begun by now.
+    return new ExecutorMachine()
+        .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
+        .state();
+  }
+
+  /** The orders that recur, or whose result is still to come. */
+  public static Stream<OperationOrder> orders(ExecutorState copy) {
+    return copy.resources().values().stream()
+        .flatMap(resource ->
+            Stream.concat(
+                resource.unreported(),
+                resource.recurring().values().stream().map(Recurrence::call)))
+        .map(Call::order);
+  }
+
+  /**
+   * The reports that a host has missed between two copies. An order that has left no trace never
+   * began, and is reported as cancelled.
+   */
+  public static ImmutableList<Entry> missed(ExecutorState before, ExecutorState now) {
+    Stream<Entry> results =
+        now.resources().values().stream()
+            .flatMap(resource -> newResults(known(before, resource), resource));
+    Stream<Entry> others =
+        before.resources().values().stream()
+            .flatMap(resource ->
+                resource.unreported().flatMap(call -> end(call, known(now, resource)).stream()));
+    return Stream.concat(results, others).collect(toImmutableList());
+  }
+
+  private static ManagedResource known(ExecutorState state, ManagedResource like) {
+    return Optional.ofNullable(state.resources().get(like.id()))
+        .orElse(ManagedResource.unknown(like.id(), like.agent()));
+  }
+
+  private static Stream<Entry> newResults(ManagedResource before, ManagedResource now) {
+    return results(now)
+        .filter(entry -> results(before).noneMatch(entry::equals))
+        .distinct()
+        .sorted(Comparator.comparingLong(entry -> entry.times().changedMillis()));
+  }
+
+  /** The end of a call that has no entry in a history. */
+  private static Optional<Entry> end(Call call, ManagedResource now) {
+    TransitionKey key = call.order().key();
+    if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {
+      return Optional.empty();
+    }
+    boolean notified = now.history().notified().equals(Optional.of(key));
+    Outcome outcome = notified ? new Outcome(OcfResult.OK, Outcome.DONE, "") : Outcome.NEVER_BEGUN;
+    return Optional.of(call.unrun(outcome));
+  }
+
+  private static Stream<Entry> results(ManagedResource resource) {
+    History history = resource.history();
+    return Stream.concat(
+        Stream.concat(history.failure().stream(), history.last().stream()),
+        history.recurring().values().stream());
+  }
+}

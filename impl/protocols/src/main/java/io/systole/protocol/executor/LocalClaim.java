@@ -1,0 +1,71 @@
+package io.systole.protocol.executor;
+
+import com.google.common.collect.Comparators;
+import io.systole.kernel.OcfResult;
+import java.util.Locale;
+
+/**
+ * The highest role that a resource may have on an executor's node. Unlike the history, it outlasts
+ * a clean-up, an orderly stop of the daemons and a new connection. It ends with the node's power.
+ *
+ * <p>Spec: the field {@code claim} of ExecutorNode.
+ */
+public enum LocalClaim {
+  NONE,
+  STARTED,
+  PROMOTED;
+
+  /** The attribute of an {@code <lrm_resource>} that has no result to show its claim. */
+  public static final String ATTRIBUTE = "claim";
+
+  /** As in the CIB and in the journal. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The claim from the moment at which an operation begins. */
+  LocalClaim during(OperationOrder order) {
+    if (!order.activates() || order.agent().isConnection()) {
+      return this;
+    }
+    return order.operation().isStart() ? atLeastStarted() : PROMOTED;
+  }
+
+  /** The claim after a result. */
+  LocalClaim after(Entry entry) {
+    OperationOrder order = entry.order();
+    if (entry.showsStopped() || order.agent().isFenceDevice() || order.agent().isConnection()) {
+      return NONE;
+    }
+    return switch (order.operation().name()) {
+      case "monitor" -> afterMonitor(entry);
+      case "demote" -> isSuccess(entry.outcome()) ? Comparators.min(this, STARTED) : this;
+      default -> this;
+    };
+  }
+
+  /** Only a probe lowers a claim. A monitor that fails may have found the resource. */
+  private LocalClaim afterMonitor(Entry entry) {
+    Outcome outcome = entry.outcome();
+    boolean done = outcome.opStatus() == Outcome.DONE;
+    if (outcome.opStatus() == Outcome.CANCELLED
+        || outcome.opStatus() == Outcome.NOT_CONNECTED
+        || (done && outcome.rcCode() == OcfResult.NOT_RUNNING)) {
+      return this;
+    }
+    if (done && (entry.showsPromoted() || outcome.rcCode() == OcfResult.PROMOTED_FAILED)) {
+      return PROMOTED;
+    }
+    return entry.order().operation().isProbe() && outcome.findsActive()
+        ? STARTED
+        : atLeastStarted();
+  }
+
+  private LocalClaim atLeastStarted() {
+    return Comparators.max(this, STARTED);
+  }
+
+  private static boolean isSuccess(Outcome outcome) {
+    return outcome.opStatus() == Outcome.DONE && outcome.rcCode() == OcfResult.OK;
+  }
+}
