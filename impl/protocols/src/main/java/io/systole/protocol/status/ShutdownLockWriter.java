@@ -3,6 +3,7 @@ package io.systole.protocol.status;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.history.Intent;
+import io.systole.protocol.executor.LocalClaim;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,7 @@ final class ShutdownLockWriter {
     Stream<Element> forgotten =
         resources.values().stream()
             .filter(resource -> !told.contains(resource.id()) && !lock(resource).equals(NONE))
-            .map(resource -> resource.withoutChildren(_ -> true));
+            .map(resource -> resource.withoutChildren(_ -> true).without(LocalClaim.ATTRIBUTE));
     return history.withChildren(
         Stream.concat(history.children().stream(), forgotten)
             .map(resource -> {
