@@ -47,4 +47,38 @@ final class LedgerRightsTest {
             .orElseThrow();
     assertEquals(seen, String.join(" ", Lists.transform(ledger.children(), Element::id)));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          //*[@id='nothing']          | n1 web payroll:1 n2 web refused
+          //primitive[@id='payroll']  | n1 web n2 web
+          //node_state                | n1 web payroll:1
+          """)
+  void claimsAndRefusalsFollowTheirResourceAndNodes(String denied, String seen) throws Exception {
+    Element root =
+        Xml.parse(
+            """
+            <cib admin_epoch='0' epoch='1' num_updates='0'><configuration>
+            <resources><primitive id='web'/><primitive id='payroll'/></resources>
+            <acls><acl_role id='r'><acl_permission id='all' kind='read' xpath='/cib'/>
+            <acl_permission id='not' kind='deny' xpath="%s"/></acl_role>
+            <acl_target id='alice'><role id='r'/></acl_target></acls></configuration><status>
+            <node_state id='2' uname='N2'/><ledger><claims>
+            <holder id='n1'><claim id='web'/><claim id='payroll:1'/></holder>
+            <holder id='n2'><claim id='web'/></holder></claims>
+            <refusal id='refused' resource='payroll' node='n1' others='n2'/></ledger></status></cib>
+            """
+                .formatted(denied));
+    Element ledger =
+        Acl.asIfOn(Cib.of(root), CibUser.of("alice", List.of()))
+            .flatMap(acl -> acl.visible(root))
+            .flatMap(cib -> cib.at("status", "ledger"))
+            .orElseThrow();
+    List<String> ids = ledger.descendants().map(Element::id).filter(id -> !id.isEmpty()).toList();
+    assertEquals(seen, String.join(" ", ids));
+  }
 }

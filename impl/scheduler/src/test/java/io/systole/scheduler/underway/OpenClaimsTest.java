@@ -1,0 +1,160 @@
+package io.systole.scheduler.underway;
+
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.primitive;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import com.google.common.graph.Traverser;
+import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.Claim.Role;
+import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.StatusHistories;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.simulate.InterruptedPlan;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plans for claims that no history explains. An arrow means "waits for". */
+class OpenClaimsTest {
+
+  private static final String DOWN = "in_ccm='false' crmd='offline' join='down' expected='down'";
+
+  private final CibBuilder cib = CibBuilder.nodes("n1", "n2").fencing();
+  private final List<Claim> claims = new ArrayList<>();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"never", "exclusive", "off"})
+  void aNodeWithAClaimIsProbedBeforeAStart(String discovery) {
+    web().ran("n1", "web", "monitor=7");
+    switch (discovery) {
+      case "never" -> cib.constraints(at("web", "n2", "50", "resource-discovery=never"));
+      case "exclusive" -> cib.constraints(at("web", "n1", "1", "resource-discovery=exclusive"));
+      default -> cib.option("enable-startup-probes", "false");
+    }
+    assertEquals("[web start n1]", plan("web"));
+    claim("web", "n2", Role.STARTED);
+    assertEquals("[web monitor n2, web start n1 -> [web monitor n2]]", plan("web"));
+  }
+
+  @Test
+  void aStopThatCameTooEarlyIsFollowedByAProbe() {
+    web().ran("n1", "web", "monitor=7").ran("n2", "web", "stop=0");
+    claim("web", "n2", Role.STARTED);
+    assertEquals("[web monitor n2, web start n1 -> [web monitor n2]]", plan("web"));
+  }
+
+  @Test
+  void aClaimThatTheHistoryShowsCostsNothing() {
+    web().ran("n1", "web", "start=0").ran("n2", "web", "monitor=7");
+    claim("web", "n1", Role.STARTED);
+    assertEquals("[]", plan("web"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"fencing | [web start n1 -> [stonith n2]]", "quorum | [web start n1]"})
+  void aNodeThatIsDownWithAClaimIsFenced(String requires, String wanted) {
+    web().set("web", "requires=" + requires).ran("n1", "web", "monitor=7").state("n2", DOWN);
+    claim("web", "n2", Role.STARTED);
+    assertEquals(wanted, plan("web"));
+  }
+
+  @Test
+  void theSourceOfALostMigrationIsAsked() {
+    web().ran("n1", "web", "start=0").ran("n2", "web", "monitor=7");
+    claim("web", "n1", Role.STARTED);
+    claims.add(
+        Claim.of("web", new NodeName("n2"), Role.STARTED, "")
+            .delivered(Optional.of(new NodeName("n1")), Claim.Arrival.SETTLED));
+    assertEquals(
+        "[web monitor n1, web monitor n2, web start n1 -> [web monitor n1, web monitor n2]]",
+        plan("web"));
+  }
+
+  @Test
+  void startsWaitForARemoteNodeThatWasNeverHeard() {
+    web()
+        .resources(connection("r1"))
+        .constraints(at("r1", "n2"), at("web", "r1", "-INFINITY", "resource-discovery=never"))
+        .ran("n1", "web", "monitor=7")
+        .ran("n2", "web", "monitor=7")
+        .option("enable-startup-probes", "false");
+    assertEquals("[web start n1]", plan("web"));
+    claim(Claim.ANY, "r1", Role.STARTED);
+    assertEquals("[web start n1 -> [r1 start n2]]", plan("web"));
+  }
+
+  @Test
+  void aHalfDemotedGroupInMaintenanceKeepsItsPlace() {
+    cib.resources(cloned("gs", group("g", primitive("a"), primitive("b")), "promotable=true"))
+        .ran("n1", "a", "promote=0")
+        .ran("n1", "b", "demote=0")
+        .ran("n2", "a", "start=0")
+        .ran("n2", "b", "start=0")
+        .status("n2", "master-a", "10")
+        .status("n2", "master-b", "10")
+        .attribute("n1", "maintenance", "true");
+    assertEquals("[]", plan("a"));
+  }
+
+  private CibBuilder web() {
+    return cib.resources(primitive("web")).constraints(at("web", "n1", "100"));
+  }
+
+  private void claim(String resource, String node, Role role) {
+    claims.add(Claim.of(resource, new NodeName(node), role, ""));
+  }
+
+  /** The operations of a resource, each with the operations and fencings that it waits for. */
+  private String plan(String resource) {
+    InterruptedPlan plan =
+        new InterruptedPlan(
+            StatusHistories.changed(
+                cib.build(), "status", status -> ClaimSection.with(status, claims)));
+    assertTrue(plan.canEnd());
+    Map<Integer, Synapse> all = Maps.uniqueIndex(plan.graph().synapses(), Synapse::actionId);
+    Traverser<Synapse> inputs =
+        Traverser.forGraph(one -> Lists.transform(one.inputs(), id -> requireNonNull(all.get(id))));
+    return all.values().stream()
+        .filter(one -> name(one).startsWith(resource + " "))
+        .map(one -> {
+          List<String> first =
+              Streams.stream(inputs.breadthFirst(one))
+                  .skip(1)
+                  .map(OpenClaimsTest::name)
+                  .filter(name -> !name.isEmpty())
+                  .sorted()
+                  .toList();
+          return name(one) + (first.isEmpty() ? "" : " -> " + first);
+        })
+        .sorted()
+        .toList()
+        .toString();
+  }
+
+  private static String name(Synapse synapse) {
+    Element action = synapse.action();
+    String subject = action.child("primitive").map(one -> one.id() + " ").orElse("");
+    return action.is("pseudo_event")
+        ? ""
+        : subject + action.attribute("operation", "") + " " + action.attribute("on_node", "");
+  }
+}
