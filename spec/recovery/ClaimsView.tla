@@ -25,7 +25,7 @@ Having(Has(_)) == UNION {{<<c, claim.node>> : claim \in {claim \in InRole(c) : H
 
 Views ==
   [r |->
-    [Node |-> Node, Op |-> AllOps,
+    [Node |-> {n : n \in Node}, Op |-> AllOps,
      node |-> {<<o, (o \div 10) % 10>> : o \in AllOps}, target |-> {<<o, o % 10>> : o \in AllOps},
      starts |-> {o \in AllOps : (o \div 100) % 10 = 1}, migrates |-> {o \in AllOps : (o \div 100) % 10 = 2},
      older |-> {p \in AllOps \X AllOps : p[1] < p[2]},

@@ -58,9 +58,9 @@ class ProofTieTest {
           "Claims.smt2",
           "ClaimsView",
           new Tie.Mapping(ImmutableList.of(), ImmutableList.of()),
-          "ClaimsArrival",
-          ImmutableList.of("ClaimsStarts", "ClaimsMigration", "ClaimsPromotion"),
-          ImmutableList.of(),
+          "ClaimsLate",
+          ImmutableList.of("ClaimsMigration", "ClaimsPromotion"),
+          ImmutableList.of("ClaimsStarts", "ClaimsArrival"),
           ImmutableMap.of(
               "guard.lateNeedsFurtherFencing", "false",
               "guard.absentIsLate", "(present now n)",
