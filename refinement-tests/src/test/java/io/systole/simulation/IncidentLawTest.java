@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The outages of {@code systole incidents} are those that the simulated agents had. The property
- * {@code systole.all=true} draws more layouts.
+ * {@code systole.all=true} adds more layouts.
  */
 @Tag("slow")
 class IncidentLawTest {
@@ -45,27 +45,32 @@ class IncidentLawTest {
   /** The simulator looks once per second. */
   private static final long TOLERANCE_MILLIS = 1500;
 
-  static LongStream seeds() {
-    return Seeds.ALL ? LongStream.range(0, 39) : LongStream.of(0, 23);
+  static Stream<String> scenarios() {
+    Stream<String> usual =
+        Stream.of("0,follower", "23,from-remote,promotable,notifies,follower");
+    Stream<String> further =
+        Stream.of("group", "migrates,companion", "clone,notifies", "promotable", "reloads", "utilization", "crowd", "from-remote", "from-guest", "from-bundle")
+            .flatMap(features -> Stream.of("1," + features, "2," + features));
+    return Seeds.ALL ? Stream.concat(usual, further) : usual;
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void theOutagesAreThoseOfTheAgents(long seed) {
-    Scenario scenario = new Scenario(seed, false);
+  @MethodSource("scenarios")
+  void theOutagesAreThoseOfTheAgents(String name) {
+    Scenario scenario = Scenario.parse(name);
     RecordedCluster cluster = scenario.cluster();
     Layout layout = cluster.layout();
     List<JournalEntry> journal = new ArrayList<>();
     cluster.run().cluster().story().keepJournal(journal);
     EventInjector events = new EventInjector(cluster);
     cluster.run().boot();
-    scenario.prepare(cluster, events);
+    Scenario.prepare(cluster, events);
     cluster
         .agents()
         .pace(call ->
             call.is("probe")
                 ? RecordedAgents.Pace.QUICK
-                : new RecordedAgents.Pace(AGENT, true, 1000));
+                : new RecordedAgents.Pace(AGENT, true, RecordedAgents.Pace.AT_THE_END));
     Event breakage = new Event(Event.Type.BREAK, Layout.APP);
     for (Event event :
         List.of(
@@ -85,11 +90,10 @@ class IncidentLawTest {
           Incidents.of(timeline, Optional.empty()).incidents().stream()
               .flatMap(one -> one.outages().stream())
               .filter(
-                  one -> one.since().toEpochMilli() >= from && !one.service().equals(Layout.REMOTE))
+                  one -> one.since().toEpochMilli() >= from && !Layout.REMOTES.contains(one.service()))
               .toList();
       String story =
-          layout.subject()
-              + " "
+          name + " "
               + event
               + ": "
               + real
@@ -121,7 +125,7 @@ class IncidentLawTest {
             switch (one.facts()) {
               case ClusterEvent.ViewChanged view -> !view.joined().isEmpty();
               case ClusterEvent.OperationEnded ended ->
-                  ended.resource().equals(Layout.REMOTE)
+                  Layout.REMOTES.contains(ended.resource())
                       && ended.operation().equals("start")
                       && !ended.result().failed();
               default -> false;

@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMultiset;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
@@ -25,12 +26,42 @@ final class Bursts {
           FaultKind.CLOCK_STEP,
           FaultKind.CONFIGURATION_CHANGE);
 
+  private static final ImmutableList<Event.Type> LOSSES =
+      ImmutableList.of(
+          Event.Type.LOSE_HOST,
+          Event.Type.LOSE_HOST,
+          Event.Type.STRAND,
+          Event.Type.STRAND,
+          Event.Type.POWER_CUT);
+
+  /** A deletion is left to the plays, since it would end the work of a storm. */
+  private static final ImmutableList<Event.Type> EDITS =
+      ImmutableList.of(
+          Event.Type.LEAVE,
+          Event.Type.RESTART_ALL,
+          Event.Type.REFRESH,
+          Event.Type.CLEANUP,
+          Event.Type.ATTRIBUTE,
+          Event.Type.PARAMETER,
+          Event.Type.RELOAD,
+          Event.Type.MOVE_MACHINE,
+          Event.Type.MAINTENANCE,
+          Event.Type.NODE_MAINTENANCE,
+          Event.Type.STANDBY,
+          Event.Type.DISABLE,
+          Event.Type.UNMANAGE,
+          Event.Type.REVOKE);
+
   private final RecordedCluster cluster;
   private final EventInjector events;
   private final Draws draws;
   private final Layout layout;
   private final Recorder recorder;
   private final FaultOptions options;
+
+  /** Each storm has only some of the edits, so that those meet each other more often. */
+  private final List<Event.Type> edits;
+
   private int strikes;
   private int faults;
 
@@ -40,6 +71,7 @@ final class Bursts {
     this.draws = new Draws(seed).fork(-3);
     this.layout = cluster.layout();
     this.recorder = cluster.recorder();
+    this.edits = draws.shuffled(EDITS).subList(0, 2 + draws.below(6));
     FaultOptions drawn = FaultOptions.drawn(seed);
     // The checks rely on acknowledged edits, which a lying disk may lose.
     this.options =
@@ -52,8 +84,11 @@ final class Bursts {
                     .toArray(FaultKind[]::new));
   }
 
-  int faults() {
-    return faults + cluster.run().chaos().faults();
+  Verdict.Extent extent(ImmutableMultiset<String> counts) {
+    return new Verdict.Extent(
+        faults + cluster.run().chaos().faults(),
+        Pairs.of(layout.features(), events.takeHappened()),
+        counts);
   }
 
   /** Runs one burst, and then brings all machines back. */
@@ -66,69 +101,67 @@ final class Bursts {
     events.mend();
   }
 
-  private void strike(ScheduledFault fault) {
-    String node = "n" + (1 + fault.victim() % layout.nodes().size());
-    switch (fault.kind()) {
-      case CONFIGURATION_CHANGE -> edit();
-      case RESOURCE_FAILURE -> {
-        String resource = anyPrimitive();
-        faults += cluster.run().cluster().world().isRunning(resource) ? 1 : 0;
-        events.inject(new Event(Event.Type.BREAK, resource));
-      }
-      case DAEMON_KILL -> kill(node, List.of(draws.pick(Role.SUPERVISED)));
-      case CORE_KILL ->
-          kill(node, Role.SUPERVISED.stream().filter(role -> role != Role.EXECUTOR).toList());
-      default -> {
-        recorder.note(
-            "FAULT "
-                + fault.kind()
-                + " of "
-                + node
-                + layout.remoteNode().map(" or "::concat).orElse(""));
-        if (!CLEAN.contains(fault.kind())) {
-          recorder.happened(
-              Kind.TURMOIL, "", new Span(recorder.now(), recorder.now() + TURMOIL.toMillis()));
-        }
-        cluster
-            .run()
-            .chaos()
-            .begin(
-                List.of(
-                    new ScheduledFault(++strikes, Duration.ZERO, fault.kind(), fault.victim())));
-      }
-    }
-  }
-
-  private void kill(String node, List<Role> roles) {
-    if (cluster.machine(node).isUp()) {
-      faults++;
-      recorder.note("FAULT kills " + roles + " of " + node);
-      roles.forEach(role -> events.kill(node, role));
-    }
-  }
-
-  private void edit() {
-    if (draws.chance(400)) {
+  /** An administrator does something. Moves are frequent, since they cause operations. */
+  void edit() {
+    if (draws.chance(300)) {
       move();
     } else {
-      events.inject(
-          new Event(
-              draws.pick(List.of(Event.Type.RELOAD, Event.Type.PARAMETER, Event.Type.REFRESH)),
-              anyPrimitive()));
+      var _ = injectAny(draws.chance(200) ? List.of(Event.Type.MEND) : edits);
     }
   }
 
   void move() {
-    Service service = draws.chance(600) ? layout.lead() : layout.services().getLast();
-    events.move(
-        service,
-        draws.pick(List.of("eq", "ne")),
-        draws.chance(250) ? layout.source() : draws.pick(layout.nodes()));
+    Service service = draws.chance(700) ? layout.lead() : draws.pick(layout.services());
+    events.move(service, draws.pick(List.of("eq", "eq", "ne")), draws.pick(layout.places(service)));
   }
 
-  String anyPrimitive() {
-    return draws
-        .pick(layout.services().stream().filter(one -> !one.is(Service.Trait.CONTAINER)).toList())
-        .id();
+  private void strike(ScheduledFault fault) {
+    String node = "n" + (1 + fault.victim() % layout.nodes().size());
+    switch (fault.kind()) {
+      case CONFIGURATION_CHANGE -> edit();
+      case RESOURCE_FAILURE -> faults += injectAny(List.of(Event.Type.BREAK)) ? 1 : 0;
+      case DAEMON_KILL -> kill(node, List.of(draws.pick(Role.SUPERVISED)));
+      case CORE_KILL ->
+          kill(node, Role.SUPERVISED.stream().filter(role -> role != Role.EXECUTOR).toList());
+      case NODE_CRASH -> {
+        if (draws.chance(400) && injectAny(LOSSES)) {
+          faults++;
+        } else {
+          strikeByChaos(fault, node);
+        }
+      }
+      default -> strikeByChaos(fault, node);
+    }
+  }
+
+  private void strikeByChaos(ScheduledFault fault, String node) {
+    recorder.note("FAULT " + fault.kind() + " of " + node + " or of " + layout.remoteNodes());
+    if (!CLEAN.contains(fault.kind())) {
+      recorder.happened(
+          Kind.TURMOIL, "", new Span(recorder.now(), recorder.now() + TURMOIL.toMillis()));
+    }
+    cluster
+        .run()
+        .chaos()
+        .begin(List.of(new ScheduledFault(++strikes, Duration.ZERO, fault.kind(), fault.victim())));
+  }
+
+  private void kill(String node, List<Role> roles) {
+    if (draws.chance(400) && injectAny(List.of(Event.Type.KILL_REMOTE, Event.Type.END_REMOTE))) {
+      faults++;
+      return;
+    }
+    recorder.note("FAULT kills " + roles + " of " + node);
+    boolean any = false;
+    for (Role role : roles) {
+      any |= events.kill(node, role);
+    }
+    faults += any ? 1 : 0;
+  }
+
+  /** Returns whether an event of a drawn type has acted. */
+  private boolean injectAny(List<Event.Type> types) {
+    List<Event> possible = draws.pick(types).in(layout);
+    return !possible.isEmpty() && events.inject(draws.pick(possible));
   }
 }

@@ -1,6 +1,8 @@
 package io.systole.simulation;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
@@ -48,5 +50,12 @@ final class Draws {
 
   <T> T pick(List<T> choices) {
     return choices.get(below(choices.size()));
+  }
+
+  /** Returns a list that may be changed. */
+  <T> List<T> shuffled(List<T> items) {
+    List<T> order = new ArrayList<>(items);
+    Collections.shuffle(order, random);
+    return order;
   }
 }

@@ -1,250 +1,147 @@
 package io.systole.simulation;
 
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cluster.inprocess.InProcessEngine;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
-import io.systole.xml.Element;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Lets events happen to a recorded cluster, and undoes those that last. */
 final class EventInjector {
 
-  private static final Duration RETRY = Duration.ofSeconds(1);
-
   private final RecordedCluster cluster;
-  private final Recorder recorder;
-  private final Simulation run;
   private final Layout layout;
-  private final LayoutCib cib;
-
-  /** One edit is under way at a time, so they take effect in this order. */
-  private final Deque<Edit> edits = new ArrayDeque<>();
-
-  private boolean inMaintenance;
-  private int attempts;
-
-  private record Edit(List<CibEdit> parts, Runnable sent, Runnable acknowledged) {}
+  private final NodeEvents nodes;
+  private final AdminEvents admin;
+  private final Set<Event.Type> happened = EnumSet.noneOf(Event.Type.class);
 
   EventInjector(RecordedCluster cluster) {
     this.cluster = cluster;
-    this.recorder = cluster.recorder();
-    this.run = cluster.run();
     this.layout = cluster.layout();
-    this.cib = new LayoutCib(layout);
+    this.nodes = new NodeEvents(cluster);
+    this.admin = new AdminEvents(cluster);
   }
 
-  void inject(Event event) {
-    String subject = event.subject();
-    recorder.note("EVENT " + event);
-    switch (event.type()) {
-      case NONE, FAIL -> {}
-      case JOIN -> join(run.node(subject));
-      case LEAVE -> leave(run.node(subject));
-      case LOSE -> lose(subject);
-      case QUORUM ->
-          layout.nodes().stream().filter(node -> !node.equals(subject)).forEach(this::lose);
-      case KILL_CONTROLLER -> kill(subject, Role.CONTROLLER);
-      case KILL_EXECUTOR -> kill(subject, Role.EXECUTOR);
-      case KILL_CIB -> kill(subject, Role.CIB);
-      case KILL_SCHEDULER -> kill(subject, Role.SCHEDULER);
-      case REFRESH -> refresh(layout.service(subject));
-      case ATTRIBUTE ->
-          submit(new Edit(List.of(LayoutCib.attribute(recorder.now())), () -> {}, () -> {}));
-      case PARAMETER -> change(layout.service(subject), LayoutCib.NOT_RELOADABLE);
-      case RELOAD -> change(layout.service(subject), LayoutCib.RELOADABLE);
-      case MOVE -> move(layout.lead(), "eq", subject);
-      case MAINTENANCE -> maintenance(true);
-      case REVOKE -> toggle(Kind.REVOKED, true, LayoutCib.ticket(false));
-      case DELETE -> delete(layout.service(subject));
-      case REFRESH_DELETE -> {
-        refresh(layout.service(subject));
-        delete(layout.service(subject));
-      }
-      case BREAK -> breakDown(subject);
+  /** Returns whether the event had anything to act on. */
+  boolean inject(Event event) {
+    cluster.recorder().note("EVENT " + event);
+    boolean acted = act(event.type(), event.subject());
+    if (acted) {
+      happened.add(event.type());
     }
+    return acted;
   }
 
-  /** Brings all machines back, ends maintenance mode and grants the ticket. */
+  /** The types of the events that have acted since the last call. */
+  Set<Event.Type> takeHappened() {
+    Set<Event.Type> types = Sets.immutableEnumSet(happened);
+    happened.clear();
+    return types;
+  }
+
+  /** Brings all machines back, undoes all lasting edits and grants the ticket. */
   void mend() {
-    run.nodes().values().forEach(this::join);
-    run.machines().forEach(run.power()::restore);
-    if (inMaintenance) {
-      maintenance(false);
+    nodes.mend();
+    admin.mend();
+  }
+
+  /**
+   * Mends, cleans up if a failure may wait for that, and runs until all resources work. Ends the
+   * run if an edit was never taken, since its event then had no effect.
+   */
+  void settle() {
+    mend();
+    if (layout.service(Layout.APP).is(Service.Trait.AWAITS_CLEANUP)
+        || layout.has(Feature.FATAL_STARTS)) {
+      cluster.awaitQuiet();
+      admin.cleanUp("");
     }
-    grant();
+    cluster.awaitRest();
+    admin.checkAllTaken();
   }
 
   void grant() {
-    toggle(Kind.REVOKED, false, LayoutCib.ticket(true));
+    admin.ticket(true);
   }
 
-  /** See {@link LayoutCib#move}. A crowd moves with its lead. */
   void move(Service service, String comparison, String node) {
-    List<Service> moved =
-        layout.subject() == Layout.Subject.CROWD && service.equals(layout.lead())
-            ? layout.services().stream().filter(one -> one.id().startsWith(Layout.APP)).toList()
-            : List.of(service);
-    recorder.note(
-        service.id() + " is wanted " + (comparison.equals("eq") ? "on " : "away from ") + node);
-    edit(Kind.EDIT, moved, moved.stream().map(one -> cib.move(one, comparison, node)).toList());
+    admin.move(service, comparison, node);
   }
 
-  void kill(String node, Role role) {
-    if (run.node(node).isUp()) {
-      recorder.happened(
-          role == Role.EXECUTOR ? Kind.EXECUTOR_RESTART : Kind.DAEMON_RESTART,
-          node,
-          Span.at(recorder.now()));
-      run.node(node).kill(role);
-    }
+  private boolean act(Event.Type type, String subject) {
+    Simulation run = cluster.run();
+    return switch (type) {
+      case NONE -> true;
+      case JOIN -> nodes.join(run.node(subject));
+      case LEAVE -> nodes.leave(run.node(subject));
+      case LOSE -> nodes.lose(subject);
+      case STRAND -> nodes.strand(run.node(subject));
+      case LOSE_HOST ->
+          nodes.lose(cluster.recorder().lastHost(subject).orElse(layout.host(subject)));
+      case QUORUM, POWER_CUT -> nodes.loseAllBut(subject);
+      case RESTART_ALL -> nodes.restartAll();
+      case KILL_CONTROLLER -> nodes.kill(subject, Role.CONTROLLER);
+      case KILL_EXECUTOR -> nodes.kill(subject, Role.EXECUTOR);
+      case KILL_CIB -> nodes.kill(subject, Role.CIB);
+      case KILL_SCHEDULER -> nodes.kill(subject, Role.SCHEDULER);
+      case KILL_REMOTE -> nodes.killRemote(subject);
+      case END_REMOTE -> nodes.endRemote(subject);
+      case REFRESH -> admin.refresh(subject);
+      case CLEANUP -> admin.cleanUp(subject);
+      case ATTRIBUTE -> admin.attribute();
+      case PARAMETER -> admin.parameter(layout.service(subject), Kind.PARAMETER);
+      case RELOAD -> admin.parameter(layout.service(subject), Kind.RELOADABLE);
+      case MOVE -> admin.move(layout.lead(), "eq", subject);
+      case EVICT -> admin.move(layout.lead(), "ne", subject);
+      case MOVE_MACHINE ->
+          admin.move(layout.service(Layout.machineOf(layout.source())), "eq", subject);
+      case MAINTENANCE -> admin.maintenance();
+      case NODE_MAINTENANCE -> admin.nodeMode(Kind.MAINTENANCE, subject);
+      case STANDBY -> admin.nodeMode(Kind.STANDBY, subject);
+      case DISABLE -> admin.override(layout.service(subject), Kind.DISABLED, LayoutCib.DISABLED);
+      case UNMANAGE ->
+          admin.override(layout.service(subject), Kind.MAINTENANCE, "is-managed=false");
+      case REVOKE -> admin.ticket(false);
+      case DELETE -> admin.delete(layout.service(subject));
+      case REFRESH_DELETE -> admin.refresh(subject) && admin.delete(layout.service(subject));
+      case MEND -> {
+        mend();
+        yield true;
+      }
+      case BREAK -> breakDown(layout.service(subject));
+      case FAIL -> cluster.agents().hasFailedAnyCall();
+    };
   }
 
-  private void join(SimNode node) {
-    if (node.isUp() && node.hasLeft()) {
-      recorder.set(Kind.AWAY, node.name().value(), false);
-      node.startManager();
-      cluster.countMembers();
-    }
-  }
-
-  private void leave(SimNode node) {
-    if (node.isUp()) {
-      recorder.set(Kind.AWAY, node.name().value(), true);
-      node.stopInOrder();
-    }
-  }
-
-  /** The machine stays off until it is fenced or mended. */
-  private void lose(String name) {
-    Computer machine = cluster.machine(name);
-    if (machine.isUp()) {
-      machine.crash();
-      run.cluster().world().crashed(machine.name());
-    }
+  boolean kill(String node, Role role) {
+    return nodes.kill(node, role);
   }
 
   /** Of a clone the promoted instance breaks, or else the first one. */
-  private void breakDown(String resource) {
-    World world = run.cluster().world();
-    Stream.of(Service.promoted(resource), resource)
-        .flatMap(name -> world.runningOn(name).stream())
-        .findFirst()
-        .ifPresent(node -> {
-          recorder.happened(Kind.FAILURE, resource, Span.at(recorder.now()));
-          world.runs(node, resource, false);
-          world.runs(node, Service.promoted(resource), false);
-        });
-  }
-
-  /** Without probes no cluster could find the resource again, so its history is left alone. */
-  private void refresh(Service service) {
-    if (!service.is(Service.Trait.UNPROBED)) {
-      edit(Kind.CLEANUP, List.of(service), List.of(LayoutCib.refresh(service)));
-    }
-  }
-
-  private void change(Service service, String parameter) {
-    edit(
-        Kind.EDIT,
-        List.of(service),
-        List.of(LayoutCib.parameter(service, parameter, recorder.now())));
-  }
-
-  private void delete(Service service) {
-    List<Service> gone =
-        layout.services().stream().filter(one -> cib.top(one).equals(cib.top(service))).toList();
-    submit(
-        new Edit(
-            List.of(cib.deletion(service)),
-            () -> set(Kind.EDIT, gone, true),
-            () -> {
-              set(Kind.EDIT, gone, false);
-              set(Kind.DELETED, gone, true);
-            }));
-  }
-
-  private void maintenance(boolean on) {
-    inMaintenance = on;
-    toggle(
-        Kind.MAINTENANCE, on, ConfigurationClient.option("maintenance-mode", Boolean.toString(on)));
-  }
-
-  /** The state counts only while it is certain. */
-  private void toggle(Kind state, boolean on, CibEdit edit) {
-    submit(
-        new Edit(
-            List.of(edit),
-            () -> {
-              recorder.set(Kind.EDIT, "", true);
-              recorder.set(state, "", false);
-            },
-            () -> {
-              recorder.set(Kind.EDIT, "", false);
-              recorder.set(state, "", on);
-            }));
-  }
-
-  private void edit(Kind kind, List<Service> services, List<CibEdit> parts) {
-    submit(new Edit(parts, () -> set(kind, services, true), () -> set(kind, services, false)));
-  }
-
-  private void set(Kind kind, List<Service> services, boolean holds) {
-    services.forEach(service -> recorder.set(kind, service.id(), holds));
-  }
-
-  private void submit(Edit edit) {
-    edits.add(edit);
-    if (edits.size() == 1) {
-      send(edit);
-    }
-  }
-
-  /** Tries one node after another until the edit is acknowledged. */
-  private void send(Edit edit) {
-    edit.sent().run();
-    List<SimNode> members = cluster.members();
-    if (members.isEmpty()) {
-      run.time().after(RETRY, () -> send(edit));
-      return;
-    }
-    SimNode node = members.get(attempts++ % members.size());
-    CompletableFuture<Element> answer =
-        run.chaos().client().send(node, CibChange.of(edit.parts().toArray(CibEdit[]::new)));
-    cancelAtCrash(node.init(), answer);
-    var _ =
-        answer.whenComplete((_, failure) -> {
-          if (failure == null) {
-            edits.remove().acknowledged().run();
-            Optional.ofNullable(edits.peek()).ifPresent(this::send);
-          } else {
-            run.cluster().story().told("an edit is refused: " + failure.getMessage());
-            run.time().after(RETRY, () -> send(edit));
+  private boolean breakDown(Service service) {
+    World world = cluster.run().cluster().world();
+    for (boolean promoted : List.of(true, false)) {
+      for (Service instance : layout.instances(service)) {
+        String role = Service.promoted(instance.id());
+        ImmutableSortedSet<NodeName> on = world.runningOn(promoted ? role : instance.id());
+        if (!on.isEmpty()) {
+          NodeName node = on.first();
+          cluster
+              .recorder()
+              .happened(Kind.FAILURE, instance.id(), Span.at(cluster.recorder().now()));
+          // An administrator chooses on-fail=demote for failures that a demotion repairs.
+          if (!promoted || !layout.isOfApp(service) || !layout.has(Feature.ON_FAIL_DEMOTE)) {
+            world.runs(node, instance.id(), false);
           }
-        });
-  }
-
-  private void cancelAtCrash(InProcessEngine init, CompletableFuture<Element> answer) {
-    if (!init.isAlive()) {
-      answer.cancel(false);
-    } else if (!answer.isDone()) {
-      run.time().after(RETRY, () -> cancelAtCrash(init, answer));
+          world.runs(node, role, false);
+          return true;
+        }
+      }
     }
-  }
-
-  /** Ends the run if an edit was never taken, since its event then had no effect. */
-  void checkAllTaken() {
-    if (!edits.isEmpty()) {
-      throw new BrokenPromise(
-          Promise.FAULTS_TAKE_EFFECT, "no node takes " + edits.element().parts());
-    }
+    return false;
   }
 }

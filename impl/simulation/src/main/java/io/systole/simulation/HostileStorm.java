@@ -17,8 +17,6 @@ final class HostileStorm {
   /** The name of the count of added operations that have reached an agent. */
   static final String ADDED_CALLS = "added calls of agents";
 
-  private static final int BURSTS = 2;
-
   private final long seed;
   private final Draws draws;
   private final HostilePlanner planner;
@@ -30,7 +28,7 @@ final class HostileStorm {
   HostileStorm(long seed) {
     this.seed = seed;
     this.draws = new Draws(seed).fork(-2);
-    Layout layout = Layout.drawn(seed).enlarged(draws);
+    Layout layout = Scenario.drawn(seed).layout().enlarged(draws);
     this.planner = new HostilePlanner(layout, draws.fork(2));
     this.cluster =
         new RecordedCluster(
@@ -48,17 +46,17 @@ final class HostileStorm {
     return new Verdict(
         "damage " + seed,
         findings,
-        bursts.faults(),
-        counts.addCopies(ADDED_CALLS, addedCalls).build(),
+        bursts.extent(counts.addCopies(ADDED_CALLS, addedCalls).build()),
         () -> cluster.story(findings, details));
   }
 
   private void script() {
-    new Scenario(seed, false).prepare(cluster, events);
+    Scenario.prepare(cluster, events);
     Draws times = draws.fork(1);
     cluster.agents().pace(call -> pace(call, times));
     planner.begin(200 + draws.below(700), cluster.recorder()::note);
-    for (int i = 0; i < BURSTS; i++) {
+    // The first seeds are short enough for a quick test.
+    for (int i = 0; i < 2 + Math.floorMod(seed, 5); i++) {
       bursts.run();
       for (int move = 0; move < 3; move++) {
         bursts.move();
@@ -71,9 +69,7 @@ final class HostileStorm {
     // The DC rests after a plan that lacks actions, until any event makes it plan again.
     events.inject(new Event(Event.Type.ATTRIBUTE, ""));
     cluster.awaitQuiet();
-    events.mend();
-    cluster.awaitRest();
-    events.checkAllTaken();
+    events.settle();
   }
 
   private RecordedAgents.Pace pace(Call call, Draws times) {

@@ -1,121 +1,56 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Service.Trait;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A drawn configuration of three cluster nodes. The resource {@code app} and its family have work
- * to do. Each node also runs an unrelated resource.
+ * A configuration of three cluster nodes. The resource {@code app} has the drawn features, and may
+ * run on a source, a target and a bystander. Each cluster node also runs an unrelated resource.
  *
- * @param nodes the source of the family's move, its target, and the bystander
+ * @param nodes the cluster nodes that are, or that host, the source, the target and the bystander
  */
-record Layout(Subject subject, List<String> nodes, List<Service> services) {
+record Layout(ImmutableSet<Feature> features, List<String> nodes, List<Service> services) {
 
   static final String APP = "app";
-  static final String REMOTE = "r1";
-  static final String GUEST = "g1";
   static final String BUNDLE = "box";
   static final String BUNDLE_NODE = "box-0";
 
+  /** The names of the source and the target, if they are remote nodes. */
+  static final ImmutableList<String> REMOTES = ImmutableList.of("r1", "r2");
+
+  /** The same for guests. */
+  static final ImmutableList<String> GUESTS = ImmutableList.of("g1", "g2");
+
+  private static final String CONTAINER = BUNDLE + "-podman-0";
+  private static final String RIVAL = "rival";
   private static final String UNRELATED = "other-";
+  private static final String CROWD = "crowd-";
 
-  /** More than a node runs at once. */
-  private static final int CROWD_SIZE = 6;
+  /** With {@code app}, more than a node runs at once. */
+  private static final int CROWD_SIZE = 5;
 
-  /** The feature that a layout is sure to have. */
-  enum Subject {
-    ORDER,
-    GROUP,
-    MIGRATION,
-    CLONE,
-    PROMOTION,
-    RELOAD,
-    CAPACITY,
-    CROWD,
-    FENCING,
-    REMOTE,
-    REMOTE_PROMOTION,
-    GUEST,
-    BUNDLE
-  }
-
-  static final ImmutableList<Subject> SUBJECTS = ImmutableList.copyOf(Subject.values());
-
-  /** The subjects take turns, and the seed draws everything else. */
-  static Layout drawn(long seed) {
-    Draws draws = new Draws(seed).fork(0);
-    Subject subject = SUBJECTS.get(Math.floorMod(seed, SUBJECTS.size()));
-    List<String> nodes = new ArrayList<>();
-    for (String node : List.of("n1", "n2", "n3")) {
-      nodes.add(draws.below(nodes.size() + 1), node);
-    }
-    List<Service> services = new ArrayList<>(family(subject, seed % 2 == 0, draws));
-    for (String node : nodes) {
-      services.add(
-          Service.of(UNRELATED + node, node).withIf(node.equals(nodes.get(1)), Trait.TICKETED));
-    }
-    return new Layout(subject, List.copyOf(nodes), List.copyOf(services));
-  }
-
-  /** The same with {@code monitor-on-evidence} as a default. */
-  Layout watched() {
+  /** The seed decides which cluster node has which part. */
+  static Layout of(ImmutableSet<Feature> features, long seed) {
+    List<String> nodes = List.copyOf(new Draws(seed).fork(0).shuffled(List.of("n1", "n2", "n3")));
+    Layout bare = new Layout(features, nodes, List.of());
     return new Layout(
-        subject,
+        features,
         nodes,
-        services.stream().map(one -> one.withIf(!one.is(Trait.CONTAINER), Trait.WATCHED)).toList());
-  }
-
-  /** Notifications can hide a missing order, so every second promotable clone has none. */
-  private static List<Service> family(Subject subject, boolean even, Draws draws) {
-    Service app = member(APP, Trait.TICKETED);
-    Service plain = app.withIf(draws.chance(300), Trait.UNPROBED);
-    Service clone = app.withIf(true, Trait.CLONED);
-    Service primary = clone.withIf(true, Trait.PROMOTABLE);
-    Service front = member("front").after(APP);
-    Service near = front.withIf(draws.chance(500), Trait.COLOCATED);
-    int size = draws.chance(500) ? 2 : 1;
-    boolean live = draws.chance(500);
-    return switch (subject) {
-      case ORDER, FENCING -> List.of(plain, near);
-      case GROUP -> List.of(app, front.withIf(true, Trait.GROUPED));
-      case MIGRATION -> List.of(plain.withIf(true, Trait.MIGRATES), near).subList(0, size);
-      case CLONE -> List.of(clone.withIf(true, Trait.NOTIFIES), near).subList(0, size);
-      case PROMOTION -> List.of(primary.withIf(even, Trait.NOTIFIES), near).subList(0, size);
-      case RELOAD -> List.of(app, near).subList(0, size);
-      case CAPACITY ->
-          List.of(
-              app.withIf(true, Trait.HEAVY).withIf(live, Trait.MIGRATES),
-              member("rival", Trait.HEAVY));
-      case CROWD ->
-          Stream.concat(
-                  Stream.of(app),
-                  IntStream.rangeClosed(2, CROWD_SIZE)
-                      .mapToObj(i -> Service.of(APP + i, APP + i, Trait.TICKETED)))
-              .toList();
-      case REMOTE -> List.of(plain.withIf(true, Trait.REMOTE), front).subList(0, size);
-      case REMOTE_PROMOTION ->
-          List.of(primary.withIf(true, Trait.REMOTE).withIf(!even, Trait.NOTIFIES), front)
-              .subList(0, size);
-      case GUEST ->
-          List.of(
-              member("vm", Trait.GUEST).withIf(live, Trait.MIGRATES),
-              app.withIf(true, Trait.REMOTE));
-      case BUNDLE ->
-          List.of(
-              member(BUNDLE + "-podman-0", Trait.CONTAINER, Trait.TICKETED),
-              member(APP, Trait.BUNDLED, Trait.REMOTE));
-    };
-  }
-
-  private static Service member(String id, Trait... traits) {
-    return Service.of(id, APP, traits);
+        Stream.of(bare.family(), bare.machines(), bare.neighbours())
+            .flatMap(List::stream)
+            .map(bare::withDefaults)
+            .toList());
   }
 
   /** This layout with a second family: a machine that migrates, or a promotable clone. */
@@ -124,19 +59,41 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
         draws.chance(500)
             ? Service.of("machine", "machine", Trait.MIGRATES)
             : Service.of("database", "database", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
-    return new Layout(subject, nodes, Stream.concat(services.stream(), Stream.of(second)).toList());
+    return new Layout(
+        features,
+        nodes,
+        Stream.concat(services.stream(), Stream.of(withDefaults(second))).toList());
   }
 
-  /** The resource that the scenario moves. */
+  /** Whether the layout has any of these. */
+  boolean has(Feature... any) {
+    return Stream.of(any).anyMatch(features::contains);
+  }
+
+  Feature feature(Dimension dimension) {
+    return features.stream().filter(one -> one.dimension() == dimension).findFirst().orElseThrow();
+  }
+
+  /** The resource that the scenario moves: {@code app}, or the container of its bundle. */
   Service lead() {
     return services.getFirst();
   }
 
+  /** For a unique clone, the name without a number means the first instance. */
   Service service(String id) {
     return services.stream()
-        .filter(one -> one.id().equals(id))
+        .filter(one -> one.id().equals(id) || one.primitive().equals(id))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no resource is called " + id));
+  }
+
+  /** The instances of a unique clone's member, or else the resource itself. */
+  List<Service> instances(Service service) {
+    return services.stream().filter(one -> one.primitive().equals(service.primitive())).toList();
+  }
+
+  List<Service> crowd() {
+    return services.stream().filter(one -> one.id().startsWith(CROWD)).toList();
   }
 
   static String unrelatedOn(String node) {
@@ -144,15 +101,30 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
   }
 
   String source() {
-    return lead().is(Trait.REMOTE) ? REMOTE : nodes.getFirst();
+    return place(0, Feature.FROM_REMOTE, Feature.FROM_GUEST);
   }
 
   String target() {
-    return nodes.get(1);
+    return place(1, Feature.TO_REMOTE, Feature.TO_GUEST);
   }
 
   String bystander() {
     return nodes.getLast();
+  }
+
+  List<String> places() {
+    return List.of(source(), target(), bystander());
+  }
+
+  /** The nodes on which a resource may run. */
+  List<String> places(Service service) {
+    boolean placed = isOfApp(service) || service.is(Trait.HEAVY) || service.is(Trait.COLOCATED);
+    return placed ? places() : nodes;
+  }
+
+  /** Whether the resource has the drawn features. */
+  boolean isOfApp(Service service) {
+    return service.id().startsWith(APP) || service.is(Trait.CONTAINER);
   }
 
   /** The node that a resource prefers at first. */
@@ -160,43 +132,172 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
     if (service.id().startsWith(UNRELATED)) {
       return service.family();
     }
-    if (service.is(Trait.REMOTE)) {
-      return remoteNode().orElseThrow();
+    if (service.is(Trait.GUEST)) {
+      return host(guestOf(service));
     }
-    return service.is(Trait.HEAVY) && !service.equals(lead()) ? target() : nodes.getFirst();
+    return service.id().equals(RIVAL) ? target() : places(service).getFirst();
   }
 
-  /** The remote node, the guest or the node of the bundle. */
-  Optional<String> remoteNode() {
-    return switch (subject) {
-      case REMOTE, REMOTE_PROMOTION -> Optional.of(REMOTE);
-      case GUEST -> Optional.of(GUEST);
-      case BUNDLE -> Optional.of(BUNDLE_NODE);
-      default -> Optional.empty();
-    };
+  /** The cluster node that connects to a remote node or runs a guest at first. */
+  String host(String remote) {
+    return nodes.get(remote.equals(target()) ? 1 : 0);
   }
 
-  /** Whether the remote node lives inside of the lead resource. */
-  boolean hasGuest() {
-    return subject == Subject.GUEST || subject == Subject.BUNDLE;
-  }
-
-  /** A plain clone leaves one node free, so that an instance can move. */
-  int cloneMax(Service clone) {
-    return clone.is(Trait.PROMOTABLE) ? nodes.size() + (clone.is(Trait.REMOTE) ? 1 : 0) : 2;
-  }
-
-  List<Limit> limits() {
-    return services.stream()
-        .filter(one -> one.is(Trait.CLONED))
-        .map(one -> new Limit(ImmutableSortedSet.of(one.id()), cloneMax(one)))
+  /** The remote nodes, the guests, and the node of the bundle. */
+  List<String> remoteNodes() {
+    return Stream.concat(
+            places().stream().filter(node -> !nodes.contains(node)),
+            Stream.of(BUNDLE_NODE).filter(_ -> has(Feature.FROM_BUNDLE)))
         .toList();
+  }
+
+  /** The virtual machine or the container of each node that has one. */
+  Map<String, String> guests() {
+    return services.stream()
+        .filter(one -> one.is(Trait.GUEST) || one.is(Trait.CONTAINER))
+        .collect(
+            ImmutableSortedMap.toImmutableSortedMap(
+                Comparator.<String>naturalOrder(), Layout::guestOf, Service::id));
+  }
+
+  static String machineOf(String guest) {
+    return "vm-" + guest;
+  }
+
+  static String guestOf(Service machine) {
+    return machine.is(Trait.CONTAINER) ? BUNDLE_NODE : machine.id().replace(machineOf(""), "");
+  }
+
+  int cloneMax(Service clone) {
+    return isOfApp(clone) ? instancesOfApp() : nodes.size();
+  }
+
+  /** The limits of each clone. Those of a unique one count all its instances together. */
+  List<Limit> limits() {
+    List<Limit> limits = new ArrayList<>();
+    for (Service clone : services) {
+      if (clone.is(Trait.CLONED) && clone.equals(service(clone.primitive()))) {
+        List<String> ids = instances(clone).stream().map(Service::id).toList();
+        limits.add(new Limit(ImmutableSortedSet.copyOf(ids), cloneMax(clone)));
+        limits.add(
+            new Limit(ImmutableSortedSet.copyOf(Lists.transform(ids, Service::promoted)), 1));
+      }
+    }
+    return limits;
   }
 
   ImmutableSortedSet<String> runOnce() {
     return ImmutableSortedSet.copyOf(
         services.stream()
-            .map(one -> one.is(Trait.CLONED) ? Service.promoted(one.id()) : one.id())
+            .map(one ->
+                one.is(Trait.CLONED) && !one.is(Trait.UNIQUE)
+                    ? Service.promoted(one.id())
+                    : one.id())
             .toList());
+  }
+
+  @Override
+  public String toString() {
+    return "source, target and bystander: "
+        + places()
+        + "; cluster nodes: "
+        + nodes
+        + "\n"
+        + services;
+  }
+
+  private String place(int index, Feature remote, Feature guest) {
+    if (has(remote)) {
+      return REMOTES.get(index);
+    }
+    return has(guest) ? GUESTS.get(index) : nodes.get(index);
+  }
+
+  /** A plain clone leaves the target free, so that an instance can move. A rival needs a node. */
+  private int instancesOfApp() {
+    boolean bystander = !has(Feature.SCORE_NEGATIVE, Feature.SCORE_BAN, Feature.UTILIZATION);
+    return (has(Feature.PROMOTABLE) ? 2 : 1) + (bystander ? 1 : 0);
+  }
+
+  private List<Service> family() {
+    List<Service> family = new ArrayList<>();
+    if (has(Feature.FROM_BUNDLE)) {
+      family.add(ticketed(member(CONTAINER)).withIf(true, Trait.CONTAINER));
+    }
+    for (int i = 0; i < (has(Feature.UNIQUE) ? instancesOfApp() : 1); i++) {
+      String number = has(Feature.UNIQUE) ? ":" + i : "";
+      family.add(featured(APP + number).withIf(has(Feature.UTILIZATION), Trait.HEAVY));
+      if (has(Feature.GROUP)) {
+        family.add(featured(APP + 2 + number).after(APP + number).withIf(true, Trait.GROUPED));
+      }
+    }
+    if (has(Feature.FOLLOWER, Feature.COMPANION)) {
+      family.add(
+          member("front")
+              .after(family.getLast().id())
+              .withIf(has(Feature.COMPANION), Trait.COLOCATED));
+    }
+    if (has(Feature.UTILIZATION)) {
+      family.add(member(RIVAL).withIf(true, Trait.HEAVY));
+    }
+    return family;
+  }
+
+  private Service withDefaults(Service service) {
+    return service
+        .withIf(has(Feature.WATCHED) && !service.is(Trait.CONTAINER), Trait.WATCHED)
+        .withIf(has(Feature.FATAL_STARTS), Trait.FATAL_STARTS);
+  }
+
+  private Service member(String id) {
+    return Service.of(id, APP).withIf(!remoteNodes().isEmpty(), Trait.REMOTE);
+  }
+
+  private Service featured(String id) {
+    return ticketed(member(id))
+        .withIf(has(Feature.FROM_BUNDLE), Trait.BUNDLED)
+        .withIf(has(Feature.CLONE, Feature.PROMOTABLE), Trait.CLONED)
+        .withIf(has(Feature.PROMOTABLE), Trait.PROMOTABLE)
+        .withIf(has(Feature.UNIQUE), Trait.UNIQUE)
+        .withIf(has(Feature.NOTIFIES), Trait.NOTIFIES)
+        .withIf(has(Feature.MIGRATES), Trait.MIGRATES)
+        .withIf(has(Feature.START_DELAY), Trait.DELAYED)
+        .withIf(has(Feature.ON_FAIL_FENCE), Trait.FAILURE_FENCES)
+        .withIf(
+            has(
+                Feature.ON_FAIL_IGNORE,
+                Feature.ON_FAIL_BLOCK,
+                Feature.ON_FAIL_STOP,
+                Feature.ON_FAIL_MIGRATE,
+                Feature.ON_FAIL_STANDBY),
+            Trait.AWAITS_CLEANUP);
+  }
+
+  private Service ticketed(Service service) {
+    return service
+        .withIf(!has(Feature.NO_TICKET), Trait.TICKETED)
+        .withIf(has(Feature.TICKET_DEMOTE) && has(Feature.PROMOTABLE), Trait.TICKET_DEMOTES)
+        .withIf(has(Feature.TICKET_FENCE), Trait.TICKET_FENCES)
+        .withIf(has(Feature.TICKET_FREEZE), Trait.TICKET_FREEZES);
+  }
+
+  private List<Service> machines() {
+    return places().stream()
+        .filter(GUESTS::contains)
+        .map(guest ->
+            Service.of(machineOf(guest), APP, Trait.GUEST)
+                .withIf(guest.equals(source()) && has(Feature.LIVE_MACHINE), Trait.MIGRATES))
+        .toList();
+  }
+
+  private List<Service> neighbours() {
+    return Stream.concat(
+            IntStream.range(0, has(Feature.CROWD) ? CROWD_SIZE : 0)
+                .mapToObj(i -> Service.of(CROWD + i, CROWD + i, Trait.TICKETED)),
+            nodes.stream()
+                .map(node ->
+                    Service.of(UNRELATED + node, node)
+                        .withIf(node.equals(nodes.get(1)), Trait.TICKETED)))
+        .toList();
   }
 }

@@ -1,7 +1,10 @@
 package io.systole.simulation;
 
+import static io.systole.simulation.NameValues.meta;
+import static io.systole.simulation.NameValues.pair;
+import static io.systole.simulation.NameValues.pairs;
+
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibException;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Service.Trait;
@@ -10,23 +13,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a layout as a CIB, and the edits that administrators make to it. */
+/** Writes a layout as a CIB. The resource {@code app} is disabled at first. */
 record LayoutCib(Layout layout) {
 
   /** This agent can reload one of its two parameters. */
   static final String AGENT = "Slow";
 
-  static final String RELOADABLE = "level";
-  static final String NOT_RELOADABLE = "port";
-
   /** One device switches all machines. */
   static final String SWITCH = "fence-all";
 
-  private static final String TICKET = "site";
+  static final String DISABLED = "target-role=Stopped";
+
+  private static final String PLAIN_AGENT = "Plain";
 
   /** Longer than the slowest operation. */
   private static final String TIMEOUT = "11min";
@@ -39,16 +40,21 @@ record LayoutCib(Layout layout) {
             "dc-deadtime=5s",
             "fencing-enabled=true",
             "fencing-timeout=" + TIMEOUT,
-            "start-failure-is-fatal=false",
-            "placement-strategy=" + (layout.lead().is(Trait.HEAVY) ? "utilization" : "default"));
+            "start-failure-is-fatal=" + layout.has(Feature.FATAL_STARTS),
+            "placement-strategy=" + (layout.has(Feature.UTILIZATION) ? "utilization" : "default"));
     Element configuration =
         Element.of("configuration")
             .plus(Element.of("crm_config").plus(options))
-            .plus(Element.of("nodes").withChildren(machines().map(this::node).toList()))
+            .plus(Element.of("nodes").withChildren(nodes().map(this::node).toList()))
             .plus(resources())
-            .plus(constraints())
+            .plus(new LayoutConstraints(layout).section())
             .plus(Element.of("rsc_defaults").plus(defaults()))
-            .plus(Element.of("op_defaults").plus(timeoutOf(AGENT)).plus(timeoutOf("podman")));
+            .plus(
+                Element.of("op_defaults")
+                    .withChildren(
+                        Stream.of(AGENT, PLAIN_AGENT, "podman")
+                            .map(LayoutCib::timeoutOf)
+                            .toList()));
     try {
       return Cib.of(
           Element.of("cib", "validate-with", "pacemaker-4.0", "admin_epoch", "0")
@@ -61,69 +67,45 @@ record LayoutCib(Layout layout) {
     }
   }
 
-  /** Prefers one node ({@code eq}) or all others ({@code ne}), in place of the former move. */
-  CibEdit move(Service service, String comparison, String node) {
-    String id = top(service) + "-move";
-    Element rule =
-        Element.of("rule", "id", id + "-rule", "score", "10000")
-            .plus(
-                Element.of("expression", "id", id + "-node", "attribute", "#uname")
-                    .with("operation", comparison)
-                    .with("value", node));
-    return new CibEdit.Modify(
-        "constraints",
-        Element.of("rsc_location", "id", id, "rsc", top(service))
-            .plus(inRole(service, "role", rule)),
-        true);
-  }
-
-  static CibEdit parameter(Service service, String name, long value) {
-    return new CibEdit.Modify(
-        "resources", pair(service.id() + "-parameters", name + "=" + value), false);
-  }
-
-  static CibEdit ticket(boolean granted) {
-    Element state = Element.of("ticket_state", "id", TICKET, "granted", Boolean.toString(granted));
-    return new CibEdit.Modify("status", Element.of("tickets").plus(state), true);
-  }
-
-  /** Sets a node attribute that no rule reads. */
-  static CibEdit attribute(long value) {
-    return new CibEdit.Modify("nodes", pair("n1-attributes", "rack=" + value), false);
-  }
-
-  /** The edit of {@code crm_resource --refresh}. */
-  static CibEdit refresh(Service service) {
-    return removal("//lrm_resource[@id='" + service.id() + "']");
-  }
-
-  /** Deletes the resource with its group, clone or bundle, and their constraints. */
-  CibEdit deletion(Service service) {
-    return removal(
-        ("//resources/*[@id='ID'] | //constraints/*"
-                + "[@rsc='ID' or @with-rsc='ID' or @first='ID' or @then='ID']")
-            .replace("ID", top(service)));
-  }
-
   /** The id of the outermost element of a resource. */
   String top(Service service) {
     if (service.is(Trait.CONTAINER) || service.is(Trait.BUNDLED)) {
       return Layout.BUNDLE;
     }
-    if (layout.subject() == Layout.Subject.GROUP && service.family().equals(Layout.APP)) {
-      return "stack";
+    String inner = isInGroup(service) ? "stack" : service.primitive();
+    return service.is(Trait.CLONED) ? inner + "-clone" : inner;
+  }
+
+  /** That element without its content. */
+  Element outline(Service service) {
+    String id = top(service);
+    if (id.equals(Layout.BUNDLE)) {
+      return Element.of("bundle", "id", id);
     }
-    return service.is(Trait.CLONED) ? service.id() + "-clone" : service.id();
+    if (service.is(Trait.CLONED)) {
+      return Element.of("clone", "id", id);
+    }
+    return Element.of(isInGroup(service) ? "group" : "primitive", "id", id);
   }
 
-  private static CibEdit removal(String path) {
-    return new CibEdit.At(path, CibEdit.At.Way.DELETE, Optional.empty(), true);
+  /** The resources that share their outermost element with this one. */
+  List<Service> collective(Service service) {
+    return layout.services().stream().filter(one -> top(one).equals(top(service))).toList();
   }
 
-  private Stream<String> machines() {
+  /** A set for one meta-attribute, which an administrator adds and removes as a whole. */
+  static Element override(String owner, String setting) {
+    return meta(owner + "-" + setting.replace('=', '-'), setting);
+  }
+
+  private boolean isInGroup(Service service) {
+    return layout.isOfApp(service) && layout.has(Feature.GROUP);
+  }
+
+  private Stream<String> nodes() {
     return Stream.concat(
         layout.nodes().stream().sorted(),
-        layout.remoteNode().filter(Layout.REMOTE::equals).stream());
+        layout.remoteNodes().stream().filter(node -> !node.equals(Layout.BUNDLE_NODE)));
   }
 
   private Element node(String name) {
@@ -132,153 +114,124 @@ record LayoutCib(Layout layout) {
             .filter(one -> one.is(Trait.PROMOTABLE))
             .map(one -> "master-" + one.id() + "=5");
     Element node =
-        name.equals(Layout.REMOTE)
-            ? Element.of("node", "id", name, "type", "remote")
-            : Element.of("node", "id", name.substring(1));
+        layout.nodes().contains(name)
+            ? Element.of("node", "id", name.substring(1))
+            : Element.of("node", "id", name, "type", "remote");
     return node.with("uname", name)
         .plus(
             pairs(
                 "instance_attributes",
                 name + "-attributes",
-                Stream.concat(Stream.of("rack=0"), scores).toArray(String[]::new)))
+                Stream.concat(Stream.of("rack=0", "standby=false", "maintenance=false"), scores)
+                    .toArray(String[]::new)))
         .plus(pairs("utilization", name + "-capacity", "memory=1"));
   }
 
   private Element resources() {
     Map<String, Element> tops = new LinkedHashMap<>();
     for (Service service : layout.services()) {
-      tops.compute(
+      tops.computeIfAbsent(
           top(service),
-          (_, known) -> known == null ? outermost(service) : known.plus(primitive(service)));
+          id ->
+              layout.isOfApp(service)
+                  ? outermost(service).plus(override(id, DISABLED))
+                  : outermost(service));
     }
-    String hosts = machines().collect(Collectors.joining(" "));
-    Element all =
-        Element.of("resources")
-            .withChildren(tops.values())
-            .plus(
-                Element.of("primitive", "id", SWITCH, "class", "stonith", "type", "fence_simulated")
-                    .plus(
-                        pairs(
-                            "instance_attributes",
-                            SWITCH + "-parameters",
-                            "pcmk_host_list=" + hosts)));
-    return layout.lead().is(Trait.REMOTE)
-        ? all.plus(
-            ocf(Layout.REMOTE, "pacemaker", "remote")
-                .plus(
-                    Element.of("operations").plus(monitor(Layout.REMOTE, Service.MONITOR_MILLIS))))
-        : all;
+    List<Element> all = new ArrayList<>(tops.values());
+    String hosts =
+        nodes().filter(node -> !Layout.GUESTS.contains(node)).collect(Collectors.joining(" "));
+    all.add(
+        Element.of("primitive", "id", SWITCH, "class", "stonith", "type", "fence_simulated")
+            .plus(pairs("instance_attributes", SWITCH + "-parameters", "pcmk_host_list=" + hosts)));
+    nodes()
+        .filter(Layout.REMOTES::contains)
+        .map(node ->
+            ocf(node, "pacemaker", "remote")
+                .plus(Element.of("operations").plus(monitor(node, Service.MONITOR_MILLIS))))
+        .forEach(all::add);
+    return Element.of("resources").withChildren(all);
   }
 
   private Element outermost(Service service) {
-    String id = top(service);
     if (service.is(Trait.CONTAINER)) {
-      return Element.of("bundle", "id", id)
+      return outline(service)
           .plus(Element.of("podman", "image", "app", "replicas", "1"))
-          .plus(Element.of("network", "control-port", "3121"));
+          .plus(Element.of("network", "control-port", "3121"))
+          .plus(primitive(layout.service(Layout.APP)));
     }
-    if (service.is(Trait.CLONED)) {
-      return Element.of("clone", "id", id)
-          .plus(
-              meta(
-                  id,
-                  "notify=" + service.is(Trait.NOTIFIES),
-                  "promotable=" + service.is(Trait.PROMOTABLE),
-                  "clone-max=" + layout.cloneMax(service)))
-          .plus(primitive(service));
+    Element inner =
+        isInGroup(service)
+            ? Element.of("group", "id", "stack")
+                .withChildren(collective(service).stream().map(this::primitive).distinct().toList())
+            : primitive(service);
+    if (!service.is(Trait.CLONED)) {
+      return inner;
     }
-    return id.equals(service.id())
-        ? primitive(service)
-        : Element.of("group", "id", id).plus(primitive(service));
+    Element settings =
+        meta(
+            top(service),
+            "notify=" + service.is(Trait.NOTIFIES),
+            "promotable=" + service.is(Trait.PROMOTABLE),
+            "globally-unique=" + service.is(Trait.UNIQUE),
+            "clone-node-max=1",
+            "clone-max=" + layout.cloneMax(service));
+    // A group would inherit ordered=false from its clone.
+    return outline(service)
+        .plus(
+            has(service, Feature.ORDERED)
+                ? settings.plus(pair(settings.id(), "ordered=true"))
+                : settings)
+        .plus(inner);
   }
 
-  private static Element primitive(Service service) {
-    String id = service.id();
-    Element operations = Element.of("operations").plus(monitor(id, Service.MONITOR_MILLIS));
-    if (service.is(Trait.PROMOTABLE)) {
-      operations =
-          operations.plus(monitor(id, Service.MONITOR_MILLIS - 1000).with("role", "Promoted"));
+  private Element primitive(Service service) {
+    String id = service.primitive();
+    List<String> settings = new ArrayList<>(List.of("allow-migrate=" + service.is(Trait.MIGRATES)));
+    if (service.is(Trait.GUEST)) {
+      settings.add("remote-node=" + Layout.guestOf(service));
+    }
+    if (has(service, Feature.FAILURE_TIMEOUT)) {
+      settings.add("failure-timeout=25s");
+    }
+    // Unrelated resources are placed first, so their recovery can change the plan for the others.
+    if (id.equals(Layout.unrelatedOn(service.family())) || has(service, Feature.UTILIZATION)) {
+      settings.add("priority=1");
     }
     Element primitive =
-        ocf(id, "systole", AGENT)
-            .plus(operations)
+        ocf(id, "systole", has(service, Feature.RESTARTS) ? PLAIN_AGENT : AGENT)
+            .plus(operations(service))
             .plus(
                 pairs(
                     "instance_attributes",
                     id + "-parameters",
-                    RELOADABLE + "=0",
-                    NOT_RELOADABLE + "=0"));
-    if (service.is(Trait.MIGRATES)) {
-      primitive = primitive.plus(meta(id, "allow-migrate=true"));
-    }
-    if (service.is(Trait.GUEST)) {
-      primitive = primitive.plus(meta(id + "-guest", "remote-node=" + Layout.GUEST));
-    }
-    if (service.is(Trait.HEAVY)) {
-      primitive = primitive.plus(pairs("utilization", id + "-load", "memory=1"));
-    }
-    // Unrelated resources are placed first, so their recovery can change the plan for the others.
-    boolean first =
-        id.equals(Layout.unrelatedOn(service.family()))
-            || (service.is(Trait.HEAVY) && id.equals(Layout.APP));
-    return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
+                    Service.RELOADABLE + "=0",
+                    Service.NOT_RELOADABLE + "=0"))
+            .plus(meta(id, settings.toArray(String[]::new)));
+    return service.is(Trait.HEAVY)
+        ? primitive.plus(pairs("utilization", id + "-load", "memory=1"))
+        : primitive;
   }
 
-  private Element constraints() {
-    List<Element> all = new ArrayList<>();
-    for (Service service : layout.services()) {
-      if (service.is(Trait.GROUPED) || service.is(Trait.BUNDLED)) {
-        continue;
-      }
-      String id = top(service);
-      all.add(inRole(service, "role", location(id, "home", layout.home(service), "100")));
-      if (service.is(Trait.TICKETED)) {
-        all.add(Element.of("rsc_ticket", "id", id + "-ticket", "rsc", id, "ticket", TICKET));
-      }
-      if (service.is(Trait.UNPROBED)) {
-        machines().forEach(node -> all.add(unprobed(id, node, "0")));
-      }
-      layout
-          .remoteNode()
-          .filter(node -> !service.is(Trait.REMOTE) && !node.equals(Layout.BUNDLE_NODE))
-          .ifPresent(node -> all.add(unprobed(id, node, "-INFINITY")));
-      if (service.is(Trait.REMOTE) && layout.hasGuest()) {
-        all.add(location(id, "inside", Layout.GUEST, "1000"));
-      }
-      service.first().map(layout::service).ifPresent(first -> all.addAll(ties(first, service)));
+  private Element operations(Service service) {
+    String id = service.primitive();
+    List<Element> all = new ArrayList<>(List.of(monitor(id, Service.MONITOR_MILLIS)));
+    if (service.is(Trait.PROMOTABLE)) {
+      all.add(monitor(id, Service.MONITOR_MILLIS - 1000).with("role", "Promoted"));
     }
-    if (layout.lead().is(Trait.REMOTE)) {
-      all.add(location(Layout.REMOTE, "home", layout.nodes().getFirst(), "100"));
+    if (layout.isOfApp(service)) {
+      String onFail = layout.feature(Dimension.ON_FAIL).word().replace("on-fail-", "");
+      all.replaceAll(
+          op -> op.has("role") || !onFail.equals("demote") ? op.with("on-fail", onFail) : op);
     }
-    return Element.of("constraints").withChildren(all);
+    if (service.is(Trait.DELAYED)) {
+      all.add(Element.of("op", "id", id + "-start", "name", "start", "interval", "0"));
+      all.replaceAll(op -> op.with("start-delay", Service.DELAY_MILLIS + "ms"));
+    }
+    return Element.of("operations").withChildren(all);
   }
 
-  private List<Element> ties(Service first, Service then) {
-    String id = top(then);
-    Element order =
-        Element.of("rsc_order", "id", id + "-order", "first", top(first), "then", id)
-            .with("first-action", first.is(Trait.PROMOTABLE) ? "promote" : "start")
-            .with("then-action", "start");
-    Element colocation =
-        Element.of("rsc_colocation", "id", id + "-with", "rsc", id, "with-rsc", top(first))
-            .with("score", "INFINITY");
-    return then.is(Trait.COLOCATED)
-        ? List.of(order, inRole(first, "with-rsc-role", colocation))
-        : List.of(order);
-  }
-
-  private static Element inRole(Service service, String attribute, Element element) {
-    return service.is(Trait.PROMOTABLE) ? element.with(attribute, "Promoted") : element;
-  }
-
-  private static Element unprobed(String resource, String node, String score) {
-    return location(resource, node, node, score).with("resource-discovery", "never");
-  }
-
-  private static Element location(String resource, String name, String node, String score) {
-    return Element.of("rsc_location", "id", resource + "-" + name, "rsc", resource)
-        .with("node", node)
-        .with("score", score);
+  private boolean has(Service service, Feature feature) {
+    return layout.isOfApp(service) && layout.has(feature);
   }
 
   private static Element timeoutOf(String agent) {
@@ -298,24 +251,8 @@ record LayoutCib(Layout layout) {
   }
 
   private Element defaults() {
-    return layout.services().stream().anyMatch(one -> one.is(Trait.WATCHED))
+    return layout.has(Feature.WATCHED)
         ? meta("defaults", "resource-stickiness=200", "monitor-on-evidence=true")
         : meta("defaults", "resource-stickiness=200");
-  }
-
-  private static Element meta(String owner, String... settings) {
-    return pairs("meta_attributes", owner + "-meta", settings);
-  }
-
-  private static Element pairs(String kind, String id, String... settings) {
-    return Element.of(kind, "id", id)
-        .withChildren(Stream.of(settings).map(one -> pair(id, one)).toList());
-  }
-
-  /** A setting has the form {@code name=value}. */
-  private static Element pair(String set, String setting) {
-    String name = setting.substring(0, setting.indexOf('='));
-    return Element.of("nvpair", "id", set + "-" + name, "name", name)
-        .with("value", setting.substring(name.length() + 1));
   }
 }

@@ -40,6 +40,7 @@ final class RecordedAgents implements AgentScript {
   private final Recorder recorder;
   private final Supplier<Cluster> cluster;
   private Function<Call, Pace> pacing = _ -> Pace.QUICK;
+  private boolean failedAnyCall;
 
   RecordedAgents(Recorder recorder, Supplier<Cluster> cluster) {
     this.recorder = recorder;
@@ -49,6 +50,10 @@ final class RecordedAgents implements AgentScript {
   /** The function is asked when a call begins, except for recurring monitors. */
   void pace(Function<Call, Pace> newPacing) {
     pacing = newPacing;
+  }
+
+  boolean hasFailedAnyCall() {
+    return failedAnyCall;
   }
 
   @Override
@@ -67,6 +72,7 @@ final class RecordedAgents implements AgentScript {
             Call.Result.RUNNING);
     int number = recorder.begin(call);
     Pace pace = call.is("monitor") ? Pace.QUICK : pacing.apply(call);
+    failedAnyCall |= !pace.works();
     Duration takes = within(order.limits().timeout(), pace.takes());
     actions.claim(order);
     // A machine that has moved stays there, also if the agent fails afterwards.

@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.simulation.calls.Chronicle;
@@ -42,17 +43,17 @@ final class RecordedCluster {
   private final RecordedAgents agents = new RecordedAgents(recorder, () -> run().cluster());
   private final Simulation run;
   private final World world;
+  private final Guests guests;
 
-  /** The resources and roles that should work, each with its resource. */
-  private final Map<String, String> wanted = new TreeMap<>();
+  /** The resources and roles that should work, each with its resource or first instance. */
+  private final Map<String, Service> wanted = new TreeMap<>();
 
   private String dc = "";
-  private boolean guestHasPower;
   private long storyFrom;
 
   RecordedCluster(Layout layout, SimulationOptions options) {
     this.layout = layout;
-    List<NodeName> remotes = layout.remoteNode().map(NodeName::new).stream().toList();
+    List<NodeName> remotes = layout.remoteNodes().stream().map(NodeName::new).toList();
     this.run =
         new Simulation(
             options,
@@ -60,11 +61,12 @@ final class RecordedCluster {
                 new LayoutCib(layout).cib(), layout.runOnce(), layout.limits(), remotes, agents));
     this.world = run.cluster().world();
     for (Service service : layout.services()) {
-      wanted.put(goal(service), service.id());
+      if (service.equals(layout.service(service.primitive()))) {
+        wanted.put(goal(service), service);
+      }
     }
+    this.guests = new Guests(layout, run.cluster(), recorder);
     run.listen(this::stepped);
-    guest().ifPresent(guest -> guest.bootOnlyIf(() -> guestHasPower));
-    guest().ifPresent(guest -> world.addGuest(guest.name(), layout.lead().id()));
     run.nodes()
         .forEach((name, node) ->
             node.onInstall(() ->
@@ -99,7 +101,13 @@ final class RecordedCluster {
 
   /** Whether the lead resource works where the scenario expects it. */
   boolean isAtSource() {
-    return world.isRunning(new NodeName(layout.source()), goal(layout.lead()));
+    return workingOn(layout.lead()).contains(new NodeName(layout.source()));
+  }
+
+  private List<NodeName> workingOn(Service service) {
+    List<NodeName> nodes = new ArrayList<>();
+    layout.instances(service).forEach(one -> nodes.addAll(world.runningOn(goal(one))));
+    return nodes;
   }
 
   private static String goal(Service service) {
@@ -143,6 +151,25 @@ final class RecordedCluster {
     }
   }
 
+  /** Runs until the cluster has a DC and has connected to all nodes that can be there. */
+  void awaitConnections() {
+    run.await(
+        Promise.CONVERGES,
+        TIME_TO_CONVERGE,
+        () -> {
+          look();
+          return Stream.concat(
+                  Stream.of("there is no DC").filter(_ -> dc.isEmpty()),
+                  run.cluster().remotes().values().stream()
+                      .filter(node -> !node.isConnected())
+                      .map(node -> node.name().value())
+                      .filter(node -> !node.equals(Layout.BUNDLE_NODE))
+                      .map(node -> node + " is not connected"))
+              .collect(ImmutableList.toImmutableList());
+        });
+    runFor(TICK.multipliedBy(3));
+  }
+
   /** Runs until nothing has happened for a while. */
   void awaitQuiet() {
     await(List::of);
@@ -154,7 +181,7 @@ final class RecordedCluster {
         wanted.entrySet().stream()
             .filter(one ->
                 recorder.holds(Kind.OUTAGE, one.getKey())
-                    && !recorder.holds(Kind.DELETED, one.getValue()))
+                    && !recorder.holds(Kind.DELETED, one.getValue().id()))
             .map(one -> one.getKey() + " works nowhere")
             .toList());
   }
@@ -222,12 +249,12 @@ final class RecordedCluster {
   }
 
   private String placement() {
-    return wanted.keySet().stream()
-        .map(name -> name + " on " + world.runningOn(name))
+    return wanted.entrySet().stream()
+        .map(one -> one.getKey() + " on " + workingOn(one.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  private Optional<Element> cib() {
+  Optional<Element> cib() {
     return members().stream()
         .flatMap(node -> node.state(Role.CIB, CibState.class).stream())
         .findFirst()
@@ -235,8 +262,9 @@ final class RecordedCluster {
   }
 
   private void look() {
-    powerGuest();
-    wanted.keySet().forEach(name -> recorder.set(Kind.OUTAGE, name, !world.isRunning(name)));
+    guests.follow();
+    wanted.forEach(
+        (name, service) -> recorder.set(Kind.OUTAGE, name, workingOn(service).isEmpty()));
     countMembers();
     String named = cib().flatMap(root -> root.attribute("dc-uuid")).map("n"::concat).orElse(dc);
     if (!named.equals(dc)) {
@@ -245,9 +273,10 @@ final class RecordedCluster {
     }
   }
 
-  /** Records whether a quorum of the nodes takes part. */
-  void countMembers() {
-    recorder.set(Kind.NO_QUORUM, "", members().size() * 2 <= run.nodes().size());
+  /** The engine of a node votes while that has power, also without the daemons. */
+  private void countMembers() {
+    long voters = run.nodes().values().stream().filter(SimNode::isUp).count();
+    recorder.set(Kind.NO_QUORUM, "", voters * 2 <= run.nodes().size());
   }
 
   private void stepped(ClusterStep step) {
@@ -256,40 +285,18 @@ final class RecordedCluster {
         String node = step.who();
         recorder.set(Kind.DOWN, node, step.kind() != ClusterStep.Kind.BOOT);
         recorder.set(Kind.UNFENCED, node, step.kind() == ClusterStep.Kind.CRASH);
-        recorder.set(Kind.AWAY, node, false);
+        recorder.set(
+            Kind.AWAY,
+            node,
+            step.kind() == ClusterStep.Kind.BOOT
+                && machine(node) instanceof SimNode booted
+                && booted.bootsIdle());
         recorder.interruptAll(node);
         run.time().after(Duration.ZERO, this::countMembers);
-        run.time().after(Duration.ZERO, this::powerGuest);
+        run.time().after(Duration.ZERO, guests::follow);
       }
-      case STOP -> run.time().after(Duration.ZERO, this::powerGuest);
+      case STOP -> run.time().after(Duration.ZERO, guests::follow);
       default -> {}
     }
-  }
-
-  private Optional<RemoteNode> guest() {
-    return layout.hasGuest()
-        ? run.cluster().remotes().values().stream().findFirst()
-        : Optional.empty();
-  }
-
-  /** A guest boots when its resource works, and ends with it. It is safe when its host is. */
-  private void powerGuest() {
-    guest()
-        .ifPresent(guest -> {
-          String container = layout.lead().id();
-          if (!guestHasPower && world.isRunning(container)) {
-            guestHasPower = true;
-            guest.boot();
-          } else if (guestHasPower && !world.isHeld(container)) {
-            guestHasPower = false;
-            guest.crash();
-            world.crashed(guest.name());
-          }
-          if (!guestHasPower
-              && !world.isSuspected(container)
-              && recorder.holds(Kind.UNFENCED, guest.name().value())) {
-            world.fenced(guest.name());
-          }
-        });
   }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -68,6 +69,14 @@ final class Recorder {
 
   boolean isRunning(int number) {
     return running.contains(number);
+  }
+
+  /** The cluster node that has last called an agent on this node. */
+  Optional<String> lastHost(String node) {
+    return calls.reversed().stream()
+        .filter(call -> call.node().equals(node))
+        .findFirst()
+        .map(Call::host);
   }
 
   void interruptAll(String node) {

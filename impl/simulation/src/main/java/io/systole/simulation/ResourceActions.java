@@ -77,10 +77,18 @@ final class ResourceActions {
     String promoted = World.promoted(resource);
     Draws draws = cluster.draws(RandomStream.AGENTS);
     switch (call.action()) {
-      case "start" -> world.runs(node, resource, works || draws.chance(500));
+      case "start" -> {
+        // A stop may have overtaken the agent.
+        if (!world.isHeld(node, resource)) {
+          claim(call);
+        }
+        world.runs(node, resource, works || draws.chance(500));
+      }
       case "promote" -> {
-        // A service that does not exist cannot be promoted.
-        boolean done = works && world.isHeld(node, promoted);
+        if (!world.isHeld(node, promoted)) {
+          claim(call);
+        }
+        boolean done = works && world.isRunning(node, resource);
         world.runs(node, promoted, done);
         return code(done);
       }

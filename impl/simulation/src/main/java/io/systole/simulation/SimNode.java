@@ -60,6 +60,7 @@ final class SimNode implements Computer {
   private Runnable installed = () -> {};
   private long numbers;
   private boolean left;
+  private boolean bootsIdle;
   private boolean otherBuild;
   private boolean hadOtherBuild;
 
@@ -281,7 +282,20 @@ final class SimNode implements Computer {
     manager =
         Optional.of(
             cluster.theme().isSupervised() ? new SupervisorUnit(this) : new InstantRestarts(this));
-    startManager();
+    if (bootsIdle) {
+      left = true;
+    } else {
+      startManager();
+    }
+  }
+
+  /** Decides whether the daemons stay down after each further boot. */
+  void bootIdle(boolean idle) {
+    bootsIdle = idle;
+  }
+
+  boolean bootsIdle() {
+    return bootsIdle;
   }
 
   /** Starts the daemons on a node that is up. */

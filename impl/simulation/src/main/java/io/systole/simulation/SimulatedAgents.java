@@ -21,6 +21,7 @@ import io.systole.daemons.runtime.Agents;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.FencingAction;
+import io.systole.simulation.calls.Service;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -188,7 +189,7 @@ final class SimulatedAgents implements Agents {
         plain.ocfVersion(),
         "",
         ImmutableList.of(
-            parameter(LayoutCib.RELOADABLE, true), parameter(LayoutCib.NOT_RELOADABLE, false)),
+            parameter(Service.RELOADABLE, true), parameter(Service.NOT_RELOADABLE, false)),
         ImmutableList.copyOf(
             Iterables.concat(plain.actions(), described(plain.name(), "reload-agent").actions())));
   }

@@ -53,7 +53,8 @@ public final class SimulatedCib {
   }
 
   static boolean isRemote(String node) {
-    return node.equals(Layout.GUEST)
+    return Layout.GUESTS.contains(node)
+        || Layout.REMOTES.contains(node)
         || node.equals(Layout.BUNDLE_NODE)
         || REMOTE_NODES.stream().anyMatch(remote -> remote.value().equals(node));
   }

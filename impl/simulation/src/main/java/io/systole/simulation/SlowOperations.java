@@ -14,16 +14,20 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The modes of {@code ci/simulate} in which operations are slow. */
 public final class SlowOperations {
 
   private static final String USAGE =
       """
-      usage: ci/simulate sweep [FIRST_SCENARIO [SCENARIOS [PATTERN]]]
-             ci/simulate sample [PLAYS_PER_SCENARIO [SEED]]
+      usage: ci/simulate pairs [SEED]
+             ci/simulate sample [SCENARIOS [FIRST_SEED [SCENARIO_PATTERN [PLAY_PATTERN]]]]
+             ci/simulate sweep SCENARIO [PATTERN]
+             ci/simulate play SCENARIO/STEP/MOMENT/EVENTS [DETAIL...]
+             ci/simulate shrink SCENARIO/STEP/MOMENT/EVENTS KIND
              ci/simulate slow [FAULTS [FIRST_SEED]]
-             ci/simulate play SCENARIO/STEP/MOMENT/EVENT [DETAIL...]
              ci/simulate storm SEED [DETAIL...]
              ci/simulate hostile [FAULTS [FIRST_SEED]]
              ci/simulate damage SEED [DETAIL...]
@@ -34,6 +38,11 @@ public final class SlowOperations {
 
   /** Storms that end before their first fault must not keep a campaign going. */
   private static final int MIN_FAULTS_PER_STORM = 5;
+
+  private static final int PLAYS_PER_SCENARIO = 10;
+
+  /** Ends the search for plays of a scenario that match a pattern. */
+  private static final int MAX_DRAWS = 5000;
 
   private final List<String> arguments;
   private final Tally tally = new Tally();
@@ -54,11 +63,14 @@ public final class SlowOperations {
 
   private boolean run() {
     return switch (word(0, "")) {
-      case "sweep" -> sweep(number(1, 0), number(2, Sweep.SCENARIOS), Pattern.compile(word(3, "")));
-      case "sample" -> {
-        playAll(Sweep.sample(Integer.parseInt(word(1, "10")), number(2, 0)));
-        yield finish();
+      case "pairs" -> {
+        new Covering(number(1, 0)).play(tally, this::playAll);
+        yield finish() && tally.missingPairs().isEmpty();
       }
+      case "sample" -> sample(number(1, 100), number(2, 0), Pattern.compile(word(3, "")));
+      case "sweep" -> sweep(Scenario.parse(word(1, "")), Pattern.compile(word(2, "")));
+      case "shrink" ->
+          show(ShrunkPlay.of(Play.parse(word(1, "")), word(2, "")).run(ImmutableSet.of()));
       case "slow" -> storms(number(1, 100_000), seed -> new SlowStorm(seed).run(ImmutableSet.of()));
       case "hostile" ->
           storms(number(1, 20_000), seed -> new HostileStorm(seed).run(ImmutableSet.of()));
@@ -74,24 +86,37 @@ public final class SlowOperations {
     };
   }
 
-  private boolean sweep(long first, long scenarios, Pattern wanted) {
-    int played = 0;
-    for (long seed = first; seed < first + scenarios; seed++) {
-      List<Play> plays =
-          Sweep.plays(seed).stream().filter(play -> wanted.matcher(play.name()).find()).toList();
-      System.out.println(
-          "scenario "
-              + seed
-              + ", "
-              + Layout.drawn(seed).subject()
-              + ": "
-              + plays.size()
-              + " plays");
-      playAll(plays);
-      played += plays.size();
-    }
-    if (played == 0) {
+  private boolean sweep(Scenario scenario, Pattern wanted) {
+    List<Play> plays =
+        Sweep.of(scenario).all().stream()
+            .filter(play -> wanted.matcher(play.name()).find())
+            .toList();
+    if (plays.isEmpty()) {
       throw new IllegalArgumentException("no play matches '" + wanted + "'");
+    }
+    playAll(plays);
+    return finish();
+  }
+
+  private boolean sample(long seeds, long first, Pattern wanted) {
+    List<Scenario> scenarios =
+        LongStream.range(first, first + seeds)
+            .mapToObj(Scenario::drawn)
+            .filter(scenario -> wanted.matcher(scenario.name()).find())
+            .toList();
+    if (scenarios.isEmpty()) {
+      throw new IllegalArgumentException("no scenario matches '" + wanted + "'");
+    }
+    Pattern wantedPlays = Pattern.compile(word(4, ""));
+    for (Scenario scenario : scenarios) {
+      Sweep sweep = Sweep.of(scenario);
+      Draws draws = new Draws(scenario.seed()).fork(3);
+      playAll(
+          Stream.generate(() -> sweep.drawn(draws))
+              .limit(MAX_DRAWS)
+              .filter(play -> wantedPlays.matcher(play.name()).find())
+              .limit(PLAYS_PER_SCENARIO)
+              .toList());
     }
     return finish();
   }

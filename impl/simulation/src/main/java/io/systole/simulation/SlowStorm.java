@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableMultiset;
 import io.systole.kernel.Trace;
 import io.systole.simulation.RecordedAgents.Pace;
 import io.systole.simulation.calls.Finding;
@@ -17,7 +18,6 @@ final class SlowStorm {
 
   private final long seed;
   private final Draws draws;
-  private final Layout layout;
   private final RecordedCluster cluster;
   private final EventInjector events;
   private final Bursts bursts;
@@ -29,9 +29,8 @@ final class SlowStorm {
   SlowStorm(long seed, Trace trace) {
     this.seed = seed;
     this.draws = new Draws(seed).fork(-2);
-    Layout sized = draws.chance(500) ? Layout.drawn(seed).enlarged(draws) : Layout.drawn(seed);
-    // Each subject has watches in its every third turn.
-    this.layout = seed / Layout.SUBJECTS.size() % 3 == 2 ? sized.watched() : sized;
+    Layout drawn = Scenario.drawn(seed).layout();
+    Layout layout = draws.chance(300) ? drawn.enlarged(draws) : drawn;
     this.cluster = new RecordedCluster(layout, SimulationOptions.of(seed).quiet().with(trace));
     this.events = new EventInjector(cluster);
     this.bursts = new Bursts(seed, cluster, events);
@@ -41,11 +40,14 @@ final class SlowStorm {
     cluster.keep(details);
     List<Finding> findings = cluster.judge(this::script);
     return new Verdict(
-        "storm " + seed, findings, bursts.faults(), () -> cluster.story(findings, details));
+        "storm " + seed,
+        findings,
+        bursts.extent(ImmutableMultiset.of()),
+        () -> cluster.story(findings, details));
   }
 
   private void script() {
-    new Scenario(seed, false).prepare(cluster, events);
+    Scenario.prepare(cluster, events);
     Draws times = draws.fork(1);
     int slowPerMille = 100 + draws.below(400);
     int failingPerMille = draws.chance(300) ? 40 : 0;
@@ -65,9 +67,7 @@ final class SlowStorm {
     cluster.agents().pace(_ -> Pace.QUICK);
     cluster.run().chaos().end();
     cluster.awaitQuiet();
-    events.mend();
-    cluster.awaitRest();
-    events.checkAllTaken();
+    events.settle();
   }
 
   private static Duration time(Draws times, int slowPerMille) {
@@ -80,19 +80,11 @@ final class SlowStorm {
   }
 
   private void lull() {
-    // The ticket is part of the status, so a grant to a split cluster may be lost.
     cluster.runFor(Bursts.LENGTH);
-    events.grant();
     cluster.runFor(draws.seconds(1, 60));
     bursts.move();
     cluster.runFor(draws.seconds(1, 20));
-    events.inject(
-        draws.pick(
-            List.of(
-                new Event(Event.Type.MAINTENANCE, ""),
-                new Event(Event.Type.REVOKE, ""),
-                new Event(Event.Type.ATTRIBUTE, ""),
-                new Event(Event.Type.BREAK, bursts.anyPrimitive()))));
+    bursts.edit();
     cluster.runFor(draws.seconds(40, 200));
     events.mend();
     cluster.runFor(draws.seconds(1, 20));

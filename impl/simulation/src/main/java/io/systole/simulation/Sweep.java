@@ -1,103 +1,92 @@
 package io.systole.simulation;
 
-import com.google.common.collect.ImmutableSet;
-import io.systole.simulation.calls.Service;
+import com.google.common.collect.ImmutableList;
+import io.systole.simulation.calls.Call;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Lists the plays of a scenario: each event, at each moment of each step. */
-final class Sweep {
+/** Lists and draws the plays of a scenario. */
+record Sweep(Scenario scenario, List<Scenario.Step> steps) {
 
-  /** The whole sweep has one scenario per subject. */
-  static final int SCENARIOS = Layout.SUBJECTS.size();
+  private static final ImmutableList<Event.Type> TYPES = ImmutableList.copyOf(Event.Type.values());
 
-  private Sweep() {}
+  private static final ImmutableList<Event.Type> LOSSES =
+      ImmutableList.of(
+          Event.Type.LOSE,
+          Event.Type.STRAND,
+          Event.Type.LOSE_HOST,
+          Event.Type.KILL_REMOTE,
+          Event.Type.END_REMOTE,
+          Event.Type.KILL_EXECUTOR,
+          Event.Type.REFRESH);
 
-  static List<Play> plays(long seed) {
-    Scenario usual = new Scenario(seed, false);
-    Layout layout = usual.layout();
-    List<Play> plays = new ArrayList<>(List.of(Play.plain(usual)));
-    add(plays, usual, step -> events(layout, step));
-    add(
-        plays,
-        new Scenario(seed, true),
-        _ -> List.of(new Event(Event.Type.JOIN, layout.bystander())));
-    if (plays.size() == 1 && plays.getFirst().run(ImmutableSet.of()).findings().isEmpty()) {
-      throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
+  static Sweep of(Scenario scenario) {
+    return new Sweep(scenario, scenario.steps());
+  }
+
+  /** Each event, at each moment of each step. */
+  List<Play> all() {
+    List<Play> plays = new ArrayList<>();
+    for (Scenario.Step step : steps) {
+      for (Event event :
+          TYPES.stream().flatMap(type -> type.in(scenario.layout()).stream()).toList()) {
+        for (Play.Moment moment : Play.Moment.values()) {
+          plays.add(new Play(scenario, Optional.of(step), moment, List.of(event)));
+        }
+      }
     }
     return plays;
   }
 
-  /** Draws plays of the whole sweep, equally many of each scenario. */
-  static List<Play> sample(int perScenario, long seed) {
-    Draws draws = new Draws(seed).fork(0);
-    List<Play> sample = new ArrayList<>();
-    for (int scenario = 0; scenario < SCENARIOS; scenario++) {
-      List<Play> left = new ArrayList<>(plays(scenario));
-      for (int i = 0; i < perScenario && !left.isEmpty(); i++) {
-        sample.add(left.remove(draws.below(left.size())));
-      }
+  /**
+   * A play with one to three events. Half of the plays have only losses, and half end with a move,
+   * since a double run needs a reason to start elsewhere.
+   */
+  Play drawn(Draws draws) {
+    List<Event.Type> pool = draws.chance(500) ? TYPES : LOSSES;
+    List<Event.Type> types =
+        new ArrayList<>(
+            draws
+                .shuffled(pool.stream().filter(this::allows).toList())
+                .subList(0, 1 + draws.below(2)));
+    if (draws.chance(500)) {
+      types.add(draws.pick(List.of(Event.Type.MOVE, Event.Type.EVICT)));
     }
-    return sample;
+    return drawn(types, draws);
   }
 
-  private static void add(
-      List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
-    int number = 0;
-    for (Scenario.Step step : scenario.steps()) {
-      number++;
-      for (Event event : events.apply(step)) {
-        for (Play.Moment moment : Play.Moment.values()) {
-          if (moment == Play.Moment.DURING || hasMoment(event)) {
-            plays.add(new Play(scenario, number, Optional.of(step), moment, event));
-          }
-        }
-      }
-    }
-  }
-
-  /** Only a later monitor notices a broken resource, so milliseconds make no difference. */
-  private static boolean hasMoment(Event event) {
-    return event.type() != Event.Type.NONE
-        && event.type() != Event.Type.FAIL
-        && event.type() != Event.Type.BREAK;
-  }
-
-  /** Each node leaves and is lost, which covers the performer, the target, bystander and DC. */
-  private static List<Event> events(Layout layout, Scenario.Step step) {
-    String performer = step.first().host();
+  /** A play with events of these types. */
+  Play drawn(List<Event.Type> types, Draws draws) {
+    // A step keeps its chance when a change of the daemons adds or removes another one.
+    int salt = draws.below(Integer.MAX_VALUE);
+    Optional<Scenario.Step> step =
+        steps.stream()
+            .max(
+                Comparator.comparingInt(
+                    one -> new Draws(salt).fork(one.name().hashCode()).below(weight(one.first()))));
+    Play.Moment moment =
+        draws.pick(
+            draws.chance(600)
+                ? List.of(Play.Moment.EARLY, Play.Moment.LATE)
+                : List.of(Play.Moment.values()));
     List<Event> events = new ArrayList<>();
-    for (String node : layout.nodes()) {
-      events.addAll(on(node, Event.Type.LOSE, Event.Type.LEAVE));
+    for (Event.Type type : types) {
+      if (!events.isEmpty() && draws.chance(300)) {
+        events.add(Event.NONE);
+      }
+      events.add(draws.pick(type.in(scenario.layout())));
     }
-    layout.remoteNode().ifPresent(node -> events.addAll(on(node, Event.Type.LOSE)));
-    events.addAll(
-        on(
-            performer,
-            Event.Type.QUORUM,
-            Event.Type.KILL_CONTROLLER,
-            Event.Type.KILL_EXECUTOR,
-            Event.Type.KILL_CIB));
-    events.addAll(on(step.dc(), Event.Type.KILL_CONTROLLER, Event.Type.KILL_SCHEDULER));
-    events.addAll(
-        on("", Event.Type.NONE, Event.Type.ATTRIBUTE, Event.Type.MAINTENANCE, Event.Type.REVOKE));
-    events.addAll(on(layout.source(), Event.Type.MOVE));
-    events.addAll(on(Layout.APP, Event.Type.PARAMETER, Event.Type.DELETE, Event.Type.BREAK));
-    events.addAll(
-        on(Layout.unrelatedOn(layout.bystander()), Event.Type.BREAK, Event.Type.REFRESH_DELETE));
-    if (!step.first().is("fence")) {
-      events.addAll(on("", Event.Type.FAIL));
-    }
-    if (!layout.service(Layout.APP).is(Service.Trait.UNPROBED)) {
-      events.addAll(on(Layout.APP, Event.Type.REFRESH));
-    }
-    return events.stream().distinct().toList();
+    return new Play(scenario, step, moment, List.copyOf(events));
   }
 
-  private static List<Event> on(String subject, Event.Type... types) {
-    return Stream.of(types).map(type -> new Event(type, subject)).toList();
+  boolean allows(Event.Type type) {
+    return !type.in(scenario.layout()).isEmpty();
+  }
+
+  /** Most steps are notifications and probes, but the others are more telling. */
+  private static int weight(Call call) {
+    return call.isNotification() || call.is("probe") ? 600 : 1000;
   }
 }

@@ -1,26 +1,33 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.simulation.calls.Finding;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The result of a play or of a slow storm.
+ * The result of a play or of a storm.
  *
  * @param arguments of {@code ci/simulate}, to repeat the run
- * @param faults how many faults have struck
- * @param counts further figures, which a campaign adds up
  */
-record Verdict(
-    String arguments,
-    List<Finding> findings,
-    int faults,
-    ImmutableMultiset<String> counts,
-    Supplier<String> story) {
+record Verdict(String arguments, List<Finding> findings, Extent extent, Supplier<String> story) {
+
+  /**
+   * The things that happened in a run.
+   *
+   * @param faults how many faults have struck
+   * @param pairs see {@link Pairs}
+   * @param counts further figures, which a campaign adds up
+   */
+  record Extent(int faults, ImmutableSortedSet<String> pairs, ImmutableMultiset<String> counts) {}
 
   Verdict(String arguments, List<Finding> findings, int faults, Supplier<String> story) {
-    this(arguments, findings, faults, ImmutableMultiset.of(), story);
+    this(
+        arguments,
+        findings,
+        new Extent(faults, ImmutableSortedSet.of(), ImmutableMultiset.of()),
+        story);
   }
 
   String command() {

@@ -157,7 +157,8 @@ final class World {
     if (now) {
       of(running, node).add(resource);
     } else if (of(running, node).remove(resource)) {
-      watches.getOrDefault(node + " " + resource, () -> {}).run();
+      // A primary that loses its role also loses a process.
+      watches.getOrDefault(node + " " + resource.replace(promoted(""), ""), () -> {}).run();
     }
   }
 

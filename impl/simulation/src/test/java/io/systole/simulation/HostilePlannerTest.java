@@ -15,7 +15,7 @@ class HostilePlannerTest {
   @Test
   void noDamagedPlanBreaksAPromise() {
     Tally tally = new Tally();
-    for (long seed : Seeds.range(4, 60).toArray()) {
+    for (long seed : Seeds.range(2, 60).toArray()) {
       Verdict verdict = new HostileStorm(seed).run(ImmutableSet.of());
       assertEquals(List.of(), verdict.findings(), verdict::report);
       tally.add(verdict);

@@ -29,6 +29,6 @@ class OutagesTest {
     Verdict verdict = new Outages(seed).run();
 
     assertEquals(List.of(), verdict.findings(), verdict::command);
-    assertTrue(verdict.faults() > 0, verdict::command);
+    assertTrue(verdict.extent().faults() > 0, verdict::command);
   }
 }

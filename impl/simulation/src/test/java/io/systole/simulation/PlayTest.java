@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,31 +9,51 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Finding;
 import io.systole.simulation.calls.Service;
+import io.systole.testing.seeds.Seeds;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The plays themselves: they repeat, their steps are slow, and the world notices double runs. */
 class PlayTest {
 
-  private static final long MIGRATION = Layout.SUBJECTS.indexOf(Layout.Subject.MIGRATION);
-  private static final long PROMOTION = Layout.SUBJECTS.indexOf(Layout.Subject.PROMOTION);
+  private static final String MIGRATION = "0,migrates";
+  private static final String PROMOTION = "0,promotable";
+
+  private static final String MIGRATE_TO =
+      MIGRATION + "/migrate_to:app@" + Scenario.parse(MIGRATION).layout().source();
 
   @Test
   void theNameOfAPlayRepeatsIt() {
-    List<Play> plays = Sweep.plays(MIGRATION);
-    for (Play play : List.of(plays.get(1), plays.getLast())) {
-      assertEquals(
-          play.run(ImmutableSet.of()).report(),
-          Play.parse(play.name()).run(ImmutableSet.of()).report());
+    Play play = Sweep.of(Scenario.parse(MIGRATION)).drawn(new Draws(0));
+    assertEquals(
+        play.run(ImmutableSet.of()).report(),
+        Play.parse(play.name()).run(ImmutableSet.of()).report());
+  }
+
+  @Test
+  void theNameOfAScenarioHasAllItsFeatures() {
+    for (long seed : Seeds.range(50, 1000).toArray()) {
+      Scenario scenario = Scenario.drawn(seed);
+      assertEquals(scenario, Scenario.parse(scenario.name()));
     }
   }
 
   @Test
-  void theEventComesAfterTheMachineHasMovedAndBeforeTheAgentReturns() {
-    String story = Play.parse(MIGRATION + "/1/during/attribute").run(ImmutableSet.of()).report();
-    assertTrue(
-        story.matches("(?s).*> migrate_to.*has moved.*EVENT attribute.*< migrate_to.*"), story);
+  void anEventThatFindsNothingToActOnIsInNoPair() {
+    Verdict verdict = Play.parse("0/none/before/lose:n1+kill-cib:n1").run(ImmutableSet.of());
+    assertTrue(verdict.extent().pairs().contains("single at lose"));
+    assertFalse(verdict.extent().pairs().contains("single at kill-cib"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"late, has moved.*EVENT attribute", "early, EVENT attribute.*has moved"})
+  void theMachineMovesBeforeOrAfterTheEvent(String moment, String order) {
+    String story =
+        Play.parse(MIGRATE_TO + "/" + moment + "/attribute").run(ImmutableSet.of()).report();
+    assertTrue(story.matches("(?s).*> migrate_to.*" + order + ".*< migrate_to.*"), story);
   }
 
   @Test
@@ -47,24 +68,36 @@ class PlayTest {
   }
 
   @Test
+  void anInstanceBeyondTheLimitIsFound() {
+    assertEquals(Promise.RUNS_ONCE.name(), activatedOnSource("0,clone", Layout.APP));
+  }
+
+  @Test
   void wrongNamesAreRefused() {
-    for (String name : List.of("", "2/1/during", "2/99/during/none", "2/1/during/flood")) {
+    for (String name :
+        List.of(
+            "",
+            "0/none/late",
+            "0/nap/late/none",
+            "0/none/late/flood",
+            "0/none/late/lose:r1",
+            "0,clone,migrates/none/late/none")) {
       assertThrows(IllegalArgumentException.class, () -> Play.parse(name));
     }
   }
 
   /** Returns the first finding if the source acts during the slow move to the target. */
-  private static String activatedOnSource(long seed, String resource) {
-    Scenario scenario = new Scenario(seed, false);
+  private static String activatedOnSource(String name, String resource) {
+    Scenario scenario = Scenario.parse(name);
     RecordedCluster cluster = scenario.cluster();
     EventInjector events = new EventInjector(cluster);
     List<Finding> findings =
         cluster.judge(() -> {
-          scenario.prepare(cluster, events);
+          Scenario.prepare(cluster, events);
           cluster
               .agents()
               .pace(call ->
-                  call.is("migrate_to", "promote")
+                  call.is("migrate_to", "promote", "start")
                       ? new RecordedAgents.Pace(RecordedAgents.LONGEST, true, 100)
                       : RecordedAgents.Pace.QUICK);
           scenario.begin(events);

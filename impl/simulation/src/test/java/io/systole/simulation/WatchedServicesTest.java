@@ -7,25 +7,22 @@ import io.systole.simulation.calls.Finding;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service breaks three times, at different points of its monitor's interval. */
 final class WatchedServicesTest {
 
-  /** Scenario 0 runs the service on a cluster node, 4 promotes it, and 9 has a remote node. */
   @ParameterizedTest
-  @CsvSource({"0, true", "4, true", "9, true", "0, false"})
-  void onlyAWatchedServiceIsAlwaysBackBeforeItsInterval(long scenario, boolean watched) {
-    Layout drawn = Layout.drawn(scenario);
-    RecordedCluster cluster =
-        new RecordedCluster(watched ? drawn.watched() : drawn, SimulationOptions.of(0).quiet());
+  @ValueSource(strings = {"0,watched", "4,promotable,watched", "9,from-remote,watched", "0"})
+  void onlyAWatchedServiceIsAlwaysBackBeforeItsInterval(String scenario) {
+    RecordedCluster cluster = Scenario.parse(scenario).cluster();
     EventInjector events = new EventInjector(cluster);
     World world = cluster.run().cluster().world();
     boolean[] always = {true};
 
     List<Finding> findings =
         cluster.judge(() -> {
-          new Scenario(scenario, false).prepare(cluster, events);
+          Scenario.prepare(cluster, events);
           for (int offset = 0; offset < 9; offset += 3) {
             cluster.awaitRest();
             cluster.runFor(Duration.ofSeconds(offset));
@@ -39,6 +36,6 @@ final class WatchedServicesTest {
         });
 
     assertEquals(List.of(), findings);
-    assertEquals(watched, always[0]);
+    assertEquals(cluster.layout().has(Feature.WATCHED), always[0]);
   }
 }

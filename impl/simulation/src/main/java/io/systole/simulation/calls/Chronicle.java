@@ -59,6 +59,11 @@ public final class Chronicle {
     return services().filter(other -> other.family().equals(service.family()));
   }
 
+  /** The instances of a unique clone's member, or else the resource itself. */
+  Stream<Service> instances(Service service) {
+    return services().filter(other -> other.primitive().equals(service.primitive()));
+  }
+
   /** All calls but recurring monitors. */
   Stream<Call> operations() {
     return operations.stream();
@@ -121,29 +126,72 @@ public final class Chronicle {
     Span span = call.span().widened(0, PROPAGATION_MILLIS);
     return call.result() == Call.Result.INTERRUPTED
         || any(span, call.node(), Kind.DOWN, Kind.TURMOIL)
-        || any(
-            span.widened(call.begin() - queuedSince(call), 0),
-            call.host(),
-            Kind.DOWN,
-            Kind.EXECUTOR_RESTART);
+        || any(span, call.node(), Kind.EXECUTOR_RESTART)
+        || any(span, call.host(), Kind.DOWN, Kind.EXECUTOR_RESTART);
   }
 
-  /** A remote node keeps an order behind a running call, even if it loses the host that sent it. */
-  private long queuedSince(Call call) {
-    return calls(service(call.resource()))
-        .filter(other -> call.isRemote() && other.node().equals(call.node()))
-        .filter(other -> other.end() == call.begin() && other.begin() < call.begin())
-        .mapToLong(this::queuedSince)
-        .min()
-        .orElse(call.begin());
+  /** The times in which an administrator or a policy may keep the cluster from acting on it. */
+  Stream<Span> holds(Service service) {
+    return Stream.of(
+            incidents(Kind.MAINTENANCE)
+                .filter(one ->
+                    !services.containsKey(one.subject())
+                        || service(one.subject()).family().equals(service.family()))
+                .map(Incident::span),
+            family(service)
+                .filter(one -> one.is(Service.Trait.TICKET_FREEZES))
+                .flatMap(_ -> spans(Kind.REVOKED)),
+            family(service).flatMap(this::untilCleanUp))
+        .flatMap(spans -> spans);
+  }
+
+  boolean isHeld(Service service, Span within) {
+    return holds(service).anyMatch(within::overlaps);
+  }
+
+  /** The times from each failure that awaits a clean-up until that of all resources. */
+  Stream<Span> untilCleanUp(Service service) {
+    return failures(service)
+        .filter(_ -> service.is(Service.Trait.AWAITS_CLEANUP))
+        .map(this::untilCleanUp);
+  }
+
+  Span untilCleanUp(Span failure) {
+    return new Span(
+        failure.from(),
+        spans("", Kind.CLEANUP)
+            .mapToLong(Span::until)
+            .filter(until -> until > failure.until() + Service.MONITOR_MILLIS)
+            .min()
+            .orElse(Span.OPEN));
+  }
+
+  /** Whether the {@code on-fail} or the ticket of a resource has called for a fencing. */
+  boolean asksForFencing(Service service, Span within) {
+    return (service.is(Service.Trait.FAILURE_FENCES)
+            && failures(service).anyMatch(within::overlaps))
+        || (service.is(Service.Trait.TICKET_FENCES) && any(within, Kind.REVOKED));
+  }
+
+  private Stream<Span> failures(Service service) {
+    return Stream.concat(
+        spans(service.id(), Kind.FAILURE),
+        calls(service).filter(Chronicle::hasFailed).map(Call::span));
+  }
+
+  /** Whether the run has ended at rest. */
+  boolean endsAtRest() {
+    return untilRest(end - REST_MILLIS).isPresent();
   }
 
   /** Whether a related resource failed, or an administrator changed its goal. */
   boolean hasNewGoal(Service service, Span within) {
-    return family(service)
-        .anyMatch(one ->
-            any(within, one.id(), Kind.EDIT, Kind.FAILURE, Kind.DELETED, Kind.MAINTENANCE)
-                || calls(one).anyMatch(call -> call.span().overlaps(within) && hasFailed(call)));
+    return isHeld(service, within)
+        || family(service)
+            .anyMatch(one ->
+                any(within, one.id(), Kind.EDIT, Kind.FAILURE, Kind.DELETED)
+                    || calls(one)
+                        .anyMatch(call -> call.span().overlaps(within) && hasFailed(call)));
   }
 
   private static boolean hasFailed(Call call) {

@@ -13,7 +13,9 @@ record ConstraintCheck(Chronicle run) {
     return Stream.of(
             run.services()
                 .flatMap(then ->
-                    then.first().stream().flatMap(first -> order(run.service(first), then))),
+                    then.first().map(run::service).stream()
+                        .flatMap(first ->
+                            then.is(Trait.CLONED) ? orderOnNode(first, then) : order(first, then))),
             run.services().filter(one -> one.is(Trait.HEAVY)).flatMap(this::capacity),
             run.services()
                 .filter(one -> one.is(Trait.GUEST) || one.is(Trait.CONTAINER))
@@ -28,7 +30,8 @@ record ConstraintCheck(Chronicle run) {
                 .filter(call -> call.is("start") && !isReady(first, call.begin()))
                 .map(call ->
                     Rule.START_ORDER.broken(call, "begins before " + first.id() + " is ready")),
-            run.operations(first)
+            run.instances(first)
+                .flatMap(run::operations)
                 .filter(call -> call.is(reverse) && endsService(first, call))
                 .filter(call -> mustStop(first, then, call))
                 .flatMap(call ->
@@ -39,10 +42,39 @@ record ConstraintCheck(Chronicle run) {
         .filter(found -> binds(first, found.at()) && binds(then, found.at()));
   }
 
-  /** As in Pacemaker, an instance of a clone restarts only the dependents that it takes along. */
+  /** The members of a cloned group depend on each other only within one instance. */
+  private Stream<Finding> orderOnNode(Service first, Service then) {
+    return Stream.concat(
+            run.operations(then)
+                .filter(call -> call.is("start"))
+                .filter(call ->
+                    run.stays(first)
+                        .started()
+                        .noneMatch(stay ->
+                            stay.node().equals(call.node()) && stay.span().contains(call.begin())))
+                .map(call ->
+                    Rule.START_ORDER.broken(call, "begins before " + first.id() + " is ready")),
+            run.operations(first)
+                .filter(call -> call.is("stop"))
+                .filter(call ->
+                    heldAt(then, call.begin()).anyMatch(stay -> stay.node().equals(call.node())))
+                .map(call ->
+                    Rule.STOP_ORDER.broken(call, "begins while its node holds " + then.id())))
+        .filter(found -> binds(first, found.at()));
+  }
+
+  private Stream<Stay> ready(Service first) {
+    return run.instances(first).flatMap(one -> run.stays(one).ready());
+  }
+
+  /**
+   * As in Pacemaker, an instance of a clone or bundle restarts only the dependents that it takes
+   * along.
+   */
   private boolean mustStop(Service first, Service then, Call call) {
-    return !first.is(Trait.CLONED)
-        || then.is(Trait.COLOCATED)
+    boolean takenAlong =
+        !first.is(Trait.BUNDLED) && (!first.is(Trait.CLONED) || then.is(Trait.COLOCATED));
+    return takenAlong
         || run.operations(then)
             .anyMatch(other ->
                 other.is("stop")
@@ -62,7 +94,7 @@ record ConstraintCheck(Chronicle run) {
   }
 
   private boolean isReady(Service first, long moment) {
-    return run.stays(first).ready().anyMatch(stay -> asKnown(stay).contains(moment))
+    return ready(first).anyMatch(stay -> asKnown(stay).contains(moment))
         && run.operations(first)
             .noneMatch(call ->
                 call.is("post-promote")
@@ -88,11 +120,7 @@ record ConstraintCheck(Chronicle run) {
   /** Whether the call takes the last instance away. The stop that ends a migration does not. */
   private boolean endsService(Service first, Call call) {
     List<String> ready =
-        run.stays(first)
-            .ready()
-            .filter(stay -> asKnown(stay).contains(call.begin()))
-            .map(Stay::node)
-            .toList();
+        ready(first).filter(stay -> asKnown(stay).contains(call.begin())).map(Stay::node).toList();
     return ready.equals(List.of(call.node()));
   }
 
@@ -107,6 +135,12 @@ record ConstraintCheck(Chronicle run) {
                     heldAt(inner, stop.begin())
                         .filter(stay ->
                             stop.span().contains(stay.span().until())
+                                && !stay.node().equals(stop.node())
+                                && run.calls(inner)
+                                    .anyMatch(
+                                        call -> call.isRemote() && call.node().equals(stay.node()))
+                                && run.nextDown(stay.node(), stay.span().from())
+                                    == stay.span().until()
                                 && !hasFailed(machine, stay.span().cutAt(stop.begin())))
                         .map(stay ->
                             Rule.STOP_ORDER.broken(
@@ -121,8 +155,9 @@ record ConstraintCheck(Chronicle run) {
             Kind.DELETED,
             Kind.TURMOIL)
         || run.any(within, Kind.DOWN, Kind.EXECUTOR_RESTART)
+        || run.family(machine).anyMatch(one -> run.asksForFencing(one, within))
         || run.family(machine)
-            .flatMap(run::operations)
+            .flatMap(run::calls)
             .anyMatch(call -> call.result() == Call.Result.FAILED && call.span().overlaps(within));
   }
 

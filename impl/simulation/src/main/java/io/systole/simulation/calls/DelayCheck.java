@@ -50,7 +50,11 @@ record DelayCheck(Chronicle run) {
   }
 
   private Stream<Finding> protectiveStops(Service service, List<Span> reasons) {
-    return (service.is(Trait.TICKETED)
+    boolean stopsWithoutTicket =
+        service.is(Trait.TICKETED)
+            && Stream.of(Trait.TICKET_DEMOTES, Trait.TICKET_FENCES, Trait.TICKET_FREEZES)
+                .noneMatch(service::is);
+    return (stopsWithoutTicket
             ? run.incidents(Kind.NO_QUORUM, Kind.REVOKED)
             : run.incidents(Kind.NO_QUORUM))
         .flatMap(loss ->
@@ -127,7 +131,8 @@ record DelayCheck(Chronicle run) {
     return !last.is("monitor")
         || last.isRemote()
         || service.is(Trait.PROMOTABLE)
-        || run.any(around, service.id(), Kind.EDIT, Kind.CLEANUP, Kind.DELETED, Kind.MAINTENANCE)
+        || run.isHeld(service, around)
+        || run.any(around, service.id(), Kind.EDIT, Kind.CLEANUP, Kind.DELETED)
         || run.any(around, last.node(), Kind.EXECUTOR_RESTART, Kind.TURMOIL);
   }
 
@@ -138,15 +143,31 @@ record DelayCheck(Chronicle run) {
             // With requires=fencing, no resource starts while a node is unclean.
             run.spans(Kind.UNFENCED),
             fencings().map(this::queued),
-            // While two nodes leave or are off, no node may be left that has room.
-            run.spans(Kind.AWAY)
-                .filter(away -> run.spans(Kind.AWAY, Kind.DOWN).filter(away::overlaps).count() > 1),
+            withoutRoom(service),
             run.family(service)
                 .flatMap(one ->
                     one.is(Trait.TICKETED)
-                        ? run.spans(one.id(), Kind.REVOKED, Kind.DELETED)
-                        : run.spans(one.id(), Kind.DELETED)))
+                        ? run.spans(one.id(), Kind.REVOKED, Kind.DELETED, Kind.DISABLED)
+                        : run.spans(one.id(), Kind.DELETED, Kind.DISABLED)))
         .flatMap(spans -> spans);
+  }
+
+  /**
+   * The times in which no node may be left for the resource. One absent node is enough if capacity
+   * counts. Otherwise it takes two.
+   */
+  private Stream<Span> withoutRoom(Service service) {
+    List<Span> absent =
+        Stream.concat(run.spans(Kind.AWAY, Kind.STANDBY), run.services().flatMap(run::untilCleanUp))
+            .toList();
+    boolean tight = run.family(service).anyMatch(one -> one.is(Trait.HEAVY));
+    List<Span> all = Stream.concat(absent.stream(), run.spans(Kind.DOWN)).toList();
+    return all.stream()
+        .filter(one -> tight || all.stream().filter(one::overlaps).count() > 1)
+        .filter(one ->
+            tight
+                || absent.stream().anyMatch(one::overlaps)
+                || run.family(service).anyMatch(any -> any.is(Trait.REMOTE)));
   }
 
   /** The times in which any action of the resource may wait. */
@@ -159,13 +180,28 @@ record DelayCheck(Chronicle run) {
     return Stream.of(
             run.family(service).flatMap(run::operations).map(Call::span),
             run.family(service).flatMap(one -> run.spans(one.id(), Kind.EDIT, Kind.CLEANUP)),
-            run.spans(Kind.MAINTENANCE, Kind.TURMOIL, Kind.DAEMON_RESTART, Kind.EXECUTOR_RESTART),
+            run.holds(service),
+            failedStarts(service, remote),
+            run.spans(Kind.TURMOIL, Kind.DAEMON_RESTART, Kind.EXECUTOR_RESTART),
             run.spans(Kind.DOWN)
                 .map(down -> Span.at(down.from()).widened(0, remote ? RECONNECTION_MILLIS : 0)),
             losses
                 .filter(loss -> remote || run.family(service).anyMatch(one -> mayHold(loss, one)))
                 .map(Incident::span))
         .flatMap(spans -> spans);
+  }
+
+  /** The start of a connection is no call, but may fail whenever a remote node is out of reach. */
+  private Stream<Span> failedStarts(Service service, boolean remote) {
+    return Stream.concat(
+            run.family(service)
+                .flatMap(run::operations)
+                .filter(call -> call.is("start") && !call.succeeded())
+                .map(Call::span),
+            run.spans(Kind.DOWN, Kind.EXECUTOR_RESTART, Kind.TURMOIL)
+                .filter(span -> remote && !span.isOpen()))
+        .filter(_ -> service.is(Trait.FATAL_STARTS))
+        .map(run::untilCleanUp);
   }
 
   /** Whether the cluster has to assume that a lost node holds the resource. */

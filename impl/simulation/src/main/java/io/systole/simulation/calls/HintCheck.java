@@ -32,7 +32,8 @@ record HintCheck(Chronicle run) {
     Span around = Span.at(moment).widened(RESTART_MILLIS, PATIENCE_MILLIS);
     return moment + PATIENCE_MILLIS < run.end()
         && !run.any(around, Kind.DOWN, Kind.TURMOIL, Kind.EXECUTOR_RESTART, Kind.DAEMON_RESTART)
-        && !run.any(around, service.id(), Kind.EDIT, Kind.CLEANUP, Kind.DELETED, Kind.MAINTENANCE)
+        && !run.isHeld(service, around)
+        && !run.any(around, service.id(), Kind.EDIT, Kind.CLEANUP, Kind.DELETED)
         && run.family(service)
             .flatMap(run::operations)
             .noneMatch(call -> call.span().overlaps(around))

@@ -19,7 +19,7 @@ public record Incident(Kind kind, String subject, Span span) {
     EXECUTOR_RESTART,
     /** Another daemon of a node is killed. */
     DAEMON_RESTART,
-    /** At most half of the cluster nodes take part. */
+    /** At most half of the cluster nodes have power. */
     NO_QUORUM,
     /** Messages, disks or processes are held up, so no time limit applies. */
     TURMOIL,
@@ -33,8 +33,16 @@ public record Incident(Kind kind, String subject, Span span) {
     EDIT,
     /** The deletion of a resource was acknowledged. */
     DELETED,
-    /** Maintenance mode was acknowledged, and nobody has asked to end it. */
+    /** A parameter is changed that needs a restart. Its new value is the moment of the change. */
+    PARAMETER,
+    /** The same for the parameter that an agent may be able to reload. */
+    RELOADABLE,
+    /** The cluster or a node is certain to be in maintenance, or a resource to be unmanaged. */
     MAINTENANCE,
+    /** A node is certain to be in standby. */
+    STANDBY,
+    /** A resource is certain to be disabled. */
+    DISABLED,
     /** The ticket's revocation was acknowledged, and nobody has asked to grant it. */
     REVOKED
   }

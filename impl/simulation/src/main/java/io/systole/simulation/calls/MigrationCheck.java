@@ -37,7 +37,11 @@ record MigrationCheck(Chronicle run) {
         || run.family(machine)
             .anyMatch(one -> run.any(lately, one.id(), Kind.FAILURE, Kind.NO_QUORUM, Kind.TURMOIL))
         || Stream.concat(
-                Stream.of(migration.node(), migration.target()),
+                Stream.concat(
+                    Stream.of(migration.target()),
+                    run.operations(machine)
+                        .filter(call -> call.span().overlaps(lately))
+                        .flatMap(call -> Stream.of(call.node(), call.host()))),
                 run.family(machine)
                     .flatMap(one -> run.stays(one).held())
                     .filter(stay -> stay.span().overlaps(lately))

@@ -20,25 +20,61 @@ record NotificationCheck(Chronicle run) {
     return run.services()
         .filter(one -> one.is(Service.Trait.NOTIFIES))
         .flatMap(clone ->
-            Stream.concat(
-                run.operations(clone)
-                    .filter(call -> call.is("start", "stop", "promote", "demote"))
-                    .filter(call -> call.succeeded() && !run.mayBeUnreported(call))
-                    .flatMap(call -> missing(clone, call)),
-                run.callsByNode(clone).flatMap(calls -> repeated(clone, calls))));
+            Stream.of(
+                    run.operations(clone)
+                        .filter(call -> call.is("start", "stop", "promote", "demote"))
+                        .filter(call -> call.succeeded() && !run.mayBeUnreported(call))
+                        .flatMap(call -> missing(clone, call)),
+                    run.stays(clone).started().flatMap(stay -> missingAfterFencing(clone, stay)),
+                    run.callsByNode(clone).flatMap(calls -> repeated(clone, calls)))
+                .flatMap(found -> found));
   }
 
   private Stream<Finding> missing(Service clone, Call operation) {
-    return run.untilRest(operation.begin()).stream()
-        .filter(work ->
-            !run.any(
-                work, clone.id(), Kind.MAINTENANCE, Kind.DELETED, Kind.NO_QUORUM, Kind.TURMOIL))
+    return undisturbedWork(clone, operation.begin())
         .flatMap(work ->
-            run.stays(clone)
-                .started()
-                .filter(stay ->
-                    stay.span().from() <= operation.end() && stay.span().until() >= work.until())
+            survivors(clone, new Span(operation.end(), work.until()))
                 .flatMap(stay -> missingAt(stay, operation, work).stream()));
+  }
+
+  /** A node that boots before its fencing reports by itself that it holds nothing. */
+  private Stream<Finding> missingAfterFencing(Service clone, Stay lost) {
+    long down = lost.span().until();
+    return run.operations()
+        .filter(call -> call.is("fence") && call.succeeded() && call.resource().equals(lost.node()))
+        .filter(fence ->
+            run.spans(lost.node(), Kind.DOWN)
+                .anyMatch(off -> off.from() == down && off.contains(fence.end())))
+        .limit(1)
+        .flatMap(fence ->
+            undisturbedWork(clone, down)
+                .flatMap(work ->
+                    survivors(clone, work)
+                        .filter(stay -> !run.any(work, stay.node(), Kind.EXECUTOR_RESTART))
+                        .filter(stay ->
+                            received(clone, stay, "post-stop", lost.node())
+                                .noneMatch(post -> work.contains(post.begin()))))
+                .map(stay ->
+                    Rule.FENCING_NOTIFIED.broken(
+                        fence.end(),
+                        stay.node()
+                            + " receives no post-stop for "
+                            + clone.id()
+                            + " on the fenced "
+                            + lost.node())));
+  }
+
+  private Stream<Span> undisturbedWork(Service clone, long from) {
+    return run.untilRest(from).stream()
+        .filter(work ->
+            !run.isHeld(clone, work)
+                && !run.any(work, clone.id(), Kind.DELETED, Kind.NO_QUORUM, Kind.TURMOIL));
+  }
+
+  private Stream<Stay> survivors(Service clone, Span all) {
+    return run.instances(clone)
+        .flatMap(one -> run.stays(one).started())
+        .filter(stay -> stay.span().from() <= all.from() && stay.span().until() >= all.until());
   }
 
   private Optional<Finding> missingAt(Stay survivor, Call operation, Span work) {
@@ -63,12 +99,16 @@ record NotificationCheck(Chronicle run) {
   }
 
   private Stream<Call> received(Stay instance, String type, Call operation) {
-    return run.operations(run.service(operation.resource()))
+    return received(
+        run.service(operation.resource()), instance, type + operation.action(), operation.node());
+  }
+
+  private Stream<Call> received(Service clone, Stay instance, String action, String about) {
+    return run.instances(clone)
+        .flatMap(run::operations)
         .filter(
             call -> call.node().equals(instance.node()) && instance.span().contains(call.begin()))
-        .filter(call ->
-            call.is(type + operation.action())
-                && call.listed(operation.action()).contains(operation.node()));
+        .filter(call -> call.is(action) && call.listed(call.announced()).contains(about));
   }
 
   private Stream<Finding> repeated(Service clone, List<Call> calls) {
@@ -87,7 +127,9 @@ record NotificationCheck(Chronicle run) {
     Span between = new Span(earlier.begin(), later.begin());
     return LISTS.stream().anyMatch(list -> !earlier.listed(list).equals(later.listed(list)))
         || run.mayBeUnreported(earlier)
-        || run.operations(clone)
+        || run.family(clone)
+            .filter(one -> one.is(Service.Trait.CLONED))
+            .flatMap(run::operations)
             .anyMatch(call -> call.changesState() && call.span().overlaps(between))
         || run.hasNewGoal(clone, between)
         || run.any(between, clone.id(), Kind.CLEANUP, Kind.TURMOIL, Kind.NO_QUORUM)

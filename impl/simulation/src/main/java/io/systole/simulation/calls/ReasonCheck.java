@@ -1,14 +1,12 @@
 package io.systole.simulation.calls;
 
 import io.systole.simulation.calls.Incident.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that nothing begins or stays after its reason has gone. */
 record ReasonCheck(Chronicle run) {
-  /** From a remote node to its host and back. */
-  private static final long QUEUE_MILLIS = 5;
-
   Stream<Finding> findings() {
     return Stream.of(
             run.services().flatMap(this::late),
@@ -23,37 +21,33 @@ record ReasonCheck(Chronicle run) {
         .flatMap(call ->
             obstacles(service, call).stream()
                 .flatMap(kind ->
-                    run.spans(service.id(), kind)
+                    Stream.concat(run.spans(service.id(), kind), run.spans(call.node(), kind))
+                        .distinct()
                         .filter(span ->
                             span.widened(-Chronicle.PROPAGATION_MILLIS, 0)
-                                .contains(received(service, call)))
+                                .contains(ordered(service, call)))
                         .map(span ->
                             Rule.REASON_HOLDS.broken(
                                 call, "begins despite " + kind + " " + span))));
   }
 
-  /**
-   * The earliest moment at which the node may have had the order. A remote node runs a call on when
-   * its host's executor has ended. The next executor's probe and order wait behind it, and follow
-   * more quickly than a DC could order them.
-   */
-  private long received(Service service, Call call) {
-    return run.operations(service)
-        .filter(other -> call.isRemote() && other.node().equals(call.node()))
-        .filter(other -> other.begin() < call.begin())
-        .filter(other -> new Span(other.end(), other.end() + QUEUE_MILLIS).contains(call.begin()))
-        .mapToLong(other -> received(service, other))
-        .min()
-        .orElse(call.begin());
+  /** An operation is under way during its {@code start-delay}. */
+  private static long ordered(Service service, Call call) {
+    return call.begin()
+        - (call.is("start") && service.is(Service.Trait.DELAYED) ? Service.DELAY_MILLIS : 0);
   }
 
   private List<Kind> obstacles(Service service, Call call) {
     if (!call.is("start", "promote", "migrate_to")) {
       return completesMigration(service, call) ? List.of() : List.of(Kind.MAINTENANCE);
     }
-    return service.is(Service.Trait.TICKETED)
-        ? List.of(Kind.MAINTENANCE, Kind.NO_QUORUM, Kind.DELETED, Kind.REVOKED)
-        : List.of(Kind.MAINTENANCE, Kind.NO_QUORUM, Kind.DELETED);
+    List<Kind> all =
+        new ArrayList<>(List.of(Kind.MAINTENANCE, Kind.NO_QUORUM, Kind.DELETED, Kind.DISABLED));
+    if (service.is(Service.Trait.TICKETED)
+        && (call.is("promote") || !service.is(Service.Trait.TICKET_DEMOTES))) {
+      all.add(Kind.REVOKED);
+    }
+    return all;
   }
 
   private boolean completesMigration(Service service, Call call) {
@@ -69,7 +63,7 @@ record ReasonCheck(Chronicle run) {
   }
 
   private Stream<Finding> leftBehind(Service service) {
-    boolean rests = run.untilRest(run.end() - Chronicle.REST_MILLIS).isPresent();
+    boolean rests = run.endsAtRest();
     return run.spans(service.id(), Kind.DELETED)
         .filter(_ -> rests)
         .flatMap(deleted ->
@@ -97,6 +91,8 @@ record ReasonCheck(Chronicle run) {
             run.operations()
                 .noneMatch(
                     call -> call.is("stop") && call.end() <= fence.begin() && !call.succeeded()))
+        .filter(fence ->
+            run.services().noneMatch(one -> run.asksForFencing(one, new Span(0, fence.begin()))))
         .map(fence ->
             Rule.FENCING_HAS_REASON.broken(
                 fence, "begins though no node, daemon or stop has failed"));

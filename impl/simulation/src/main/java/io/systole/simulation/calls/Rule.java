@@ -16,6 +16,10 @@ public enum Rule {
   OPERATION_ONCE,
   /** Surviving instances are notified before and after an operation. */
   NOTIFICATION_SENT,
+  /** Surviving instances are notified of the stop that a fencing implies. */
+  FENCING_NOTIFIED,
+  /** At rest each resource runs with its configured parameters. */
+  PARAMETER_APPLIED,
   /** A notification is not repeated without a reason. */
   NOTIFICATION_ONCE,
   /** Nothing begins in maintenance mode, or without its ticket, quorum or configuration. */
@@ -43,6 +47,7 @@ public enum Rule {
             new ConstraintCheck(run).findings(),
             new RepetitionCheck(run).findings(),
             new NotificationCheck(run).findings(),
+            new ParameterCheck(run).findings(),
             new ReasonCheck(run).findings(),
             new MigrationCheck(run).findings(),
             new HintCheck(run).findings(),

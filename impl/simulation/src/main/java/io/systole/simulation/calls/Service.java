@@ -15,6 +15,14 @@ public record Service(
   /** The interval of the monitors. */
   public static final long MONITOR_MILLIS = 10_000;
 
+  /** The {@code start-delay} of a delayed resource. */
+  public static final long DELAY_MILLIS = 8_000;
+
+  /** The parameter that an agent may be able to reload. */
+  public static final String RELOADABLE = "level";
+
+  public static final String NOT_RELOADABLE = "port";
+
   /** The properties of a resource. */
   public enum Trait {
     MIGRATES,
@@ -31,8 +39,22 @@ public record Service(
     TICKETED,
     /** It takes the whole capacity of a node. */
     HEAVY,
-    /** It has {@code resource-discovery=never} on all nodes. */
-    UNPROBED,
+    /** Only its promoted role needs the ticket. */
+    TICKET_DEMOTES,
+    /** Its node is fenced when the ticket is lost. */
+    TICKET_FENCES,
+    /** It is left alone when the ticket is lost. */
+    TICKET_FREEZES,
+    /** Its node is fenced when it fails. */
+    FAILURE_FENCES,
+    /** Its {@code on-fail} may keep it, or its node, from working until a clean-up. */
+    AWAITS_CLEANUP,
+    /** Its starts and first monitors have a {@code start-delay}. */
+    DELAYED,
+    /** A failed start bans it, or its remote connection, from a node until a clean-up. */
+    FATAL_STARTS,
+    /** It is one instance of a unique clone, and has that number in its name. */
+    UNIQUE,
     /** It may run on a remote node or a guest. */
     REMOTE,
     /** It is the virtual machine of a guest node. */
@@ -52,6 +74,11 @@ public record Service(
   /** The name under which the promoted role of a resource counts as a resource of its own. */
   public static String promoted(String resource) {
     return resource + " (promoted)";
+  }
+
+  /** The id in the configuration, which has no number of an instance. */
+  public String primitive() {
+    return is(Trait.UNIQUE) ? id.substring(0, id.indexOf(':')) : id;
   }
 
   public Service after(String other) {

@@ -49,11 +49,11 @@ class RuleTest {
   void aHealthyGuestIsEmptiedBeforeItStops() {
     Run run =
         run(Service.of("a", "a", Trait.GUEST), Service.of("b", "a", Trait.REMOTE))
-            .call("start b g1", 2, 3)
+            .call("start b g1 n1", 2, 3)
             .call("stop a n1", 60, 61)
             .incident(Kind.DOWN, "g1", 61, 70);
     run.breaks(Rule.STOP_ORDER);
-    run.call("stop b g1", 50, 51).keeps(Rule.STOP_ORDER);
+    run.call("stop b g1 n1", 50, 51).keeps(Rule.STOP_ORDER);
     run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
   }
 
@@ -101,7 +101,8 @@ class RuleTest {
 
   @Test
   void nothingBeginsAfterItsReasonHasGone() {
-    for (Kind kind : List.of(Kind.MAINTENANCE, Kind.REVOKED, Kind.NO_QUORUM, Kind.DELETED)) {
+    for (Kind kind :
+        List.of(Kind.MAINTENANCE, Kind.REVOKED, Kind.NO_QUORUM, Kind.DELETED, Kind.DISABLED)) {
       Run run = run(A).incident(kind, "", 10, 100);
       run.call("start a n1", 20, 21).breaks(Rule.REASON_HOLDS);
       run.call("start a n1", 11, 60).keeps(Rule.REASON_HOLDS);
@@ -112,10 +113,56 @@ class RuleTest {
   }
 
   @Test
-  void aRemoteNodeBeginsAnOrderThatItHasQueued() {
+  void aRemoteNodeBeginsNoOrderThatItHasQueued() {
     Run run = run(A).incident(Kind.MAINTENANCE, "", 10, 100).call("start a r n1", 1, 20);
-    run.call("stop a r n1", 20, 21).keeps(Rule.REASON_HOLDS);
-    run.call("stop a r n1", 21, 22).breaks(Rule.REASON_HOLDS);
+    run.keeps(Rule.REASON_HOLDS);
+    run.call("stop a r n1", 20, 21).breaks(Rule.REASON_HOLDS);
+  }
+
+  @Test
+  void theMaintenanceOfANodeBindsOnlyThatNode() {
+    Run run = run(A).incident(Kind.MAINTENANCE, "n1", 10, 100);
+    run.call("stop a n1", 20, 21).breaks(Rule.REASON_HOLDS);
+    run.call("stop a n2", 20, 21).keeps(Rule.REASON_HOLDS);
+  }
+
+  @Test
+  void aChangedParameterNeedsAStartOrAReload() {
+    Run run = run(A).call("start a n1", 0, 1);
+    Run reloadable = run.incident(Kind.RELOADABLE, "a", 20, 20);
+    reloadable.breaks(Rule.PARAMETER_APPLIED);
+    reloadable.call("reload-agent a n1", 20, 21).keeps(Rule.PARAMETER_APPLIED);
+    Run other = run.incident(Kind.PARAMETER, "a", 20, 20);
+    other.call("reload-agent a n1", 20, 21).breaks(Rule.PARAMETER_APPLIED);
+    other.call("stop a n1", 18, 19).call("start a n1", 20, 21).keeps(Rule.PARAMETER_APPLIED);
+  }
+
+  @Test
+  void survivorsAreNotifiedOfAFencing() {
+    Run run = announced().incident(Kind.DOWN, "n1", 50, 70).call("fence n1 n2", 51, 52);
+    run.breaks(Rule.FENCING_NOTIFIED);
+    run.call("post-stop a n2", 53, 54).keeps(Rule.FENCING_NOTIFIED);
+  }
+
+  @Test
+  void theMembersOfAClonedGroupAreOrderedOnEachNode() {
+    Run run = run(CLONE, THEN.withIf(true, Trait.CLONED)).call("start a n1", 0, 1);
+    run.call("start b n2", 2, 3).breaks(Rule.START_ORDER);
+    Run both = run.call("start b n1", 2, 3);
+    both.keeps(Rule.START_ORDER);
+    both.call("stop a n1", 4, 5).breaks(Rule.STOP_ORDER);
+    both.call("stop a n2", 4, 5).keeps(Rule.STOP_ORDER);
+  }
+
+  @Test
+  void aPolicyExcusesAWaitOrAFencing() {
+    run(A.withIf(true, Trait.AWAITS_CLEANUP))
+        .incident(Kind.FAILURE, "a", 10, 10)
+        .incident(Kind.OUTAGE, "a", 10, 92)
+        .keeps(Rule.NO_IDLE_WAIT);
+    Run fenced = run(A.withIf(true, Trait.FAILURE_FENCES)).call("fence n1 n2", 10, 11);
+    fenced.breaks(Rule.FENCING_HAS_REASON);
+    fenced.incident(Kind.FAILURE, "a", 5, 5).keeps(Rule.FENCING_HAS_REASON);
   }
 
   @Test
@@ -208,7 +255,10 @@ class RuleTest {
     return new Run(List.of(services), List.of(), List.of());
   }
 
-  /** Times are seconds. All calls succeed, migrations lead to n2, and n1 is to be promoted. */
+  /**
+   * Times are seconds. All calls succeed, migrations lead to n2, and notifications are about n1.
+   * The parameters of a call have been changed at its beginning.
+   */
   private record Run(List<Service> services, List<Call> calls, List<Incident> incidents) {
 
     Run call(String text, long from, long until) {
@@ -220,7 +270,16 @@ class RuleTest {
               words.get(1),
               words.get(0),
               ImmutableMap.of(
-                  "CRM_meta_migrate_target", "n2", "CRM_meta_notify_promote_uname", "n1"),
+                  "CRM_meta_migrate_target",
+                  "n2",
+                  "CRM_meta_notify_promote_uname",
+                  "n1",
+                  "CRM_meta_notify_stop_uname",
+                  "n1",
+                  Service.RELOADABLE,
+                  Long.toString(from * 1000),
+                  Service.NOT_RELOADABLE,
+                  Long.toString(from * 1000)),
               new Span(from * 1000, until * 1000),
               Call.Result.OK);
       return new Run(
