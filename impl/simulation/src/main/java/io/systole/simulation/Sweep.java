@@ -85,7 +85,7 @@ record Sweep(Scenario scenario, List<Scenario.Step> steps) {
     return !type.in(scenario.layout()).isEmpty();
   }
 
-  /** Most steps are notifications and probes, but the others are more telling. */
+  /** Most steps are notifications and probes, but the others find more faults. */
   private static int weight(Call call) {
     return call.isNotification() || call.is("probe") ? 600 : 1000;
   }
