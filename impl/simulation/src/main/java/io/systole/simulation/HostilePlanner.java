@@ -54,6 +54,9 @@ final class HostilePlanner implements Sabotage, Trace {
   private int damagedPerMille;
   private int plans;
 
+  /** Whether a plan was made after the end of the damage. */
+  private boolean healed;
+
   HostilePlanner(Layout layout, Draws draws) {
     this.layout = layout;
     this.draws = draws;
@@ -75,12 +78,18 @@ final class HostilePlanner implements Sabotage, Trace {
   }
 
   @Override
+  public boolean damagesPlans() {
+    return plans > 0 && !healed;
+  }
+
+  @Override
   public Element replied(Element reply) {
     if (!reply.is("transition_graph")) {
       return reply;
     }
     PlanDraft plan = new PlanDraft(reply);
     plan.actions().forEach(this::learn);
+    healed = plans > 0 && damagedPerMille == 0;
     if (samples.isEmpty() || !draws.chance(damagedPerMille)) {
       return reply;
     }

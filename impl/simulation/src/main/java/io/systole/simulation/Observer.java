@@ -15,6 +15,7 @@ import io.systole.protocol.fencing.FenceRequest;
 import io.systole.protocol.fencing.FencingEffect;
 import io.systole.protocol.fencing.FencingEvent;
 import io.systole.protocol.fencing.FencingState;
+import io.systole.protocol.operations.LedgerEffect;
 import java.util.Optional;
 
 /** Sees each step of one daemon's machine, and has the promises checked. */
@@ -65,6 +66,7 @@ final class Observer implements Trace {
   public void stepped(TracedStep taken) {
     cluster.trace().stepped(taken);
     if (PARTS.contains(taken.machine())) {
+      taken.effects().forEach(this::ofPart);
       return;
     }
     TracedStep step = cluster.sabotage().observed(taken);
@@ -87,6 +89,12 @@ final class Observer implements Trace {
       case ExecutorState _ -> executor(step);
       case ControllerState _ -> controller(step);
       default -> {}
+    }
+  }
+
+  private void ofPart(Object effect) {
+    if (effect instanceof LedgerEffect.ReportRefusal refusal && !cluster.sabotage().damagesPlans()) {
+      promises.broken(Promise.NO_ORDER_IS_REFUSED, name + ": " + refusal.order().sentence());
     }
   }
 

@@ -4,6 +4,8 @@ package io.systole.simulation;
 public enum Promise {
   /** 1: a resource that may run once never runs on two nodes, and no clone exceeds a limit. */
   RUNS_ONCE,
+  /** 1: the scheduler's plans keep that by themselves, so the ledger refuses none of them. */
+  NO_ORDER_IS_REFUSED,
   /** 2: a node that may still hold resources is not treated as safe without confirmed fencing. */
   FENCED_BEFORE_RECOVERY,
   /** 3: a configuration change that was acknowledged is not lost. */

@@ -32,6 +32,11 @@ public interface Sabotage {
     return false;
   }
 
+  /** Whether the plans are not the scheduler's, so that the ledger may refuse their orders. */
+  default boolean damagesPlans() {
+    return false;
+  }
+
   /** May change a daemon's reply on its way to the client. */
   default Element replied(Element reply) {
     return reply;

@@ -253,7 +253,9 @@ public final class ExecutorMachine
       for (Recurrence recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-          draft.put(resource.queue(recurrence.call()));
+          // A first run has waited for its start-delay, and a new DC has taken it over meanwhile.
+          Call call = recurrence.call();
+          draft.put(resource.queue(call.again() ? call : call.under(state.epoch())));
           return draft.step();
         }
       }

@@ -275,16 +275,29 @@ final class ExecutorMachineTest {
 
   @Test
   void aRecurringCallCanWaitBeforeItsFirstRun() {
+    OperationOrder late = delayedMonitor();
+    assertEquals(are("timer 1 700"), step(new Ordered(FIRST, late, 100)));
+    assertEquals(are("run 1 a monitor_10000"), step(new TimerFired(1)));
+  }
+
+  @Test
+  void aDelayedMonitorOutlastsItsDcBehindAnotherCall() {
+    step(new Ordered(FIRST, delayedMonitor(), 100));
+    step(ordered(2, "a", "notify"));
+    step(new EpochSeen(SECOND));
+    step(new TimerFired(1));
+    assertTrue(step(ended(2, OK)).contains("run 1 a monitor_10000"));
+  }
+
+  private static OperationOrder delayedMonitor() {
     OperationOrder plain = order(1, "a", MONITOR_10S);
-    OperationOrder late =
+    return
         new OperationOrder(
             plain.key(),
             "a",
             plain.agent(),
             plain.operation(),
             SortedCollections.with(plain.parameters(), "CRM_meta_start_delay", "700"));
-    assertEquals(are("timer 1 700"), step(new Ordered(FIRST, late, 100)));
-    assertEquals(are("run 1 a monitor_10000"), step(new TimerFired(1)));
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.systole.scheduler.state.ResourceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Ties the graph of a plan to the entries of the ledger. */
@@ -56,6 +57,7 @@ final class Adoption {
     Guests.awaitConnections(graph);
     Guests.connectBeforeStops(underWay, graph);
     claims.order(underWay, graph);
+    holdPromotions();
     releaseTheRest();
     graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
     holdShutdowns();
@@ -153,6 +155,26 @@ final class Adoption {
         .fencingOf(intent)
         .filter(_ -> !underWay.runs(intent))
         .orElseGet(() -> graph.await(intent));
+  }
+
+  /**
+   * A group that is half promoted does not count as promoted. So its clone orders no promotion
+   * after the demotion of its members.
+   */
+  private void holdPromotions() {
+    for (Vertex promote : Iterables.filter(graph.all(), one -> one.isOrder() && one.is("promote"))) {
+      Resource member = requireNonNull(promote.resource());
+      Stream<Vertex> planned =
+          graph
+              .within(member.top())
+              .filter(one -> one.is("demote") && requireNonNull(one.resource()).isPrimitive())
+              .filter(one -> one.node() != promote.node());
+      Set<Vertex> earlier = Vertex.withInputs(List.of(promote));
+      planned
+          .filter(one -> !earlier.contains(one))
+          .filter(one -> !Vertex.withInputs(List.of(one)).contains(promote))
+          .forEach(promote::waitFor);
+    }
   }
 
   /** Nothing has to follow these entries any more. */
