@@ -223,6 +223,12 @@ NoAgentIsReplaced ==
 NoOlderOrderBegins ==
   [][(Joined \/ EpochSeen) => (The(executor').waiting = <<>> /\ agent' = agent)]_vars
 
+(* The DC does not know the call of an earlier connection, so it could not withdraw a change that waits for it. *)
+NoChangeWaitsUnseen ==
+  [][(/\ IsSome(executor) /\ IsSome(executor') /\ agent \in {Some("start"), Some("stop")}
+      /\ ~The(The(executor).running).wanted /\ \E stopped \in BOOLEAN : Ended(stopped))
+       => agent' \in {None, Some("monitor")}]_vars
+
 (* The next executor finds the results of this one, or none. *)
 JournalIsCurrent == IsSome(executor) => journal \in {N!Started, N!Lasting(The(executor))}
 

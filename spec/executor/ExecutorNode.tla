@@ -46,12 +46,14 @@ Ordered(s, epoch, op) ==
   Guarded(OrderedOutcome(s, epoch), s, GoOn([Adopt(s, epoch) EXCEPT !.waiting = Append(@, op)]))
 
 (* Only a stop that succeeded and a probe that found nothing show that it is stopped. *)
+(* A change that has waited for one of an earlier connection goes back to the DC.       *)
 Ended(s, stopped) ==
   LET call == The(s.running)
       idle == [s EXCEPT !.running = None, !.claim = ~stopped /\ (@ \/ call.op \in {"monitor", "reprobe"})]
   IN GoOn(IF call.wanted
           THEN [idle EXCEPT !.last = IF stopped THEN "stopped" ELSE "held", !.failed = @ \/ ~stopped]
-          ELSE idle)
+          ELSE IF call.op \in {"monitor", "reprobe"} THEN idle
+          ELSE [idle EXCEPT !.waiting = SelectSeq(@, LAMBDA op : op = "monitor")])
 
 (* A refresh or clean-up forgets the history, and not the claim. *)
 CleanedUp(s) == Taken([s EXCEPT !.last = "unknown", !.failed = FALSE], <<>>)

@@ -82,6 +82,7 @@ class WaitsPageTest {
       ConditionLog.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
       SelfSigned.VALIDITY CertificateFile.NOTICE RemoteAccess.RETRY
       AgentDescriptions.FRESH_FOR_A_START
+      ProbeFirst.NO_QUEUE RelayedSecrets.REREAD RemoteRelay.POKE_INTERVAL
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING
       Patience.LENGTH
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE

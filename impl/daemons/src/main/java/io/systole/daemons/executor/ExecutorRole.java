@@ -126,7 +126,7 @@ public final class ExecutorRole implements Role {
                 remote,
                 EpochGroup.join(context, this::epochSeen)));
     remote.resume();
-    var _ = local.take(new ExecutorEvent.Restarted(platform.nowMillis()));
+    var _ = local.take(new ExecutorEvent.Restarted(local.nowMillis()));
   }
 
   @Override

@@ -132,6 +132,11 @@ final class ExecutorShell implements NodeExecutor {
     operations.killAll();
   }
 
+  /** The date of orders and results. It decides nothing. */
+  long nowMillis() {
+    return context.platform().nowMillis();
+  }
+
   ExecutorStore store() {
     return store;
   }
@@ -212,11 +217,7 @@ final class ExecutorShell implements NodeExecutor {
               request,
               new ExecutorEvent.ForgetOrdered(epoch, order.key(), order.resource()),
               accepted);
-      default ->
-          answer(
-              request,
-              new ExecutorEvent.Ordered(epoch, order, context.platform().nowMillis()),
-              accepted);
+      default -> answer(request, new ExecutorEvent.Ordered(epoch, order, nowMillis()), accepted);
     }
   }
 

@@ -41,7 +41,7 @@ final class HeldNode {
     this.executor =
         parts.store().isCopy()
             ? new RemoteRelay(context, parts, state, reports)
-            : shell(state, new ExecutorEvent.Reconnected(context.platform().nowMillis()));
+            : shell(state, new ExecutorEvent.Reconnected(own().nowMillis()));
     catchUp();
   }
 
@@ -79,7 +79,7 @@ final class HeldNode {
     connection().close();
     if (!closed && executor instanceof RemoteRelay relay) {
       relay.close();
-      ExecutorEvent lost = new ExecutorEvent.ConnectionLost(context.platform().nowMillis());
+      ExecutorEvent lost = new ExecutorEvent.ConnectionLost(own().nowMillis());
       ExecutorState state = checked(relay.state(), lost);
       parts.store().replace(state, /* isCopy= */ false);
       executor = shell(state, lost);
@@ -125,7 +125,7 @@ final class HeldNode {
     }
     if (executor instanceof ExecutorShell shell) {
       // No plan sends an order before the connection has started.
-      var _ = shell.take(new ExecutorEvent.ConnectionLost(context.platform().nowMillis()));
+      var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
       shell.close();
       executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);
       catchUp();
@@ -148,7 +148,7 @@ final class HeldNode {
   }
 
   private ExecutorShell shell(ExecutorState state, ExecutorEvent first) {
-    ProbeFirst agents = new ProbeFirst(connection());
+    ProbeFirst agents = new ProbeFirst(connection(), context.platform());
     Operations.Site site =
         new Operations.Site(
             (_, call) -> agents.start(call),
@@ -169,7 +169,7 @@ final class HeldNode {
   /** Gives a new executor what the node's own has received. */
   private void catchUp() {
     executor.epochSeen(epoch());
-    executor.watchesWanted(local.executor().get().state().watches().wanted());
+    executor.watchesWanted(own().state().watches().wanted());
   }
 
   private Element join() {
@@ -181,7 +181,11 @@ final class HeldNode {
   }
 
   private Epoch epoch() {
-    return local.executor().get().state().epoch();
+    return own().state().epoch();
+  }
+
+  private ExecutorShell own() {
+    return local.executor().get();
   }
 
   private void reportIdle() {

@@ -5,6 +5,8 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.daemons.runtime.Platform;
+import io.systole.protocol.executor.Outcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +23,13 @@ final class ProbeFirst {
   /** How long a monitor may wait behind the calls of earlier connections. */
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
+  /** After a longer wait in the queue, the DC decides again whether it wants the call. */
+  private static final Duration NO_QUEUE = Duration.ofSeconds(1);
+
+  private static final AgentResult OUTDATED =
+      AgentResult.notRun(
+          OperationStatus.CANCELLED, OcfExitCode.ERROR, Outcome.OUTDATED.exitReason());
+
   private static final String MONITOR = "monitor";
 
   private static final AgentResult NO_RESULT =
@@ -28,11 +37,13 @@ final class ProbeFirst {
           OperationStatus.TIMEOUT, OcfExitCode.ERROR, "the remote node has reported no result");
 
   private final RemoteConnection connection;
+  private final Platform platform;
 
   /** The resources whose last call on this connection has returned. */
   private final Set<String> idle = ConcurrentHashMap.newKeySet();
 
-  ProbeFirst(RemoteConnection connection) {
+  ProbeFirst(RemoteConnection connection, Platform platform) {
+    this.platform = platform;
     this.connection = connection;
   }
 
@@ -44,17 +55,25 @@ final class ProbeFirst {
     } else if (call.action().equals(MONITOR)) {
       result = send(call, LONGEST_QUEUE);
     } else {
-      AgentCall probe =
-          new AgentCall(
-              call.agent(), call.resource(), MONITOR, call.parameters(), call.limits(), "");
-      result =
-          send(probe, LONGEST_QUEUE)
-              .thenCompose(found ->
-                  found.isEmpty()
-                      ? CompletableFuture.completedFuture(found)
-                      : send(call, Duration.ZERO));
+      result = afterProbe(call);
     }
     return new AgentRun(result.thenApply(end -> end.orElse(NO_RESULT)), () -> {});
+  }
+
+  private CompletableFuture<Optional<AgentResult>> afterProbe(AgentCall call) {
+    AgentCall probe =
+        new AgentCall(call.agent(), call.resource(), MONITOR, call.parameters(), call.limits(), "");
+    Duration begun = platform.elapsed();
+    return send(probe, LONGEST_QUEUE)
+        .thenCompose(found -> {
+          if (found.isEmpty() || found.get().status() == OperationStatus.NOT_CONNECTED) {
+            return CompletableFuture.completedFuture(found);
+          }
+          Duration queued = platform.elapsed().minus(begun).minus(found.get().took());
+          return queued.compareTo(NO_QUEUE) > 0
+              ? CompletableFuture.completedFuture(Optional.of(OUTDATED))
+              : send(call, Duration.ZERO);
+        });
   }
 
   private CompletableFuture<Optional<AgentResult>> send(AgentCall call, Duration queued) {

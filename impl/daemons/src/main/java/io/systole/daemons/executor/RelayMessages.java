@@ -10,7 +10,11 @@ import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.function.Consumer;
 
-/** The messages between a host and a remote node that it has joined. The manual lists them. */
+/**
+ * The messages between a host and a remote node that it has joined. A {@code <request>} wraps one
+ * of the executor's socket. {@code <joined>} has the node's whole journal, and {@code <journal>}
+ * its new entries.
+ */
 final class RelayMessages {
 
   // The attributes of a join.

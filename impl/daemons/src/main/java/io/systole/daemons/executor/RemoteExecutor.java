@@ -135,9 +135,8 @@ public final class RemoteExecutor {
    */
   public void run(AgentCall call, Runnable pausing, Consumer<AgentResult> done) {
     OperationOrder order = singleCalls.order(call, pausing, done);
-    long now = context.platform().nowMillis();
     shell
-        .take(new ExecutorEvent.Ordered(shell.state().epoch(), order, now))
+        .take(new ExecutorEvent.Ordered(shell.state().epoch(), order, shell.nowMillis()))
         .ifPresent(refusal -> singleCalls.ended(order.key().toString(), "refused: " + refusal));
   }
 

@@ -217,7 +217,8 @@ final class RemoteNodes {
   }
 
   private HeldNode hold(NodeName node, ExecutorStore store, OperationOrder order) {
-    RemoteRelay.Parts parts = new RemoteRelay.Parts(node, store, connections.get());
+    RemoteRelay.Parts parts =
+        new RemoteRelay.Parts(node, store, connections.get(), own()::nowMillis);
     HeldNode made = new HeldNode(context, local, parts, order.lastRemoteCall());
     held.put(node.value(), made);
     return made;

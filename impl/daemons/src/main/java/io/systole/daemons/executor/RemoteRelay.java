@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,10 +42,10 @@ final class RemoteRelay implements NodeExecutor {
   private static final IpcError NO_JOURNAL =
       new IpcError("no-journal", "the order can't be recorded", "make room in the run folder");
 
-  private final RoleContext context;
   private final NodeName node;
   private final ExecutorStore store;
   private final RemoteConnection connection;
+  private final LongSupplier dates;
   private final Listener listener;
   private final ResultLog results;
   private final RelayedSecrets secrets;
@@ -84,14 +85,15 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   /** The parts of one connection. */
-  record Parts(NodeName node, ExecutorStore store, RemoteConnection connection) {}
+  record Parts(
+      NodeName node, ExecutorStore store, RemoteConnection connection, LongSupplier dates) {}
 
   /** Begins with the copy that the host has. */
   RemoteRelay(RoleContext context, Parts parts, ExecutorState copy, Listener listener) {
-    this.context = context;
     this.node = parts.node();
     this.store = parts.store();
     this.connection = parts.connection();
+    this.dates = parts.dates();
     this.listener = listener;
     this.epoch = copy.epoch();
     this.reported = copy;
@@ -111,7 +113,7 @@ final class RemoteRelay implements NodeExecutor {
               request,
               body.has("epoch") ? Optional.of(ExecutorMessages.epoch(body)) : Optional.empty(),
               body.is("execute") ? Optional.of(ExecutorMessages.order(body)) : Optional.empty(),
-              context.platform().nowMillis());
+              dates.getAsLong());
     } catch (XmlException e) {
       request.fail().accept(IpcError.badRequest(String.valueOf(e.getMessage())));
       return;

@@ -43,7 +43,7 @@ final class SingleCalls {
         call.resource(),
         call.agent(),
         OperationKey.once(call.action()),
-        ImmutableSortedMap.of(OperationOrder.ADMITTED, "true"));
+        ImmutableSortedMap.of(OperationOrder.ADMITTED, OperationOrder.BY_HOST));
   }
 
   /** Starts the agent of any order: that of a single call as its host has asked. For any thread. */

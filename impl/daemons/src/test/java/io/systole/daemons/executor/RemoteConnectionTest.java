@@ -202,6 +202,20 @@ class RemoteConnectionTest {
   }
 
   @Test
+  void aStopWhoseProbeHasWaitedThereGoesBackToTheDc() throws Exception {
+    assertEquals(OK, connection("start"));
+    orderWeb("stop");
+
+    node.driver().pass(Duration.ofSeconds(5));
+    assertEquals("monitor", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
+
+    assertEquals("CANCELLED:1", next("web"));
+    assertEquals(List.of(), calls());
+    orderWeb("stop");
+    assertEquals("stop", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
+  }
+
+  @Test
   void aNodeThatSendsNonsenseIsDisconnected() throws Exception {
     assertEquals(OK, connection("start"));
     Element journal = Element.of("joined").plus(Element.of("epoch", "epoch", "none"));

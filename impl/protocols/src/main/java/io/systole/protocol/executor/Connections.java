@@ -37,6 +37,21 @@ final class Connections {
     return draft.step();
   }
 
+  /**
+   * A call of an earlier connection has ended. The DC did not know of it, and so could not hold the
+   * next change back, or withdraw it when maintenance began. It now decides again.
+   *
+   * <p>Spec: ExecutorNode!Ended.
+   */
+  static ManagedResource returnChanges(ExecutorStepBuilder draft, ManagedResource resource) {
+    ImmutableList<Call> changes =
+        resource.waiting().stream()
+            .filter(call -> !call.operation().isMonitor() && !call.order().isAdmittedByHost())
+            .filter(call -> !call.again())
+            .collect(ImmutableList.toImmutableList());
+    return ExecutorMachine.giveUp(draft, resource, changes, Outcome.OUTDATED);
+  }
+
   /** Each order may have begun on the remote node, so it has failed and is not just cancelled. */
   static Step<ExecutorState, ExecutorEffect> lost(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);

@@ -189,11 +189,15 @@ public final class ExecutorMachine
     Entry entry = entry(call, event);
     ManagedResource resource = found.get().with(found.get().claim().after(entry));
     if (resource.unwanted()) {
-      draft.put(resource.idle());
+      boolean killed = call.operation().isMonitor() || call.operation().isRecurring();
+      draft.put(killed ? resource.idle() : Connections.returnChanges(draft, resource.idle()));
     } else if (call.isReprobe()) {
       Reprobes.ended(draft, resource, entry);
     } else if (call.operation().isRecurring()) {
       endedRecurring(draft, resource.idle(), Hints.explained(state.watches(), entry));
+    } else if (event.outcome().opStatus() == Outcome.CANCELLED) {
+      draft.put(resource.idle());
+      draft.act(new Tell(entry));
     } else {
       ManagedResource ended = resource.ended(entry);
       boolean foundStopped = call.operation().isProbe() && entry.showsStopped();
@@ -294,7 +298,7 @@ public final class ExecutorMachine
       ManagedResource queued = resource.idle().queueFirst(call);
       // It has to begin anew, which is not for a coordinator that was replaced meanwhile to order.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
-      return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(call));
+      return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(call), Outcome.SUPERSEDED);
     }
     Entry entry =
         new Entry(call.id(), call.order(), Outcome.INTERRUPTED, new Entry.Times(atMillis, 0, 0));
@@ -315,17 +319,20 @@ public final class ExecutorMachine
               .filter(call -> !call.again())
               .collect(ImmutableList.toImmutableList());
       if (!superseded.isEmpty()) {
-        draft.put(giveUp(draft, resource, superseded));
+        draft.put(giveUp(draft, resource, superseded, Outcome.SUPERSEDED));
       }
     }
     return draft;
   }
 
-  private static ManagedResource giveUp(
-      ExecutorStepBuilder draft, ManagedResource resource, ImmutableList<Call> superseded) {
+  static ManagedResource giveUp(
+      ExecutorStepBuilder draft,
+      ManagedResource resource,
+      ImmutableList<Call> superseded,
+      Outcome why) {
     ManagedResource left = resource;
     for (Call call : superseded) {
-      draft.act(new Tell(call.unrun(Outcome.SUPERSEDED)));
+      draft.act(new Tell(call.unrun(why)));
       if (call.operation().isRecurring()) {
         // The result of an earlier order would show it as recurring, so no DC would order it again.
         left = left.cease(call.operation()).with(left.history().without(call.operation()));

@@ -61,6 +61,11 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return name.equals("monitor") && !isRecurring();
   }
 
+  /** Whether it is a probe or a recurring monitor. */
+  boolean isMonitor() {
+    return name.equals("monitor");
+  }
+
   /** Whether it is a notification, of which no history is kept. */
   public boolean isNotification() {
     return name.equals("notify");

@@ -40,6 +40,9 @@ public record OperationOrder(
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
+  /** The value of {@link #ADMITTED} in a call whose host has an executor for the remote node. */
+  public static final String BY_HOST = "host";
+
   /** Longer ids are refused: no file system would keep them, and no reader would read them. */
   public static final int MAX_ID_LENGTH = 255;
 
@@ -119,7 +122,12 @@ public record OperationOrder(
 
   /** Whether it runs at once, because it has waited for its place in the DC. */
   boolean isAdmitted() {
-    return parameters.getOrDefault(ADMITTED, "").equals("true");
+    return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
+  }
+
+  /** Whether it comes from a host that takes a cancelled call for a failed one. */
+  boolean isAdmittedByHost() {
+    return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }
 
   /** How long the agent may take. */

@@ -57,6 +57,10 @@ public record Outcome(
   static final Outcome NEVER_BEGUN =
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
+  /** The order was given back, because the DC may not want it any more. */
+  public static final Outcome OUTDATED =
+      new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");
+
   /** The connection to the remote node was lost before the result came. */
   static final Outcome CUT_OFF =
       new Outcome(OcfResult.ERROR, NOT_CONNECTED, "the connection to the remote node was lost");

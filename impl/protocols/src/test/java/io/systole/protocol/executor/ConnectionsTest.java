@@ -43,6 +43,14 @@ final class ConnectionsTest {
   }
 
   @Test
+  void aStopThatHasWaitedForAnEarlierConnectionGoesBackToTheDc() {
+    after(ordered(1, "a", "start"), new Joined(FIRST, 0), ordered(2, "a", "stop"));
+
+    assertEquals(List.of("tell 2 1:1"), after(ended(1, OK)));
+    assertEquals(List.of("run 3 a stop_0"), after(ordered(3, "a", "stop")));
+  }
+
+  @Test
   void aJoinEndsMonitorsAndProbes() {
     after(recurring(1, "a", 1000), ended(1, OK), ordered(2, "b", "monitor"));
 
