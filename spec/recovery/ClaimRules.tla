@@ -163,9 +163,11 @@ Objection(h, entries, e) ==
         Some([resource |-> call.resource, operation |-> call.operation, node |-> call.node,
               cause |-> cause, others |-> others])
       NodesOf(some) == {c.node : c \in some}
+      inside == {n \in Ends(e) : <<n, call.resource>> \in h.around.machines}
   IN IF ~(IsClaimed(call) /\ Activates(call)) THEN None
      ELSE IF allowed.needsFencing /\ ~Migrates(call) /\ h.around.unfenced # {}
        THEN Because("UNFENCED", h.around.unfenced)
+     ELSE IF inside # {} THEN Because("INSTANCES", inside)
      ELSE IF call.operation = "migrate_to" /\ Promoted(own) # {}
        THEN Because("PROMOTED", NodesOf(Promoted(own)))
      ELSE IF call.operation = "promote" /\ Count(Promoted(held \ own)) >= allowed.promoted

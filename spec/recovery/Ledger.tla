@@ -88,6 +88,8 @@ WithClaims ==
                               [AllPresent EXCEPT !.present = {1}, !.unfenced = {2}]),
                      <<Reads([Allowing("needsFencing", FALSE) EXCEPT !.present = {1}]),
                        Reads([AllPresent EXCEPT !.nodes = {1}, !.present = {1, 3}]), Confirms(2)>>),
+   nested |-> Claimed(<<Order("vm", "start", 3, {})>>,
+                      Inherits({}, <<>>, [AllPresent EXCEPT !.machines = {<<3, Machine>>}]), <<>>),
    guest |-> Claimed(<<Order("vm", "stop", 1, {}), Order("a", "start", 2, {})>>,
                      Inherits({}, <<Started(A, 3), Started(Machine, 1)>>,
                               [AllPresent EXCEPT !.machines = {<<3, Machine>>}]),

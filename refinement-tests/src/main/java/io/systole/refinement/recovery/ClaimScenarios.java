@@ -64,6 +64,8 @@ final class ClaimScenarios {
               reads(allowed(new Allowance(1, 1, false, false), ALL), nodes(1)),
               reads(allowed(ONCE, nodes(1)), nodes(1, 3)),
               confirms(2));
+      case "nested" ->
+          scenario(List.of(order(MACHINE, "start", 3)), inherits(List.of(), List.of(), withGuest()));
       case "guest" ->
           scenario(
               List.of(order(MACHINE, "stop", 1), order(A, "start", 2)),

@@ -82,6 +82,12 @@ final class Guard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     Set<NodeName> ends = ends(order);
+    // Only the end of a machine would end its claim in its own guest.
+    Set<NodeName> inside =
+        Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
+    if (!inside.isEmpty()) {
+      return refusal(call, Cause.INSTANCES, inside.stream());
+    }
     Predicate<Claim> isAlike = claim -> allowed.anonymous() || claim.resource().equals(call.resource());
     Map<Boolean, List<Claim>> isOwn =
         held(call)

@@ -58,6 +58,7 @@ final class Adoption {
     Guests.connectBeforeStops(underWay, graph);
     claims.order(underWay, graph);
     holdPromotions();
+    holdSuccessors();
     releaseTheRest();
     graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
     holdShutdowns();
@@ -174,6 +175,25 @@ final class Adoption {
           .filter(one -> !earlier.contains(one))
           .filter(one -> !Vertex.withInputs(List.of(one)).contains(promote))
           .forEach(promote::waitFor);
+    }
+  }
+
+  /** A resource that was moved into a bundle or clone is an orphan where it still runs. */
+  private void holdSuccessors() {
+    for (Resource orphan : graph.plan().cluster().resources()) {
+      if (orphan.orphan() && orphan.isPrimitive()) {
+        String name = Subjects.name(orphan);
+        Stream<Vertex> running =
+            underWay.entriesOf(name).stream()
+                .filter(one -> one.call().is("stop") && underWay.runs(one))
+                .map(graph::await);
+        OpenClaims.hold(
+            graph.subjects().named(name).stream()
+                .flatMap(one -> graph.of(one).stream())
+                .filter(one -> one.is("start")),
+            Stream.concat(graph.of(orphan).stream().filter(one -> one.is("stop")), running)
+                .toList());
+      }
     }
   }
 

@@ -142,11 +142,16 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
     }
     Optional<Resource> resource =
         underWay.subjects().on(claim.resource(), node).filter(one -> !one.orphan());
-    if (resource.isEmpty() || (!sends && isShown(underWay, claim, node))) {
+    // The history of another node can show it, but a running operation may replace that history.
+    boolean isSteady = !sends && underWay.entriesOf(claim.resource()).isEmpty();
+    if (resource.isEmpty() || (isSteady && isShown(underWay, claim, node))) {
       return;
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
     Open open = new Open(claim, resource.get(), node, Sighting.last(history).isPresent());
+    if (!sends && isShown(underWay, claim, node) && isActive(claim, history)) {
+      return;
+    }
     if (underWay.isDown(claim.node())) {
       if (resource.get().needsFencing()) {
         doubted.add(open);
@@ -161,6 +166,10 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
         .filter(one -> one.status().running().contains(node))
         .anyMatch(
             one -> claim.role() != Claim.Role.PROMOTED || one.status().role() == Role.PROMOTED);
+  }
+
+  private static boolean isActive(Claim claim, Element history) {
+    return Sighting.of(claim.node(), history, _ -> false).flatMap(Sighting::role).isPresent();
   }
 
   /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
@@ -233,7 +242,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
   }
 
   /** An activation that these actions need goes first all the same. */
-  private static void hold(Stream<Vertex> actions, List<Vertex> first) {
+  static void hold(Stream<Vertex> actions, List<Vertex> first) {
     List<Vertex> activations =
         actions.filter(one -> one.isOrder() && Intent.Call.ACTIVATING.contains(one.task())).toList();
     if (!activations.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.underway;
 
 import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.Resources.group;
@@ -100,6 +101,35 @@ class OpenClaimsTest {
     assertEquals("[web start n1]", plan("web"));
     claim(Claim.ANY, "r1", Role.STARTED);
     assertEquals("[web start n1 -> [r1 start n2]]", plan("web"));
+  }
+
+  @Test
+  void theTargetOfAFailedMigrationIsProbedWhileItsSourceStops() {
+    web()
+        .ran("n1", "web", "start=0 migrate_to:n1>n2=1")
+        .ran("n2", "web", "monitor=7")
+        .underWay("n1", "web", "stop");
+    claim("web", "n1", Role.STARTED);
+    claim("web", "n2", Role.STARTED);
+    assertTrue(plan("web").contains("web start n1 -> [await n1, web monitor n2]"), plan("web"));
+  }
+
+  @Test
+  void aResourceThatMovesIntoABundleIsStoppedFirst() {
+    cib.resources(bundle("box", primitive("web"), "replicas=1")).ran("n2", "web", "start=0");
+    assertTrue(plan("web").matches(".*web start box-0 -> \\[[^]]*web stop n2.*"), plan("web"));
+  }
+
+  @Test
+  void aPromotionWaitsForTheDemotionOfAHalfPromotedGroup() {
+    cib.resources(cloned("gs", group("g", primitive("a"), primitive("b")), "promotable=true"))
+        .ran("n1", "a", "promote=0")
+        .ran("n1", "b", "start=0")
+        .ran("n2", "a", "start=0")
+        .ran("n2", "b", "start=0")
+        .status("n2", "master-a", "10")
+        .status("n2", "master-b", "10");
+    assertEquals("[a demote n1, a promote n2 -> [a demote n1]]", plan("a"));
   }
 
   @Test

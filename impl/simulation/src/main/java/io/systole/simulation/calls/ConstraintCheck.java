@@ -128,6 +128,9 @@ record ConstraintCheck(Chronicle run) {
   private Stream<Finding> guest(Service machine) {
     return run.operations(machine)
         .filter(call -> call.is("stop"))
+        // The stop after a migration is on a node that the machine has left.
+        .filter(stop ->
+            heldAt(machine, stop.begin()).anyMatch(stay -> stay.node().equals(stop.node())))
         .flatMap(stop ->
             run.family(machine)
                 .filter(inner -> inner.is(Trait.REMOTE))
