@@ -6,7 +6,7 @@ from pathlib import Path
 from harness.commands import call, say
 from harness.software import INSTALLATION_SECONDS, cached
 
-RELEASE = "9cb55544"  # the last one
+RELEASE = "58dfd4b1"  # the last one
 BUILD = ('git archive $0 | tar -xC "$1"; unset SYSTOLE_IMAGE;'
          'echo -Pquick >>"$1/.mvn/maven.config"; "$1/ci/package";'
          'find "$1/target" -name "systole-pacemaker_*.deb" -exec mv {} "${2%/*}" ";";'

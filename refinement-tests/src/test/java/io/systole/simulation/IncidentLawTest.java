@@ -46,10 +46,19 @@ class IncidentLawTest {
   private static final long TOLERANCE_MILLIS = 1500;
 
   static Stream<String> scenarios() {
-    Stream<String> usual =
-        Stream.of("0,follower", "23,from-remote,promotable,notifies,follower");
+    Stream<String> usual = Stream.of("0,follower", "23,from-remote,promotable,notifies,follower");
     Stream<String> further =
-        Stream.of("group", "migrates,companion", "clone,notifies", "promotable", "reloads", "utilization", "crowd", "from-remote", "from-guest", "from-bundle")
+        Stream.of(
+                "group",
+                "migrates,companion",
+                "clone,notifies",
+                "promotable",
+                "reloads",
+                "utilization",
+                "crowd",
+                "from-remote",
+                "from-guest",
+                "from-bundle")
             .flatMap(features -> Stream.of("1," + features, "2," + features));
     return Seeds.ALL ? Stream.concat(usual, further) : usual;
   }
@@ -89,11 +98,12 @@ class IncidentLawTest {
       List<Incident.Outage> told =
           Incidents.of(timeline, Optional.empty()).incidents().stream()
               .flatMap(one -> one.outages().stream())
-              .filter(
-                  one -> one.since().toEpochMilli() >= from && !Layout.REMOTES.contains(one.service()))
+              .filter(one ->
+                  one.since().toEpochMilli() >= from && !Layout.REMOTES.contains(one.service()))
               .toList();
       String story =
-          name + " "
+          name
+              + " "
               + event
               + ": "
               + real

@@ -14,7 +14,8 @@ import java.util.SortedMap;
 final class CibTree {
 
   private static final ImmutableSet<String> NOT_IN_HISTORY =
-      ImmutableSet.of("node_state", "lrm", "transient_attributes");
+      ImmutableSet.of(
+          "node_state", "lrm", "transient_attributes", "intent", "intent_meta", "refusal", "claim");
 
   private CibTree() {}
 

@@ -189,8 +189,7 @@ public final class SpecCheck {
               Optional.of(
                   new FencingBinding(
                       new FencingValues(names, ImmutableList.copyOf(values.devices()))));
-          case LEDGER ->
-              LedgerBinding.of((LedgerState) step.pre(), (LedgerEvent) step.event());
+          case LEDGER -> LedgerBinding.of((LedgerState) step.pre(), (LedgerEvent) step.event());
           case NODES -> Optional.of(new RecordValues(names).binding());
         };
     return binding.map(one -> form(protocol, names, one));

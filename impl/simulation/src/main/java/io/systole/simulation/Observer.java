@@ -93,7 +93,8 @@ final class Observer implements Trace {
   }
 
   private void ofPart(Object effect) {
-    if (effect instanceof LedgerEffect.ReportRefusal refusal && !cluster.sabotage().damagesPlans()) {
+    if (effect instanceof LedgerEffect.ReportRefusal refusal
+        && !cluster.sabotage().damagesPlans()) {
       promises.broken(Promise.NO_ORDER_IS_REFUSED, name + ": " + refusal.order().sentence());
     }
   }

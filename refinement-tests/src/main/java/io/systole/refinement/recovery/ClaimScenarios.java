@@ -47,7 +47,9 @@ final class ClaimScenarios {
           scenario(
               List.of(order(A, "demote", 1), order(A, "promote", 2)),
               inherits(
-                  List.of(started(A, 2)), List.of(started(A, 1).in(Role.PROMOTED)), allowing(TWICE)),
+                  List.of(started(A, 2)),
+                  List.of(started(A, 1).in(Role.PROMOTED)),
+                  allowing(TWICE)),
               answer(A, 1, Optional.of(Role.STARTED), 1));
       case "unique" ->
           scenario(
@@ -65,7 +67,8 @@ final class ClaimScenarios {
               reads(allowed(ONCE, nodes(1)), nodes(1, 3)),
               confirms(2));
       case "nested" ->
-          scenario(List.of(order(MACHINE, "start", 3)), inherits(List.of(), List.of(), withGuest()));
+          scenario(
+              List.of(order(MACHINE, "start", 3)), inherits(List.of(), List.of(), withGuest()));
       case "guest" ->
           scenario(
               List.of(order(MACHINE, "stop", 1), order(A, "start", 2)),
@@ -126,7 +129,8 @@ final class ClaimScenarios {
     return Claim.of(resource, node(node), Role.STARTED, "");
   }
 
-  private static LedgerEvent inherits(List<Claim> recorded, List<Claim> found, Surroundings around) {
+  private static LedgerEvent inherits(
+      List<Claim> recorded, List<Claim> found, Surroundings around) {
     return new LedgerEvent.ClaimsInherited(
         ImmutableList.copyOf(recorded), ImmutableList.copyOf(found), around, 0);
   }

@@ -96,7 +96,9 @@ public final class LedgerComposition implements Composition<LedgerWorld> {
     for (int number = 1; number <= scenario.events().size(); number++) {
       if (!world.happened().contains(number)) {
         LedgerWorld next =
-            world.withHappened(number).after(MACHINE.step(world.node(), scenario.events().get(number - 1)));
+            world
+                .withHappened(number)
+                .after(MACHINE.step(world.node(), scenario.events().get(number - 1)));
         moves.may("Happens", arguments("number", Tla.of(number)), next);
       }
     }

@@ -82,7 +82,7 @@ record LedgerScenario(
             order.mark() == Mark.RECURS ? 10_000 : 0,
             node(order.node()),
             node(order.node() == REMOTE ? 1 : order.node()));
-    Intent.Details details = 
+    Intent.Details details =
         new Intent.Details(
             "", 0, Duration.ZERO, ImmutableSortedMap.of("migrate_target", "" + order.target()));
     return new OrderRequest(

@@ -50,7 +50,8 @@ public record LedgerWorld(
   }
 
   LedgerWorld after(Step<LedgerState, LedgerEffect> step) {
-    return new LedgerWorld(scenario, step.state(), step.effects(), requested, happened, deadlines, handover);
+    return new LedgerWorld(
+        scenario, step.state(), step.effects(), requested, happened, deadlines, handover);
   }
 
   LedgerWorld withRequested(TransitionKey key) {
@@ -77,7 +78,13 @@ public record LedgerWorld(
       }
     }
     return new LedgerWorld(
-        scenario, node, ImmutableList.of(), requested, happened, ImmutableSet.copyOf(timers), handover);
+        scenario,
+        node,
+        ImmutableList.of(),
+        requested,
+        happened,
+        ImmutableSet.copyOf(timers),
+        handover);
   }
 
   /** The machine numbers its requests, but only their order has a meaning. */
@@ -88,6 +95,7 @@ public record LedgerWorld(
 
   @Override
   public int hashCode() {
-    return Objects.hash(scenario, node.entries(), node.holdings(), node.writes(), does, requested, happened);
+    return Objects.hash(
+        scenario, node.entries(), node.holdings(), node.writes(), does, requested, happened);
   }
 }

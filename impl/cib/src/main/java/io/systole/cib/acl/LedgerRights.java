@@ -14,8 +14,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides the entries and claims of the ledger that concern a resource whose definition or history is hidden, or
- * a node whose state is. Access lists that were written for Pacemaker do not name the ledger.
+ * Hides the entries and claims of the ledger that concern a resource whose definition or history is
+ * hidden, or a node whose state is. Access lists that were written for Pacemaker do not name the
+ * ledger.
  */
 final class LedgerRights {
   private static final Pattern INSTANCE = Pattern.compile(":\\d+$");

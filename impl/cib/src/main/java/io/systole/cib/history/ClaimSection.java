@@ -25,11 +25,11 @@ import java.util.stream.Stream;
  */
 public final class ClaimSection {
 
-  static final String TAG = "claims";
+  static final String REFUSAL = "refusal";
 
+  private static final String TAG = "claims";
   private static final String HOLDER = "holder";
   private static final String CLAIM = "claim";
-  private static final String REFUSAL = "refusal";
   private static final String ROLE = "role";
   private static final String ENDED = "ended";
 
@@ -98,11 +98,11 @@ public final class ClaimSection {
         update.refused.stream().map(ClaimSection::refusal));
   }
 
-  /** The edits that remove the claims which {@link #merged} has marked. */
-  static Stream<CibEdit> removals(Update update) {
+  /** The edit that removes the claims which {@link #merged} has marked. */
+  static Optional<CibEdit> removal(Update update) {
     return update.ended.isEmpty()
-        ? Stream.empty()
-        : Stream.of(new CibEdit.Delete("status", Element.of(CLAIM, ROLE, ENDED)));
+        ? Optional.empty()
+        : Optional.of(new CibEdit.Delete("status", Element.of(CLAIM, ROLE, ENDED)));
   }
 
   private static Element section(Element status) {

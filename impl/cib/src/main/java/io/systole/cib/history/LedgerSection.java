@@ -69,13 +69,12 @@ public final class LedgerSection {
             .withChildren(
                 Stream.concat(write(intents).children().stream(), ClaimSection.merged(update, dc))
                     .toList());
-    String replaced = "/cib/status/ledger/*[not(self::" + ClaimSection.TAG + ")]";
-    return Stream.concat(
-            Stream.<CibEdit>of(
-                new CibEdit.At(replaced, CibEdit.At.Way.DELETE, Optional.empty(), true),
-                new CibEdit.Modify(STATUS, Element.of(STATUS).plus(ledger), true)),
-            ClaimSection.removals(update))
-        .collect(toImmutableList());
+    ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
+    Stream.of("intent", "intent_meta", ClaimSection.REFUSAL)
+        .forEach(name -> edits.add(new CibEdit.Delete(STATUS, Element.of(name))));
+    edits.add(new CibEdit.Modify(STATUS, Element.of(STATUS).plus(ledger), true));
+    ClaimSection.removal(update).ifPresent(edits::add);
+    return edits.build();
   }
 
   /** The variables of a notification are long, and equal for all instances. They stand once. */

@@ -104,7 +104,8 @@ public record Sighting(
         && (rc == OcfResult.OK || rc == OcfResult.NOT_RUNNING || rc == OcfResult.PROMOTED)) {
       return exactly(found(probe));
     }
-    boolean expectsNothing = probe.key().filter(key -> key.expects(OcfResult.NOT_RUNNING)).isPresent();
+    boolean expectsNothing =
+        probe.key().filter(key -> key.expects(OcfResult.NOT_RUNNING)).isPresent();
     return expectsNothing && ignored.test("monitor")
         ? exactly(Optional.empty())
         : atLeast(found(probe));

@@ -61,7 +61,8 @@ public record Allowances(
     Reader reader = new Reader(configuration);
     Element resources = configuration.element().child("resources").orElse(Element.of("resources"));
     reader.within(resources, ImmutableMap.of(), reader.other);
-    GuestConnections.of(resources).forEach(one -> reader.read(one, ImmutableMap.of(), reader.other));
+    GuestConnections.of(resources)
+        .forEach(one -> reader.read(one, ImmutableMap.of(), reader.other));
     return new Allowances(
         basis,
         ImmutableSortedMap.copyOf(reader.allowed),

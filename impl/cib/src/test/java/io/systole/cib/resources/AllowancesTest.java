@@ -35,8 +35,8 @@ final class AllowancesTest {
     "clone-node-max=2, 1, 1, false",
     "clone-node-max=2 globally-unique=false, " + ANY + ", 1, true"
   })
-  void aCloneGivesItsNumbersToEachMember(String meta, int instances, int promoted, boolean anonymous)
-      throws CibException {
+  void aCloneGivesItsNumbersToEachMember(
+      String meta, int instances, int promoted, boolean anonymous) throws CibException {
     String[] options = Splitter.on(' ').omitEmptyStrings().splitToList(meta).toArray(String[]::new);
     Allowances allowed =
         read(fenced().resources(cloned("gs", group("g", primitive("a"), primitive("b")), options)));
@@ -51,7 +51,12 @@ final class AllowancesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, fencing, true", "true, Quorum, false", "true, nothing, false", "false, fencing, false"})
+  @CsvSource({
+    "true, fencing, true",
+    "true, Quorum, false",
+    "true, nothing, false",
+    "false, fencing, false"
+  })
   void theAdministratorMayChooseTheRisk(boolean fencing, String requires, boolean needed)
       throws CibException {
     CibBuilder cib = fencing ? fenced() : CibBuilder.nodes("n1").versioned();

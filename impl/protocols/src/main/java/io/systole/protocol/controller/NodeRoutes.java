@@ -14,6 +14,7 @@ import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEffect;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlanDemand;
 import io.systole.protocol.planning.PlannerEvent;
@@ -106,12 +107,17 @@ final class NodeRoutes {
           to.planner.send(new PlannerEvent.PlanWanted(PlanDemand.Level.REFUTED, reason));
       case NodesEffect.RetryPlan(String reason) ->
           to.planner.send(new PlannerEvent.RetryDue(reason));
-      case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) ->
-          to.planner.sendWith(facts ->
-              new PlannerEvent.FencingEnded(
-                  facts.plan().actionOf(task),
-                  succeeded,
-                  target + (task.fences() ? " was fenced" : " was unfenced")));
+      case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
+        // An earlier DC's fencing of a remote node ends the action, but no claim.
+        if (succeeded && task.fences() && to.facts().claims().areOn(target)) {
+          OrderRoutes.ofLedger(to, new LedgerEffect.ReportDoubt());
+        }
+        to.planner.sendWith(facts ->
+            new PlannerEvent.FencingEnded(
+                facts.plan().actionOf(task),
+                succeeded,
+                target + (task.fences() ? " was fenced" : " was unfenced")));
+      }
       case NodesEffect.SkipFencing(int action) -> PlanRoutes.confirm(to, action);
       case NodesEffect.RecordFenced fenced -> recordFencing(to, fenced, fenced.node());
       case NodesEffect.RecordRemoteFenced fenced -> recordFencing(to, fenced, fenced.node());

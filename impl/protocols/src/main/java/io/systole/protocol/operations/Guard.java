@@ -88,7 +88,8 @@ final class Guard {
     if (!inside.isEmpty()) {
       return refusal(call, Cause.INSTANCES, inside.stream());
     }
-    Predicate<Claim> isAlike = claim -> allowed.anonymous() || claim.resource().equals(call.resource());
+    Predicate<Claim> isAlike =
+        claim -> allowed.anonymous() || claim.resource().equals(call.resource());
     Map<Boolean, List<Claim>> isOwn =
         held(call)
             .collect(

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The claims of a ledger, and the rules by which they begin and end. An open activation counts as
- * a claim too ({@link Guard}), and becomes one when it ends.
+ * The claims of a ledger, and the rules by which they begin and end. An open activation counts as a
+ * claim too ({@link Guard}), and becomes one when it ends.
  *
  * <p>Spec: ClaimRules.
  */
@@ -93,13 +93,14 @@ public record Holdings(Claims claims, Surroundings around) {
   Holdings seen(Sighting sighting) {
     return sighting
         .role()
-        .map(role -> raised(Claim.of(sighting.resource(), sighting.node(), role, sighting.digest())))
+        .map(
+            role -> raised(Claim.of(sighting.resource(), sighting.node(), role, sighting.digest())))
         .orElse(this);
   }
 
   /**
-   * An open entry has an exact result. {@link Guard} has let it begin only after all activations for
-   * its node, and the executor only after all earlier calls there.
+   * An open entry has an exact result. {@link Guard} has let it begin only after all activations
+   * for its node, and the executor only after all earlier calls there.
    */
   Holdings answered(Sighting sighting) {
     String resource = sighting.resource();

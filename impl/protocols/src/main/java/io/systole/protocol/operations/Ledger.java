@@ -79,7 +79,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       return Step.refuse(state, LedgerRefusal.ALREADY_OPEN);
     }
     ImmutableSortedSet<TransitionKey> foreign =
-        ImmutableSortedSet.copyOf(Sets.difference(keys(opened.reported()), keys(opened.recorded())));
+        ImmutableSortedSet.copyOf(
+            Sets.difference(keys(opened.reported()), keys(opened.recorded())));
     LedgerState next =
         state.opened(foreign).with(state.writes().having(opened.recorded(), Claims.NONE));
     for (Intent intent : Iterables.concat(opened.reported(), opened.recorded())) {
@@ -138,7 +139,11 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** No plan foresees that. */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
-        && !before.holdings().claims().get(claim.resource(), claim.node()).equals(Optional.of(claim));
+        && !before
+            .holdings()
+            .claims()
+            .get(claim.resource(), claim.node())
+            .equals(Optional.of(claim));
   }
 
   /** Spec: LedgerNode!PlanDropped. */

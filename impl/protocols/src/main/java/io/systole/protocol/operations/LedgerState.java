@@ -111,7 +111,8 @@ public record LedgerState(
   }
 
   LedgerState opened(ImmutableSortedSet<TransitionKey> reported) {
-    return new LedgerState(true, entries, reported, waiting, holdings, refusals, writes, Optional.empty());
+    return new LedgerState(
+        true, entries, reported, waiting, holdings, refusals, writes, Optional.empty());
   }
 
   LedgerState with(Intent intent) {
@@ -123,15 +124,18 @@ public record LedgerState(
   }
 
   LedgerState with(WaitingOrders next) {
-    return new LedgerState(open, entries, foreign, next, holdings, refusals, writes, Optional.empty());
+    return new LedgerState(
+        open, entries, foreign, next, holdings, refusals, writes, Optional.empty());
   }
 
   LedgerState with(Holdings next) {
-    return new LedgerState(open, entries, foreign, waiting, next, refusals, writes, Optional.empty());
+    return new LedgerState(
+        open, entries, foreign, waiting, next, refusals, writes, Optional.empty());
   }
 
   LedgerState with(Refusals next) {
-    return new LedgerState(open, entries, foreign, waiting, holdings, next, writes, Optional.empty());
+    return new LedgerState(
+        open, entries, foreign, waiting, holdings, next, writes, Optional.empty());
   }
 
   LedgerState without(TransitionKey key) {
@@ -139,10 +143,12 @@ public record LedgerState(
   }
 
   LedgerState settled(ActionLimits limits) {
-    return new LedgerState(open, entries, foreign, waiting, holdings, refusals, writes, Optional.of(limits));
+    return new LedgerState(
+        open, entries, foreign, waiting, holdings, refusals, writes, Optional.of(limits));
   }
 
   private LedgerState changed(TreePMap<TransitionKey, Intent> next, Writes written) {
-    return new LedgerState(open, next, foreign, waiting, holdings, refusals, written, Optional.empty());
+    return new LedgerState(
+        open, next, foreign, waiting, holdings, refusals, written, Optional.empty());
   }
 }

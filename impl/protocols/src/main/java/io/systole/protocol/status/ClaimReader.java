@@ -43,8 +43,8 @@ public record ClaimReader(StatusView view) {
       sightings(state)
           .forEach(seen ->
               seen.role()
-                  .ifPresent(
-                      role -> found.add(Claim.of(seen.resource(), seen.node(), role, seen.digest()))));
+                  .ifPresent(role ->
+                      found.add(Claim.of(seen.resource(), seen.node(), role, seen.digest()))));
     }
     Optional<NodeName> writer = ClaimSection.writer(status);
     if (writer.isEmpty()) {
@@ -92,6 +92,11 @@ public record ClaimReader(StatusView view) {
         .toList();
   }
 
+  /** Whether the ledger has any claim of a node. */
+  public boolean areOn(NodeName node) {
+    return !view.scope().ledger().holdings().claims().on(node).isEmpty();
+  }
+
   /** The event for a fencing that the plan orders now. */
   public LedgerEvent fencingOrdered(NodeName node) {
     boolean down =
@@ -105,7 +110,9 @@ public record ClaimReader(StatusView view) {
   private static Optional<Claim> leftBy(Intent entry) {
     Intent.Call call = entry.call();
     boolean lost = entry.stage() == Intent.Stage.LOST;
-    if (entry.isOpen() || !call.isClaimed() || !(call.is("migrate_to") || (lost && call.activates()))) {
+    if (entry.isOpen()
+        || !call.isClaimed()
+        || !(call.is("migrate_to") || (lost && call.activates()))) {
       return Optional.empty();
     }
     Claim.Role role = call.is("promote") ? Claim.Role.PROMOTED : Claim.Role.STARTED;

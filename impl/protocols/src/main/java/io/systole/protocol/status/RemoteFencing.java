@@ -102,7 +102,7 @@ final class RemoteFencing {
             .anyMatch(call -> call.changesRole() && call.node().equals(node));
     return reported
         && !changing
-        && view.scope().ledger().holdings().claims().on(node).isEmpty()
+        && !new ClaimReader(view).areOn(node)
         && StoppedResources.areAllOn(cib, node);
   }
 

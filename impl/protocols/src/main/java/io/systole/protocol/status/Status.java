@@ -49,7 +49,8 @@ public final class Status implements Machine<StatusState, StatusEvent, StatusEff
       case StatusEvent.HistoryChanged changed -> HistoryWriter.write(step, changed.change());
       case StatusEvent.LedgerChanged changed ->
           step.propose(
-              Purpose.LEDGER, LedgerSection.edits(changed.entries(), changed.claims(), step.self()));
+              Purpose.LEDGER,
+              LedgerSection.edits(changed.entries(), changed.claims(), step.self()));
       case StatusEvent.LedgerWanted _ -> LedgerTakeover.open(step);
       case StatusEvent.PlanStarted plan -> NodePlaces.planStarted(step, plan);
       case StatusEvent.EditPlanned planned -> edit(step, planned.edit());

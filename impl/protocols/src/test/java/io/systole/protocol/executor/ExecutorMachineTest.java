@@ -291,13 +291,12 @@ final class ExecutorMachineTest {
 
   private static OperationOrder delayedMonitor() {
     OperationOrder plain = order(1, "a", MONITOR_10S);
-    return
-        new OperationOrder(
-            plain.key(),
-            "a",
-            plain.agent(),
-            plain.operation(),
-            SortedCollections.with(plain.parameters(), "CRM_meta_start_delay", "700"));
+    return new OperationOrder(
+        plain.key(),
+        "a",
+        plain.agent(),
+        plain.operation(),
+        SortedCollections.with(plain.parameters(), "CRM_meta_start_delay", "700"));
   }
 
   @Test

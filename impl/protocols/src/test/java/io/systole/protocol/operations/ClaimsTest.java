@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
@@ -52,7 +53,8 @@ final class ClaimsTest {
     Cib cib = edited(Cib.empty(), claims.since(Claims.NONE));
     assertEquals(Optional.of(DC), ClaimSection.writer(cib.status()));
 
-    Cib replaced = applied(cib, ImmutableList.of(new CibEdit.Replace("status", Element.of("ledger"))));
+    Cib replaced =
+        applied(cib, ImmutableList.of(new CibEdit.Replace("status", Element.of("ledger"))));
 
     assertEquals(Optional.empty(), ClaimSection.writer(replaced.status()));
     assertEquals(List.of(), ClaimSection.read(replaced.status()));
@@ -82,7 +84,10 @@ final class ClaimsTest {
   private static Cib edited(Cib cib, Claims.Difference difference) {
     var update =
         new ClaimSection.Update(difference.changed(), difference.ended(), ImmutableList.of(), 0);
-    return applied(cib, LedgerSection.edits(List.of(), update, DC));
+    ImmutableList<CibEdit> edits = LedgerSection.edits(List.of(), update, DC);
+    // Any other edit would wait for a quorum and for the disks.
+    assertEquals(Set.of("status"), Set.copyOf(Lists.transform(edits, CibEdit::section)));
+    return applied(cib, edits);
   }
 
   private static Cib applied(Cib cib, ImmutableList<CibEdit> edits) {

@@ -235,10 +235,22 @@ class LedgerTest {
     assertBreaks("ClosedIsEmpty", LedgerState.CLOSED.with(START));
     assertBreaks(
         "UnsentAwaitAWrite",
-        state.with(new LedgerState.Writes(ImmutableList.of(), Claims.NONE, ImmutableList.of(), false, ImmutableSet.of(key(1)))));
+        state.with(
+            new LedgerState.Writes(
+                ImmutableList.of(),
+                Claims.NONE,
+                ImmutableList.of(),
+                false,
+                ImmutableSet.of(key(1)))));
     assertBreaks(
         "UnsentAreEntries",
-        state.with(new LedgerState.Writes(ImmutableList.of(), Claims.NONE, ImmutableList.of(), true, ImmutableSet.of(key(2)))));
+        state.with(
+            new LedgerState.Writes(
+                ImmutableList.of(),
+                Claims.NONE,
+                ImmutableList.of(),
+                true,
+                ImmutableSet.of(key(2)))));
   }
 
   private static LedgerEvent opened(Intent... recorded) {

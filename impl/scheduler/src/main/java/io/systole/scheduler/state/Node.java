@@ -193,7 +193,9 @@ public final class Node {
     return hasForgotten;
   }
 
-  /** Whether it may hold a primitive of which it has no results. Then a probe is due in any case. */
+  /**
+   * Whether it may hold a primitive of which it has no results. Then a probe is due in any case.
+   */
   public boolean claims(Resource primitive) {
     return !claimed.isEmpty()
         && (claimed.contains(primitive.id)

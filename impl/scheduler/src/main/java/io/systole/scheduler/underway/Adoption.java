@@ -163,7 +163,8 @@ final class Adoption {
    * after the demotion of its members.
    */
   private void holdPromotions() {
-    for (Vertex promote : Iterables.filter(graph.all(), one -> one.isOrder() && one.is("promote"))) {
+    for (Vertex promote :
+        Iterables.filter(graph.all(), one -> one.isOrder() && one.is("promote"))) {
       Resource member = requireNonNull(promote.resource());
       Stream<Vertex> planned =
           graph

@@ -49,7 +49,8 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
   static OpenClaims of(UnderWay underWay) {
     OpenClaims all = new OpenClaims(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     ClusterState present = underWay.present();
-    List<Claim> claims = present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
+    List<Claim> claims =
+        present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
     Set<List<String>> planned = claims.isEmpty() ? ImmutableSet.of() : planned(underWay);
     Map<List<String>, Claim> open = new LinkedHashMap<>();
     Set<List<String>> senders = new LinkedHashSet<>();
@@ -156,7 +157,8 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
       if (resource.get().needsFencing()) {
         doubted.add(open);
       }
-    } else if (!(node.isMember() && node.unclean()) && (sends || asksForProbe(underWay, open, history))) {
+    } else if (!(node.isMember() && node.unclean())
+        && (sends || asksForProbe(underWay, open, history))) {
       probed.add(open);
     }
   }
@@ -244,7 +246,9 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
   /** An activation that these actions need goes first all the same. */
   static void hold(Stream<Vertex> actions, List<Vertex> first) {
     List<Vertex> activations =
-        actions.filter(one -> one.isOrder() && Intent.Call.ACTIVATING.contains(one.task())).toList();
+        actions
+            .filter(one -> one.isOrder() && Intent.Call.ACTIVATING.contains(one.task()))
+            .toList();
     if (!activations.isEmpty()) {
       Set<Vertex> needed = Vertex.withInputs(first);
       activations.stream()

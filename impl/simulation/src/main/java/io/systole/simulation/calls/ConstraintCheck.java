@@ -129,8 +129,8 @@ record ConstraintCheck(Chronicle run) {
     return run.operations(machine)
         .filter(call -> call.is("stop"))
         // The stop after a migration is on a node that the machine has left.
-        .filter(stop ->
-            heldAt(machine, stop.begin()).anyMatch(stay -> stay.node().equals(stop.node())))
+        .filter(
+            stop -> heldAt(machine, stop.begin()).anyMatch(stay -> stay.node().equals(stop.node())))
         .flatMap(stop ->
             run.family(machine)
                 .filter(inner -> inner.is(Trait.REMOTE))
