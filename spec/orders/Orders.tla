@@ -20,8 +20,8 @@ Start == Order(1, "OPERATION", "ALWAYS", TRUE)
 Authorities == [seen : {Old, New}, confirmed : Maybe({Old, New})]
 
 Messages ==
-  [type : {"OrderRecorded"}, order : {Start}, target : Maybe({1, 2}), witnessing : BOOLEAN]
-    \cup [type : {"WitnessAnswered"}, order : {Start}, seen : {Old, New}, underWay : BOOLEAN]
+  [type : {"OrderRecorded"}, order : {Start}, next : Maybe({2})]
+    \cup [type : {"WitnessAnswered"}, order : {Start}, seen : {Old, New}, underWay : BOOLEAN, next : Maybe({3})]
     \cup [type : {"EndReported"}, key : {1}, underWay : BOOLEAN, expected : BOOLEAN,
           notification : BOOLEAN]
     \cup [type : {"EntryInherited"}, key : {1},
@@ -95,6 +95,6 @@ OnlyEvidenceEndsAnEntry ==
   Whenever("EntryInherited", "EndInherited",
            LAMBDA e : IsSome(e.evidence.succeeded) \/ e.evidence.reported)
 
-OnlyRecordedOrdersAreSent == Whenever("WitnessAnswered", "SendOrder", LAMBDA e : e.underWay)
+OnlyRecordedOrdersAreSent == Whenever("WitnessAnswered", "SendOrder", LAMBDA e : e.underWay /\ e.next = None)
 
 =============================================================================

@@ -22,17 +22,15 @@ OrderOf(s, key) == IF Has(s.outstanding, key) THEN Some(s.outstanding[key]) ELSE
 -----------------------------------------------------------------------------
 (* The DC *)
 
-(* The target of a migration has to show that its replica has the entry. *)
-OrderRecorded(self, s, e) ==
-  Taken(s, <<IF IsSome(e.target) /\ e.target # Some(self) /\ e.witnessing
-             THEN ToWitness(The(e.target), e.order) ELSE Order("SendOrder", e.order)>>)
+(* Before a migration, each member has to show that its replica has the entry. *)
+Onward(s, e) ==
+  Taken(s, <<IF IsSome(e.next) THEN ToWitness(The(e.next), e.order) ELSE Order("SendOrder", e.order)>>)
 
 WitnessAnsweredOutcome(e) ==
   IF e.order.epoch # e.seen \/ ~e.underWay THEN "NOT_ASKED"
   ELSE "Taken"
 
-WitnessAnswered(s, e) ==
-  Guarded(WitnessAnsweredOutcome(e), s, Taken(s, <<Order("SendOrder", e.order)>>))
+WitnessAnswered(s, e) == Guarded(WitnessAnsweredOutcome(e), s, Onward(s, e))
 
 EndReportedOutcome(e) ==
   IF ~e.underWay THEN "NOT_ASKED"
@@ -152,7 +150,7 @@ HistoryArrived(s, e) ==
             Plain("RefuseRound"))
 
 Step(self, s, e) ==
-  CASE e.type = "OrderRecorded" -> OrderRecorded(self, s, e)
+  CASE e.type = "OrderRecorded" -> Onward(s, e)
     [] e.type = "WitnessAnswered" -> WitnessAnswered(s, e)
     [] e.type = "EndReported" -> EndReported(s, e)
     [] e.type = "EntryInherited" -> EntryInherited(s, e)

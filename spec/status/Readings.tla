@@ -154,6 +154,12 @@ ForExecutor(d, action) ==
   IF action.router # 0 \/ action.resource = Connection
   THEN [action EXCEPT !.meta = With(@, "last_remote_call", ToString(LastRemoteCall(d.cib)))] ELSE action
 
+Working(x) == Members(x) \ The(x.office).fencing
+
+WitnessAfter(x, last) ==
+  LET rest == {n \in Working(x) \ {Self} : n > last}
+  IN IF rest = {} THEN None ELSE Some(Sorted(rest)[1])
+
 (* Members of an earlier release report no places, and cannot be witnesses. *)
 OrderRecorded(d, intent) ==
   LET call == intent.call
@@ -163,10 +169,9 @@ OrderRecorded(d, intent) ==
                    !.meta = With(@, "admitted", IF counted THEN "true" ELSE "false"),
                    !.marks = With(Without(@, {"kept", "urgent", "replans", "priority"}), "transition-key",
                                   KeyText(intent.key, 0))]
-      targets == {n \in Members(d.x) :
-                    call.operation = "migrate_to" /\ Uname(n) = Text(intent.details.meta, "migrate_target")}
-  IN <<[type |-> "OrderRecorded", order |-> Order(d.x, action), target |-> Sorted(targets),
-        witnessing |-> Members(d.x) \subseteq DOMAIN d.reported], Contents(action)>>
+      witnessed == call.operation = "migrate_to" /\ Members(d.x) \subseteq DOMAIN d.reported
+  IN <<[type |-> "OrderRecorded", order |-> Order(d.x, action),
+        next |-> IF witnessed THEN WitnessAfter(d.x, 0) ELSE None], Contents(action)>>
 
 Executed(d, e) ==
   [type |-> "Executed", key |-> e.key, rc |-> 0,

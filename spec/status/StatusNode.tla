@@ -4,7 +4,7 @@
 (* which the other machines learn facts from the CIB. A reader's answer is *)
 (* an effect here. Nothing is refused.                                     *)
 (***************************************************************************)
-EXTENDS Readings
+EXTENDS ClaimReadings
 
 CibChanged(d, cib, at) ==
   LET next == [d EXCEPT !.cib = cib, !.written = cib, !.at = at, !.shownAt = at]
@@ -83,6 +83,11 @@ Handle(d, e) ==
     [] e.type = "LimitsAsked" -> Emit(d, [limits |-> Limits(d), at |-> d.shownAt])
     [] e.type = "EvidenceAsked" -> Emit(d, Evidence(d, e.intent))
     [] e.type = "AbsenteesAsked" -> Emit(d, Of("Absent", "nodes", Sorted(AbsentPerformers(d))))
+    [] e.type = "ClaimsAsked" -> Emit(d, Inheritance(d, e.writer))
+    [] e.type = "SightingAsked" -> Emit(d, Sighting(ResourceOf(d.cib, e.node, e.resource)))
+    [] e.type = "FencingAsked" ->
+         Emit(d, [type |-> "FencingOrdered", node |-> e.node, again |-> IsFurtherFencing(d, e.node)])
+    [] e.type = "WitnessAsked" -> Emit(d, [next |-> WitnessAfter(d.x, e.node)])
     [] e.type = "PlanArrived" -> Emit(d, PlanRead(d, e))
     [] e.type = "ActionAsked" ->
          Emit(d, [awaiting |-> Mapped(Awaiting(d.x, e.key), Planned),

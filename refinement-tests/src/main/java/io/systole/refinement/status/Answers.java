@@ -1,5 +1,7 @@
 package io.systole.refinement.status;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
@@ -7,6 +9,7 @@ import io.systole.cib.CibException;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.Sighting;
 import io.systole.conformance.binding.RecordValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
@@ -14,18 +17,23 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.nodes.Office;
 import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.status.ClaimReader;
 import io.systole.protocol.status.LedgerTakeover;
 import io.systole.protocol.status.OrderReader;
 import io.systole.protocol.status.PlanReader;
 import io.systole.protocol.status.PlanTask;
+import io.systole.protocol.status.StatusState;
 import io.systole.protocol.status.StatusView;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +56,12 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
       case SpecEvent.AbsenteesAsked _ ->
           List.of(
               fields("type", "Absent", "nodes", LedgerTakeover.absentPerformers(view, office())));
+      case SpecEvent.ClaimsAsked asked -> List.of(inheritance(asked.writer()));
+      case SpecEvent.SightingAsked asked -> List.of(sighting(asked));
+      case SpecEvent.FencingAsked asked ->
+          values(new ClaimReader(view).fencingOrdered(asked.node()));
+      case SpecEvent.WitnessAsked asked ->
+          values(Map.of("next", orders.witnessAfter(asked.node())));
       case SpecEvent.PlanArrived(Map<String, String> attributes, long at) -> {
         Element graph = new SpecScope.Plan(List.of(), attributes).element();
         yield values(plan.read(new PlannerEffect.ReadPlan(7, graph, at)));
@@ -81,6 +95,40 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
 
   private Office office() {
     return view.scope().nodes().office().orElseThrow();
+  }
+
+  private Tla inheritance(Optional<NodeName> writer) {
+    StatusState old = view.state();
+    Cib written = writer.map(dc -> CibWriter.withClaimsOf(old.cib(), dc)).orElse(old.cib());
+    StatusState state =
+        new StatusState(
+            written, 0, old.replica(), Optional.empty(), Optional.empty(), old.capacity());
+    ClaimReader reader = new ClaimReader(new StatusView(state, view.scope()));
+    var inherited = (LedgerEvent.ClaimsInherited) reader.inheritance();
+    Set<Map<String, Object>> found =
+        inherited.found().stream()
+            .map(one ->
+                Map.<String, Object>of(
+                    "resource", one.resource(), "node", one.node(), "role", one.role()))
+            .collect(toImmutableSet());
+    return VALUES.of(
+        Map.of(
+            "present", inherited.around().present(),
+            "unfenced", inherited.around().unfenced(),
+            "fenced", Set.copyOf(reader.fenced()),
+            "found", found));
+  }
+
+  private Tla sighting(SpecEvent.SightingAsked asked) {
+    Optional<Sighting> seen =
+        new ClaimReader(view)
+            .seen(asked.node(), asked.resource(), Optional.empty())
+            .map(event -> ((LedgerEvent.ResourceSeen) event).sighting());
+    return fields(
+        "role",
+        seen.flatMap(Sighting::role).map(Enum::name).orElse("NONE"),
+        "exact",
+        seen.filter(Sighting::exact).isPresent());
   }
 
   private Tla node(NodeName node) {

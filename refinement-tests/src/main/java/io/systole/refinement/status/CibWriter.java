@@ -1,8 +1,12 @@
 package io.systole.refinement.status;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimaps;
 import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
+import io.systole.cib.EditResult;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
@@ -42,6 +46,13 @@ final class CibWriter {
     } catch (CibException e) {
       throw new IllegalArgumentException(cib + " is no CIB", e);
     }
+  }
+
+  /** The CIB after a DC has written that there are no claims. */
+  static Cib withClaimsOf(Cib cib, NodeName dc) {
+    Element ledger = Element.of("ledger").plus(Element.of("claims", "dc", dc.value()));
+    CibEdit edit = new CibEdit.Modify("status", Element.of("status").plus(ledger), true);
+    return ((EditResult.Applied) CibEdits.apply(cib, ImmutableList.of(edit))).cib();
   }
 
   private static <T> Element section(
@@ -176,6 +187,8 @@ final class CibWriter {
         .attribute("call-id", entry.call())
         .attributes(OperationRecord.result(entry.rc(), entry.status()))
         .attribute("interval", entry.every())
+        .attribute(
+            "migrate_target", Optional.of("n1").filter(_ -> entry.op().startsWith("migrate")))
         .attribute(
             "last-rc-change", Optional.of(entry.at()).filter(at -> at != 0).map(String::valueOf))
         .build();

@@ -69,6 +69,15 @@ public sealed interface SpecEvent {
 
   record AbsenteesAsked() implements Question {}
 
+  /** The claims in the CIB are those of {@code writer}, or else it has none. */
+  record ClaimsAsked(Optional<NodeName> writer) implements Question {}
+
+  record SightingAsked(NodeName node, String resource) implements Question {}
+
+  record FencingAsked(NodeName node) implements Question {}
+
+  record WitnessAsked(NodeName node) implements Question {}
+
   record PlanArrived(Map<String, String> attributes, long at) implements Question {}
 
   record ActionAsked(TransitionKey key) implements Question {}

@@ -59,7 +59,8 @@ class OwnStartStateTest {
   @Test
   void aNodeThatKnowsResourcesHasNotJustStarted() throws Exception {
     ManualNode node = node();
-    OwnStartState state = started(node, NOTHING.plus(Element.of("lrm_resource", "id", "web")));
+    Element web = Element.of("lrm_resource", "id", "web").plus(Element.of("lrm_rsc_op"));
+    OwnStartState state = started(node, NOTHING.plus(web));
     assertEquals(0, changesAfterProposal(node, state, Cib.empty()));
   }
 

@@ -41,7 +41,10 @@ final class MessageRoutes {
           to.orders.send(
               sender.equals(witness)
                   ? new OrdersEvent.WitnessAnswered(
-                      read(order), facts.seen(), ledger.underWay(order.key()).isPresent())
+                      read(order),
+                      facts.seen(),
+                      ledger.underWay(order.key()).isPresent(),
+                      facts.orders().witnessAfter(witness))
                   : new OrdersEvent.WitnessAsked(sender, witness, read(order), facts.authority()));
       case ControllerMessage.OrderEnded ended -> {
         Optional<Intent> intent = ledger.underWay(ended.key());

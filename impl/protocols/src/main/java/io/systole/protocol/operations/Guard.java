@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Decides during one dispatch which orders the claims allow. No plan can get past these rules.
  *
- * <p>Spec: ClaimRules!Overlaps and ClaimRules!Objection.
+ * <p>Spec: {@code Overlaps} and {@code Objection} of ClaimRules.
  */
 final class Guard {
 

@@ -37,7 +37,8 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   public Step<OrdersState, OrdersEffect> step(OrdersState state, OrdersEvent event) {
     Draft<OrdersState, OrdersEffect> draft = new Draft<>(state);
     switch (event) {
-      case OrdersEvent.OrderRecorded recorded -> draft.emit(firstMessage(recorded));
+      case OrdersEvent.OrderRecorded recorded ->
+          draft.emit(onward(recorded.order(), recorded.next()));
       case OrdersEvent.WitnessAnswered answered -> witnessAnswered(draft, answered);
       case OrdersEvent.EndReported reported -> endReported(draft, reported);
       case OrdersEvent.EntryInherited(TransitionKey key, Evidence evidence) ->
@@ -81,23 +82,21 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Lets the target of a migration confirm its order. A change of the status is accepted when the
-   * DC's own replica has it. A DC and a source that are just being cut off could so begin a
-   * migration of which the target's partition has no entry. Messages arrive in one order, so a
-   * target that receives the request has the entry.
+   * Lets the members confirm the order of a migration, one after the other. A change of the status
+   * is accepted when the DC's own replica has it, so a DC that is just being cut off could begin a
+   * migration of which the next DC has no entry. No executor would report its arrival. Messages
+   * arrive in one order, so a member that receives the request has the entry.
    */
-  private OrdersEffect firstMessage(OrdersEvent.OrderRecorded recorded) {
-    return recorded
-        .target()
-        .filter(target -> recorded.witnessing() && !target.equals(self))
-        .<OrdersEffect>map(target -> new OrdersEffect.SendToWitness(target, recorded.order()))
-        .orElse(new OrdersEffect.SendOrder(recorded.order()));
+  private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
+    return witness
+        .<OrdersEffect>map(next -> new OrdersEffect.SendToWitness(next, order))
+        .orElse(new OrdersEffect.SendOrder(order));
   }
 
   private static void witnessAnswered(
       Draft<OrdersState, OrdersEffect> draft, OrdersEvent.WitnessAnswered answered) {
     if (answered.order().epoch().equals(answered.seen()) && answered.underWay()) {
-      draft.emit(new OrdersEffect.SendOrder(answered.order()));
+      draft.emit(onward(answered.order(), answered.next()));
     } else {
       draft.refuse(OrdersRefusal.NOT_ASKED);
     }

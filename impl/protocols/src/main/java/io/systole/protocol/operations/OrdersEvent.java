@@ -15,18 +15,18 @@ public sealed interface OrdersEvent {
   /**
    * The ledger has recorded an order.
    *
-   * @param target the member to which it migrates a resource
-   * @param witnessing whether all members are of a release that confirms such an order
+   * @param next the first member that has to confirm it
    */
-  record OrderRecorded(Order order, Optional<NodeName> target, boolean witnessing)
-      implements OrdersEvent {}
+  record OrderRecorded(Order order, Optional<NodeName> next) implements OrdersEvent {}
 
   /**
-   * The witness has sent an order back.
+   * A witness has sent an order back.
    *
    * @param underWay whether the ledger still has it
+   * @param next the member that has to confirm it now
    */
-  record WitnessAnswered(Order order, Epoch seen, boolean underWay) implements OrdersEvent {}
+  record WitnessAnswered(Order order, Epoch seen, boolean underWay, Optional<NodeName> next)
+      implements OrdersEvent {}
 
   /**
    * A member reports the end of an order that leaves no entry in the CIB.

@@ -10,6 +10,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.Sighting;
+import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.resources.Allowances;
@@ -31,7 +32,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads the facts about claims that the ledger needs from the CIB and from the round. */
+/**
+ * Reads the facts about claims that the ledger needs from the CIB and from the round.
+ *
+ * <p>Spec: ClaimReadings.
+ */
 public record ClaimReader(StatusView view) {
 
   /** The claims with which a DC begins. */
@@ -49,6 +54,7 @@ public record ClaimReader(StatusView view) {
     Optional<NodeName> writer = ClaimSection.writer(status);
     if (writer.isEmpty()) {
       LedgerSection.read(status).forEach(entry -> leftBy(entry).ifPresent(found::add));
+      status.children("node_state").stream().flatMap(this::sent).forEach(found::add);
     }
     if (writer.filter(office().members()::contains).isEmpty()) {
       unheard(around, writer.isPresent())
@@ -104,6 +110,23 @@ public record ClaimReader(StatusView view) {
             || NodeStates.isExpectedDown(view.cib(), node)
             || RemoteFencing.isFenced(view.cib(), node);
     return new LedgerEvent.FencingOrdered(node, down && !office().isFencing(node));
+  }
+
+  /** The executor of a target does not see a migration arrive, but the source knows of it. */
+  private Stream<Claim> sent(Element state) {
+    return histories(state)
+        .filter(history -> !StatusHistories.agentOf(history).isConnection())
+        .flatMap(history ->
+            Sighting.last(history)
+                .filter(last -> last.operation().equals("migrate_to"))
+                .flatMap(last -> last.element().attribute("migrate_target"))
+                .filter(NodeName::isValid)
+                .map(name -> Claim.of(history.id(), new NodeName(name), Claim.Role.STARTED, ""))
+                .stream());
+  }
+
+  private static Stream<Element> histories(Element state) {
+    return state.at("lrm", "lrm_resources").stream().flatMap(all -> all.children().stream());
   }
 
   /** A DC without claims has kept an entry in their place. */
@@ -199,8 +222,7 @@ public record ClaimReader(StatusView view) {
     return new NodeState(state)
         .name().stream()
             .flatMap(node ->
-                state.at("lrm", "lrm_resources").stream()
-                    .flatMap(all -> all.children().stream())
+                histories(state)
                     .filter(wanted)
                     .flatMap(history -> sighting(node, history).stream()));
   }

@@ -71,17 +71,23 @@ public record OrderReader(StatusView view) {
             .without(LedgerMarks.REPLANS)
             .without(LedgerMarks.PRIORITY)
             .with("transition-key", intent.key().toString());
-    Optional<NodeName> target =
-        call.is("migrate_to")
-            ? office.members().stream()
-                .filter(node -> node.value().equals(intent.meta("migrate_target")))
-                .findFirst()
-            : Optional.empty();
-    // Members of an earlier release report no places.
+    // Members of an earlier release report no places, and confirm no order.
+    boolean witnessed =
+        call.is("migrate_to") && capacity.reported().keySet().containsAll(office.members());
     return new OrdersEvent.OrderRecorded(
         order(office.epoch(), call.performer(), intent.key(), operation),
-        target,
-        capacity.reported().keySet().containsAll(office.members()));
+        witnesses().findFirst().filter(_ -> witnessed));
+  }
+
+  /** The member that confirms the order of a migration after this one. */
+  public Optional<NodeName> witnessAfter(NodeName last) {
+    return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
+  }
+
+  private Stream<NodeName> witnesses() {
+    return view.scope().nodes().office().stream()
+        .flatMap(office -> office.working().stream())
+        .filter(node -> !node.equals(view.self()));
   }
 
   /** Whether an order ends a recurring operation. */

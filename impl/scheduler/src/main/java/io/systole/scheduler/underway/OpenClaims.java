@@ -154,7 +154,8 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
       return;
     }
     if (underWay.isDown(claim.node())) {
-      if (resource.get().needsFencing()) {
+      // A fencing ends no claim that a migration may still reach.
+      if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         doubted.add(open);
       }
     } else if (!(node.isMember() && node.unclean())
