@@ -73,7 +73,7 @@ final class AllowancesTest {
                     primitive("vm", "remote-node=Guest"),
                     bundle("web", primitive("httpd"), "replicas=2")));
     assertEquals("vm", allowed.machines().get(new NodeName("guest")));
-    assertTrue(allowed.machines().get(new NodeName("web-1")).matches("web-[a-z]+-1"));
+    assertTrue(allowed.machines().getOrDefault(new NodeName("web-1"), "").matches("web-[a-z]+-1"));
     assertEquals(2, allowed.of("httpd").instances());
     assertEquals("[guest, n1, web-0, web-1]", allowed.nodes().toString());
   }

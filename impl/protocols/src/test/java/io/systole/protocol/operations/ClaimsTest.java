@@ -73,10 +73,10 @@ final class ClaimsTest {
             new Claim(
                 resource,
                 node,
-                Claim.Role.values()[random.nextInt(3)],
+                List.of(Claim.Role.values()).get(random.nextInt(3)),
                 random.nextBoolean() ? "digest" : "",
                 Optional.of(DC).filter(_ -> random.nextBoolean()),
-                Claim.Arrival.values()[random.nextInt(3)]));
+                List.of(Claim.Arrival.values()).get(random.nextInt(3))));
       }
     }
   }
