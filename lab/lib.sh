@@ -98,6 +98,14 @@ lab_deploy_release() {
   echo "SYSTOLE_BEFORE_UPGRADE=$lab_stack/release" >>"$lab_stack/stack.env"
 }
 
+# After lab_choose: adds pacemaker-remoted and the key of remote nodes.
+lab_deploy_remoted() {
+  # The package conflicts with pacemaker, which other trials need. So it is unpacked and not installed.
+  (cd "$lab_stack" && apt-get -qq -o APT::Sandbox::User=root download pacemaker-remote && dpkg-deb -x pacemaker-remote_*.deb remoted)
+  mkdir -p /etc/pacemaker /var/lib/containers "$lab_stack/keys"
+  install -m 600 <(head -c 256 /dev/urandom) "$lab_stack/keys/authkey"
+}
+
 # Prepares the cluster manager $1 for lab_up: pacemaker, systole (as it is installed), or systoled's mode supervisor or
 # compact. $2 may name another script of lab/stacks. Systole comes from the image of need_image.
 lab_choose() {

@@ -9,6 +9,7 @@ export JAVA_HOME
 
 prepare_cluster_node() {
   sed -i -z 's/  node {\n    name: node[4-9][^}]*}\n//g' /etc/corosync/corosync.conf
+  [ -n "${SYSTOLE_CONTAINERS:-}" ] || return 0
   # A node that loses its power loses its containers, too.
   mount -t tmpfs tmpfs /var/lib/containers
   mount -t tmpfs tmpfs /etc/containers
@@ -49,7 +50,9 @@ node6:*)
   <engine type="remote" address="node6"/>
 </systole>
 X
-  start_remote "$here/systole/bin/systoled" remote --config /var/lib/pacemaker/systole.xml
+  home=$here/systole
+  [ -e /var/lib/pacemaker/upgraded ] || home=${SYSTOLE_BEFORE_UPGRADE:-$home}
+  start_remote "$home/bin/systoled" remote --config /var/lib/pacemaker/systole.xml
   ;;
 *) start_remote "${SYSTOLE_REMOTED:-$here/remoted/usr/sbin/pacemaker-remoted}" ;;
 esac

@@ -39,6 +39,7 @@ def in_namespaces() -> list[Stage]:
         on_image("cluster-cases", CLUSTER_CASES, 3000, LAB),
         on_image("services", "lab/trials/real-services --stacks systole", 360, LAB),
         on_image("remote", "lab/trials/remote-nodes", 240, LAB),
+        on_image("remote-upgrade", "lab/trials/remote-upgrade", 240, LAB),
         on_image("lasting", "lab/trials/lasting-faults", 1200, LAB),
         on_image("slow-upgrade", "lab/trials/slow-upgrade", 240, LAB),
         on_image("lost-nodes", "lab/trials/lost-nodes", 900, LAB),

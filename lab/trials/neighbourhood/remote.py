@@ -89,6 +89,8 @@ def run(site: Site) -> None:
     site.expect("! systole takeover --check", "problem: node2: remote nodes can't be reached")
     site.nodes[1].run("chmod o-r /etc/pacemaker/authkey")
     site.hand_over("go", TRACES)
+    for node, resource in ((far, "server"), (guest, "job")):
+        site.expect(f"cibadmin -Q --xpath \"//holder[@id='{node.name}']\"", f'id="{resource}"')
     site.expect(f"attrd_updater -Q -N {far.name} -n color", "blue")
 
     host, cuts = site.place(far.name), site.backend.power_cuts()

@@ -1,19 +1,17 @@
 """A rolling upgrade of three nodes during slow operations. lab/trials/slow-upgrade starts them."""
-import os
 import re
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
 
-from harness.cluster import Cluster
-from harness.commands import LIMIT, Result
-from harness.namespaces import LAB, Namespaces, lab, power_log
+from harness.commands import LIMIT
+from harness.namespaces import Namespaces, lab, power_log
 from harness.plugin import use
 from harness.waiting import Failure, expect, wait_until
 from slow import agent
+from slow.mixed import Mixed
 from slow.workload import HELD, Workload
 
 HOLD_SECONDS = 500  # less than the timeout of an operation
@@ -23,28 +21,10 @@ REACTION_SECONDS = 3  # for a wrong call to begin
 OLD_FAULT = re.compile(r"db\.post-promote on \S+ began 0 times")
 
 
-class Upgrade(Cluster[Namespaces]):
+class Upgrade(Mixed):
     def __init__(self) -> None:
         super().__init__(Namespaces(3))
         self.mistakes: list[str] = []
-
-    def mark(self, node: str) -> Path:
-        """With this file a node starts the new image."""
-        return Path(LAB, "nodes", node, "var/lib/pacemaker/upgraded")
-
-    def age(self, node: str | None) -> str:
-        return "new" if node and self.mark(node).exists() else "old"
-
-    def exec(self, node: str, *command: str, timeout: float = 60) -> Result:
-        """A node has the commands of its own image."""
-        image = "systole" if self.age(node) == "new" else "release"
-        return super().exec(node, "env", f"JAVA_HOME={os.environ['JAVA_HOME']}",
-                            "SYSTOLE_CONFIG=/var/lib/pacemaker/systole.xml",
-                            f"PATH={LAB}/stack/{image}/bin:/usr/bin:/bin", *command,
-                            timeout=timeout)
-
-    def stop(self, node: str, seconds: float = LIMIT) -> bool:
-        return lab("stop", node, timeout=seconds).returncode == 0
 
     def start(self, node: str, upgraded: bool) -> None:
         if upgraded:
