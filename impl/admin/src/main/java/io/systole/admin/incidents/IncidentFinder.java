@@ -166,7 +166,14 @@ final class IncidentFinder {
     draft.phases.add(new Incident.Phase("fence", Optional.empty(), target, begin, millis, failure));
     boolean _ = fencing.succeeded() ? unfenced.remove(target) : unfenced.add(target);
     if (!absent.contains(target)) {
-      interrupt(draft, fencing.interrupted(), event.time(), 0);
+      // The resources of a silent remote node report no failure. Its connection does.
+      Optional<Event> silence =
+          failedMonitors.get(target).stream().filter(draft.events::contains).findFirst();
+      interrupt(
+          draft,
+          fencing.interrupted(),
+          silence.orElse(event).time(),
+          silence.map(IncidentFinder::undetectedMillis).orElse(0L));
     }
   }
 
