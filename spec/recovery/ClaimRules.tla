@@ -108,8 +108,14 @@ After(h, e, ending) ==
 (* A sighting is [resource, node, role, exact, digest]; its role is None if nothing is there. *)
 Seen(h, x) == IF IsSome(x.role) THEN Raised(h, Claim(x.resource, x.node, The(x.role), x.digest)) ELSE h
 
+(* A clone that was unique has left claims with numbers. Its operations have none any more. *)
+Renamed(h, x) ==
+  {c \in h.claims : /\ Allowed(h, x.resource).anonymous /\ x.resource[2] = "" /\ c.sender = None
+                    /\ c.node = x.node /\ c.resource[1] = x.resource[1] /\ c.resource # x.resource}
+
 Answered(h, x) ==
-  LET next == Seen(Silenced(h, {c \in SentBy(h, {x.node}) : c.resource = x.resource}), x)
+  LET rest == [h EXCEPT !.claims = @ \ Renamed(h, x)]
+      next == Seen(Silenced(rest, {c \in SentBy(rest, {x.node}) : c.resource = x.resource}), x)
       old == At(next, x.resource, x.node)
   IN IF IsSome(x.role)
      THEN Changed(next, old, LAMBDA c : Claim(c.resource, c.node, The(x.role), c.digest))

@@ -18,7 +18,10 @@ import java.util.function.Predicate;
 public record Sighting(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
-  /** An attribute of a history without results: its node may hold the resource in this role. */
+  /**
+   * An attribute of a history whose last result is missing or a failure: its node may hold the
+   * resource in this role.
+   */
   public static final String CLAIM = "claim";
 
   /**
@@ -36,7 +39,10 @@ public record Sighting(
         new Sighting(
             history.id(),
             node,
-            history.attribute(CLAIM).filter(_ -> last.isEmpty()).map(Sighting::role),
+            history
+                .attribute(CLAIM)
+                .filter(_ -> last.filter(OperationRecord::isAsExpected).isEmpty())
+                .map(Sighting::role),
             false,
             last.map(entry -> entry.element().attribute("op-digest", "")).orElse(""));
     if (last.isPresent()) {

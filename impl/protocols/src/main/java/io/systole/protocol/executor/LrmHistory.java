@@ -31,13 +31,13 @@ public final class LrmHistory {
 
   /**
    * All that is known, with what waits or runs for the first time as pending. A resource whose last
-   * result is forgotten shows its claim in an attribute.
+   * result does not show its claim has that in an attribute.
    */
   public static Element resources(ExecutorState state, NodeName node) {
     Element.Builder all = Element.builder("lrm_resources");
     for (ManagedResource resource : state.resources().values()) {
       ImmutableList<Element> operations = operations(resource, node);
-      boolean claims = resource.claim() != LocalClaim.NONE && resource.history().last().isEmpty();
+      boolean claims = hidesClaim(resource);
       if (claims || !operations.isEmpty()) {
         Element shown =
             notified(resource(resource.id(), resource.agent(), operations), resource.history());
@@ -46,6 +46,15 @@ public final class LrmHistory {
       }
     }
     return all.build();
+  }
+
+  /** A failed demotion or stop does not show that the resource may still be promoted. */
+  private static boolean hidesClaim(ManagedResource resource) {
+    return resource
+        .history()
+        .last()
+        .map(last -> resource.claim() == LocalClaim.PROMOTED && last.isFailure())
+        .orElse(resource.claim() != LocalClaim.NONE);
   }
 
   /** An {@code <lrm_resource>} without operations for each resource that has a claim. */

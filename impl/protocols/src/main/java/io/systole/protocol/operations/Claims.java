@@ -48,10 +48,17 @@ public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
   /** The claims of a configured resource on all nodes, under each number of an instance. */
   Stream<Claim> ofAllInstances(String id) {
     return byNode.values().stream()
-        .flatMap(held ->
-            Stream.concat(
-                Stream.ofNullable(held.get(id)),
-                held.subMap(id + ':', id + (char) (':' + 1)).values().stream()));
+        .flatMap(
+            held -> Stream.concat(Stream.ofNullable(held.get(id)), numbered(id, held).stream()));
+  }
+
+  /** The claims of a node under this id and the number of an instance. */
+  Collection<Claim> numbered(String id, NodeName node) {
+    return numbered(id, held(node));
+  }
+
+  private static Collection<Claim> numbered(String id, TreePMap<String, Claim> held) {
+    return held.subMap(id + ':', id + (char) (':' + 1)).values();
   }
 
   Claims plus(Claim claim) {

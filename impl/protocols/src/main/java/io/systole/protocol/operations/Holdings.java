@@ -104,7 +104,8 @@ public record Holdings(Claims claims, Surroundings around) {
    */
   Holdings answered(Sighting sighting) {
     String resource = sighting.resource();
-    Holdings next = silenced(sighting.node(), claims.ofId(resource)).seen(sighting);
+    Holdings next =
+        withoutRenamed(sighting).silenced(sighting.node(), claims.ofId(resource)).seen(sighting);
     return next.claims
         .get(resource, sighting.node())
         .map(old ->
@@ -113,6 +114,18 @@ public record Holdings(Claims claims, Surroundings around) {
                 .map(role -> next.with(Claim.of(resource, old.node(), role, old.digest())))
                 .orElseGet(() -> next.ended(old)))
         .orElse(next);
+  }
+
+  /** A clone that was unique has left claims with numbers. Its operations have none any more. */
+  private Holdings withoutRenamed(Sighting sighting) {
+    if (!around.allowed().of(sighting.resource()).anonymous()) {
+      return this;
+    }
+    Claims rest = claims;
+    for (Claim claim : claims.numbered(sighting.resource(), sighting.node())) {
+      rest = claim.sender().isEmpty() ? rest.minus(claim) : rest;
+    }
+    return new Holdings(rest, around);
   }
 
   /**

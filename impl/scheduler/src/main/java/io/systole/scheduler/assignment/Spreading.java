@@ -5,7 +5,9 @@ import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Spreads the instances of a clone or bundle, leaving those that run where they are. */
@@ -37,6 +39,11 @@ final class Spreading {
     int share = available == 0 ? 1 : Math.max(1, total / available);
     List<Resource> instances = List.copyOf(assignment.children(clone));
     int given = 0;
+    // An unmanaged instance stays where it is, even beyond the limit. So it takes a place.
+    Set<Resource> untouchable = new LinkedHashSet<>();
+    if (clone.isClone() && !clone.unique()) {
+      instances.stream().filter(this::isUntouchable).forEach(untouchable::add);
+    }
     for (Resource instance : instances) {
       if (given >= total) {
         break;
@@ -46,13 +53,14 @@ final class Spreading {
           && current != null
           && stay(clone, instance, current, new Limit(perNode, total - given))) {
         given++;
+        untouchable.remove(instance);
       }
     }
     for (Resource instance : instances) {
       if (!assignment.provisional(instance)) {
         continue;
       }
-      if (given >= total) {
+      if (given + (untouchable.remove(instance) ? 0 : untouchable.size()) >= total) {
         assignment.banEverywhere(instance);
       } else if (place(clone, instance, null, perNode) != null) {
         given++;
@@ -73,6 +81,12 @@ final class Spreading {
         !assignment.scores(instance).has(node.index())
             || assignment.scores(instance).get(node.index()) < 0;
     return full || unwanted || !assignment.available(node) ? null : node;
+  }
+
+  private boolean isUntouchable(Resource part) {
+    return part.isPrimitive()
+        ? !assignment.managed(part) && !part.status().running().isEmpty()
+        : part.children().stream().anyMatch(this::isUntouchable);
   }
 
   private static boolean failed(Resource resource) {

@@ -183,17 +183,11 @@ final class Adoption {
   private void holdSuccessors() {
     for (Resource orphan : graph.plan().cluster().resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
-        String name = Subjects.name(orphan);
-        Stream<Vertex> running =
-            underWay.entriesOf(name).stream()
-                .filter(one -> one.call().is("stop") && underWay.runs(one))
-                .map(graph::await);
         OpenClaims.hold(
-            graph.subjects().named(name).stream()
+            graph.subjects().named(Subjects.name(orphan)).stream()
                 .flatMap(one -> graph.of(one).stream())
                 .filter(one -> one.is("start")),
-            Stream.concat(graph.of(orphan).stream().filter(one -> one.is("stop")), running)
-                .toList());
+            OpenClaims.stopsOf(orphan, underWay, graph));
       }
     }
   }

@@ -48,9 +48,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
 
   static OpenClaims of(UnderWay underWay) {
     OpenClaims all = new OpenClaims(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    ClusterState present = underWay.present();
-    List<Claim> claims =
-        present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
+    List<Claim> claims = claims(underWay.present());
     Set<List<String>> planned = claims.isEmpty() ? ImmutableSet.of() : planned(underWay);
     Map<List<String>, Claim> open = new LinkedHashMap<>();
     Set<List<String>> senders = new LinkedHashSet<>();
@@ -101,6 +99,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
               .flatMap(resource -> graph.of(resource).stream()),
           probes.isEmpty() ? probesOfAccess(node, graph) : probes);
     }
+    claims(underWay.present()).forEach(claim -> awaitMachine(claim, underWay, graph));
     for (Node remote : unheard) {
       Resource connection = graph.subjects().node(new NodeName(remote.name())).connection();
       if (connection != null) {
@@ -109,6 +108,38 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
             connecting(connection, underWay, graph));
       }
     }
+  }
+
+  private static List<Claim> claims(ClusterState present) {
+    return present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
+  }
+
+  /** A claim in a guest that no planned stop ends lasts until the guest's machine has stopped. */
+  private static void awaitMachine(Claim claim, UnderWay underWay, GraphDraft graph) {
+    Node guest = graph.plan().cluster().node(claim.node().value());
+    Resource connection = guest == null ? null : guest.connection();
+    Resource machine = connection == null ? null : connection.container();
+    if (guest == null
+        || machine == null
+        || graph.of(claim.resource(), guest).stream().anyMatch(one -> one.is("stop"))) {
+      return;
+    }
+    List<Vertex> stops = stopsOf(machine, underWay, graph);
+    if (!stops.isEmpty()) {
+      hold(
+          graph.subjects().named(claim.resource()).stream().flatMap(one -> graph.of(one).stream()),
+          stops);
+    }
+  }
+
+  /** The planned and the running stops of a primitive. */
+  static List<Vertex> stopsOf(Resource primitive, UnderWay underWay, GraphDraft graph) {
+    return Stream.concat(
+            graph.of(primitive).stream().filter(one -> one.is("stop")),
+            underWay.entriesOf(Subjects.name(primitive)).stream()
+                .filter(one -> one.call().is("stop") && underWay.runs(one))
+                .map(graph::await))
+        .toList();
   }
 
   /** The places that the rest of a migration, a doubt or a running operation takes care of. */
@@ -158,10 +189,29 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         doubted.add(open);
       }
-    } else if (!(node.isMember() && node.unclean())
-        && (sends || asksForProbe(underWay, open, history))) {
-      probed.add(open);
+    } else if (!(node.isMember() && node.unclean())) {
+      if (sends || asksForProbe(underWay, open, history)) {
+        probed.add(open);
+      } else {
+        addFailed(underWay, open, history);
+      }
     }
+  }
+
+  /** A failure has left the claim. The plan ends it only if it recovers from that failure. */
+  private void addFailed(UnderWay underWay, Open open, Element history) {
+    OperationRecord last = Sighting.last(history).orElseThrow();
+    Optional<Resource> active =
+        underWay.subjects().named(open.claim.resource()).stream()
+            .filter(one -> one.status().running().contains(open.node))
+            .findFirst();
+    if (last.operation().startsWith("migrate_")
+        || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
+      return;
+    }
+    boolean probeHasFailed = last.operation().equals("monitor") && !last.isAsExpected();
+    boolean untouchable = active.filter(one -> !one.status().managed()).isPresent();
+    (probeHasFailed || untouchable ? doubted : probed).add(open);
   }
 
   private static boolean isShown(UnderWay underWay, Claim claim, Node node) {

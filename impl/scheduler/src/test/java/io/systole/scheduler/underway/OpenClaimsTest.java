@@ -5,6 +5,7 @@ import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
 import static io.systole.testing.cibs.Resources.primitive;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -143,6 +144,44 @@ class OpenClaimsTest {
         .status("n2", "master-b", "10")
         .attribute("n1", "maintenance", "true");
     assertEquals("[]", plan("a"));
+  }
+
+  @Test
+  void aPrimaryInMaintenanceKeepsItsPlaceAfterAFailedDemotion() {
+    cib.resources(cloned("dbs", primitive("db"), "promotable=true"))
+        .ran("n1", "db", "promote=0 demote=1")
+        .ran("n2", "db", "start=0")
+        .status("n2", "master-db", "10")
+        .attribute("n1", "maintenance", "true");
+    claim("db", "n1", Role.PROMOTED);
+    claim("db", "n2", Role.STARTED);
+    assertEquals("[]", plan("db"));
+    cib.underWay("n2", "db", "start");
+    assertEquals("[]", plan("db"));
+  }
+
+  @Test
+  void anIgnoredFailureOfAStoppedResourceIsFollowedByAProbe() {
+    String key = "1:1:7:00000000-0000-0000-0000-000000000000";
+    cib.resources(monitored(primitive("web"), "interval=10s", "role=Stopped", "on-fail=ignore"))
+        .constraints(at("web", "n1", "100"))
+        .ran("n1", "web", "monitor=7")
+        .ran("n2", "web", "monitor=7")
+        .ran(
+            "n2", "web", "monitor/10000=1", "transition-key=" + key, "transition-magic=0:1;" + key);
+    claim("web", "n2", Role.STARTED);
+    assertTrue(plan("web").contains("web start n1 -> [web monitor n2]"), plan("web"));
+  }
+
+  @Test
+  void aSurplusInstanceInMaintenanceTakesAPlace() {
+    cib.resources(cloned("webs", primitive("web"), "clone-max=1"))
+        .ran("n1", "web", "start=0")
+        .ran("n2", "web", "start=0")
+        .attribute("n2", "maintenance", "true");
+    assertEquals("[]", plan("web"));
+    cib.ran("n1", "web", "monitor/10000=7");
+    assertEquals("[web stop n1]", plan("web"));
   }
 
   private CibBuilder web() {
