@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import io.systole.cib.Cib;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 
@@ -15,6 +16,11 @@ public interface Sabotage {
   /** May change a step before the checks see it. */
   default Trace.TracedStep observed(Trace.TracedStep step) {
     return step;
+  }
+
+  /** May change the CIB with which a cluster of a theme begins. */
+  default Cib configured(Cib cib) {
+    return cib;
   }
 
   /** May change a request on its way to a daemon. */

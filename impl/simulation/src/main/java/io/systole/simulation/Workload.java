@@ -21,7 +21,7 @@ record Workload(
   static Workload of(SimulationOptions options) {
     Theme theme = options.theme();
     return new Workload(
-        SimulatedCib.of(options.names(), theme),
+        options.sabotage().configured(SimulatedCib.of(options.names(), theme)),
         SimulatedCib.runOnce(theme),
         List.of(),
         SimulatedCib.remoteNodes(theme),

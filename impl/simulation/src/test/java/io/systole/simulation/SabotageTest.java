@@ -32,6 +32,10 @@ class SabotageTest {
             Promise.FENCED_BEFORE_RECOVERY,
             Saboteurs.NO_FENCING,
             run -> run.chaos().crash(run.node("n2"))),
+        of(
+            Promise.NO_ORDER_IS_REFUSED,
+            Saboteurs.PLANS_WITHOUT_FENCING,
+            run -> run.chaos().crash(run.node("n2"))),
         of(Promise.ACKNOWLEDGED_STAYS, Saboteurs.LYING_DISKS, SabotageTest::changeAndCrashAll),
         of(
             Promise.REPLICAS_AGREE,

@@ -1,7 +1,10 @@
 package io.systole.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.kernel.NodeName;
@@ -43,10 +46,17 @@ final class Saboteurs {
         }
       };
 
-  /** The scheduler receives a CIB with fencing disabled, regardless of the configuration. */
+  /** Fencing is disabled, although the checks demand it. */
   static final Sabotage NO_FENCING =
-      scheduling(
-          cib -> edited(cib, e -> e.id().equals("option-fencing") ? e.with("value", "false") : e));
+      new Sabotage() {
+        @Override
+        public Cib configured(Cib cib) {
+          return assertDoesNotThrow(() -> Cib.of(withoutFencing(cib.root())));
+        }
+      };
+
+  /** The scheduler receives a CIB with fencing disabled, regardless of the configuration. */
+  static final Sabotage PLANS_WITHOUT_FENCING = scheduling(Saboteurs::withoutFencing);
 
   /** The scheduler receives a CIB without resources. */
   static final Sabotage NO_RESOURCES =
@@ -130,6 +140,10 @@ final class Saboteurs {
         return request.is("schedule") ? remade.apply(request) : request;
       }
     };
+  }
+
+  private static Element withoutFencing(Element cib) {
+    return edited(cib, e -> e.id().equals("option-fencing") ? e.with("value", "false") : e);
   }
 
   private static Element edited(Element element, UnaryOperator<Element> edit) {

@@ -49,6 +49,7 @@ class RuleTest {
   void aHealthyGuestIsEmptiedBeforeItStops() {
     Run run =
         run(Service.of("a", "a", Trait.GUEST), Service.of("b", "a", Trait.REMOTE))
+            .call("start a n1", 0, 1)
             .call("start b g1 n1", 2, 3)
             .call("stop a n1", 60, 61)
             .incident(Kind.DOWN, "g1", 61, 70);
