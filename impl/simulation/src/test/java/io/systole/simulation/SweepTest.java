@@ -48,6 +48,14 @@ class SweepTest {
     assertTrue(tally.isClean(), tally::report);
   }
 
+  /** A primary in maintenance after a failed demotion, and a claim in a guest that was stopping. */
+  @Test
+  void noFaultOfAStormReturns() throws IOException {
+    storms(110, 1);
+    storms(176, 1);
+    expectOnlyListedChecksToFail();
+  }
+
   @Test
   void furtherRunsFailOnlyListedChecks() throws IOException {
     for (int i = 0; i < Seeds.count(2, 200); i++) {

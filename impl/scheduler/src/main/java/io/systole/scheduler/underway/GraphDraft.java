@@ -113,7 +113,7 @@ final class GraphDraft {
     return Stream.of(intent.call().performer(), intent.call().node())
         .flatMap(name -> Stream.ofNullable(plan.cluster().node(name.value())))
         .flatMap(node -> on(node).stream())
-        .filter(vertex -> vertex.is("stonith") && !vertex.meta("stonith_action").equals("on"))
+        .filter(Vertex::isFencing)
         .findFirst();
   }
 

@@ -48,7 +48,9 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
 
   static OpenClaims of(UnderWay underWay) {
     OpenClaims all = new OpenClaims(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    List<Claim> claims = claims(underWay.present());
+    List<Claim> claims =
+        Stream.concat(ForgottenMigrations.unproven(underWay), claims(underWay.present()).stream())
+            .toList();
     Set<List<String>> planned = claims.isEmpty() ? ImmutableSet.of() : planned(underWay);
     Map<List<String>, Claim> open = new LinkedHashMap<>();
     Set<List<String>> senders = new LinkedHashSet<>();
@@ -101,13 +103,11 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
     }
     claims(underWay.present()).forEach(claim -> awaitMachine(claim, underWay, graph));
     for (Node remote : unheard) {
-      Resource connection = graph.subjects().node(new NodeName(remote.name())).connection();
-      if (connection != null) {
-        hold(
-            graph.all().stream().filter(one -> mayBeUnheard(one, underWay)),
-            connecting(connection, underWay, graph));
-      }
+      hold(
+          graph.all().stream().filter(one -> mayBeUnheard(one, underWay)),
+          connecting(graph.subjects().node(new NodeName(remote.name())), underWay, graph));
     }
+    new ForgottenMigrations(underWay, graph).order(unheard);
   }
 
   private static List<Claim> claims(ClusterState present) {
@@ -281,7 +281,11 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
   }
 
   /** The DC plans anew when the node has connected. A guest that has to boot holds nothing. */
-  private static List<Vertex> connecting(Resource connection, UnderWay underWay, GraphDraft graph) {
+  static List<Vertex> connecting(Node remote, UnderWay underWay, GraphDraft graph) {
+    Resource connection = remote.connection();
+    if (connection == null) {
+      return List.of();
+    }
     Resource machine = connection.container();
     if (machine != null && machine.status().running().stream().noneMatch(Subjects::isReachable)) {
       return graph.of(machine).stream().filter(Vertex::isProbe).toList();
@@ -294,17 +298,12 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
         .toList();
   }
 
-  /** An activation that these actions need goes first all the same. */
+  /** Lets the activations among these actions wait. */
   static void hold(Stream<Vertex> actions, List<Vertex> first) {
-    List<Vertex> activations =
+    Vertex.hold(
         actions
             .filter(one -> one.isOrder() && Intent.Call.ACTIVATING.contains(one.task()))
-            .toList();
-    if (!activations.isEmpty()) {
-      Set<Vertex> needed = Vertex.withInputs(first);
-      activations.stream()
-          .filter(one -> !needed.contains(one))
-          .forEach(one -> first.forEach(one::waitFor));
-    }
+            .toList(),
+        first);
   }
 }

@@ -50,6 +50,10 @@ final class Vertex {
     return isProbe() && inputs.stream().allMatch(input -> input.action == null);
   }
 
+  boolean isFencing() {
+    return is("stonith") && !meta("stonith_action").equals("on");
+  }
+
   /** Whether a node receives an order for it. */
   boolean isOrder() {
     return element.is("rsc_op");
@@ -93,6 +97,16 @@ final class Vertex {
             task(),
             "operation_key",
             element.attribute("operation_key", ""));
+  }
+
+  /** Lets actions wait for others. An action that those need goes first all the same. */
+  static void hold(List<Vertex> actions, List<Vertex> first) {
+    if (!actions.isEmpty()) {
+      Set<Vertex> needed = withInputs(first);
+      actions.stream()
+          .filter(one -> !needed.contains(one))
+          .forEach(one -> first.forEach(one::waitFor));
+    }
   }
 
   /** These vertices and all for which they wait. */

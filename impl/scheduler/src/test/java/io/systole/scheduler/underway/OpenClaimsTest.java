@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
@@ -16,6 +17,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.ClaimSection;
@@ -37,6 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OpenClaimsTest {
 
   private static final String DOWN = "in_ccm='false' crmd='offline' join='down' expected='down'";
+
+  /** The key of an action that expects "not running". */
+  private static final String PROBE = "1:1:7:00000000-0000-0000-0000-000000000000";
 
   private final CibBuilder cib = CibBuilder.nodes("n1", "n2").fencing();
   private final List<Claim> claims = new ArrayList<>();
@@ -162,13 +167,16 @@ class OpenClaimsTest {
 
   @Test
   void anIgnoredFailureOfAStoppedResourceIsFollowedByAProbe() {
-    String key = "1:1:7:00000000-0000-0000-0000-000000000000";
     cib.resources(monitored(primitive("web"), "interval=10s", "role=Stopped", "on-fail=ignore"))
         .constraints(at("web", "n1", "100"))
         .ran("n1", "web", "monitor=7")
         .ran("n2", "web", "monitor=7")
         .ran(
-            "n2", "web", "monitor/10000=1", "transition-key=" + key, "transition-magic=0:1;" + key);
+            "n2",
+            "web",
+            "monitor/10000=1",
+            "transition-key=" + PROBE,
+            "transition-magic=0:1;" + PROBE);
     claim("web", "n2", Role.STARTED);
     assertTrue(plan("web").contains("web start n1 -> [web monitor n2]"), plan("web"));
   }
@@ -182,6 +190,44 @@ class OpenClaimsTest {
     assertEquals("[]", plan("web"));
     cib.ran("n1", "web", "monitor/10000=7");
     assertEquals("[web stop n1]", plan("web"));
+  }
+
+  @Test
+  void aMachineIsProbedAfterTheFencingOfANodeThatHasNeverJoined() {
+    machine().lost("n2");
+    assertTrue(plan("vm").contains("vm monitor n1 -> [stonith n2]"), plan("vm"));
+    cib.ran("n2", "other", "monitor=7");
+    assertTrue(plan("vm").startsWith("[vm monitor n1, "), plan("vm"));
+  }
+
+  @Test
+  void aMachineIsProbedAfterTheConnectionToAnUnheardNode() {
+    machine().resources(connection("r1")).constraints(at("r1", "n2", "100"));
+    cib.connected("n1", "r1", "monitor=7").connected("n2", "r1", "monitor=7");
+    assertTrue(plan("vm").startsWith("[vm monitor n1, "), plan("vm"));
+    claim(Claim.ANY, "r1", Role.STARTED);
+    assertTrue(plan("vm").contains("vm monitor n1 -> [r1 start n2]"), plan("vm"));
+  }
+
+  @Test
+  void aProbeWithoutQuorumIsRepeatedAfterTheFencing() {
+    machine().lost("n2").withoutQuorum("stop");
+    Element probe =
+        new InterruptedPlan(cib.build())
+            .graph().synapses().stream()
+                .filter(one -> name(one).equals("vm monitor n1"))
+                .collect(onlyElement())
+                .action();
+    assertTrue(probe.has(LedgerMarks.KEPT));
+    cib.underWay("n1", "vm", "monitor", "id=" + PROBE, "stage=done", "kept=true")
+        .ran("n1", "vm", "monitor=7");
+    assertEquals("[]", plan("vm"));
+    cib.root("have-quorum", "1");
+    assertTrue(plan("vm").contains("vm monitor n1 -> [stonith n2]"), plan("vm"));
+  }
+
+  private CibBuilder machine() {
+    return cib.resources(primitive("vm", "allow-migrate=true"));
   }
 
   private CibBuilder web() {
