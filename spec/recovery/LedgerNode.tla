@@ -116,8 +116,9 @@ ClaimsInherited(s, e) ==
 
 SurroundingsRead(s, around) == WhenOpen(s, Taken(Unsettled(Amid(s, around)), <<>>))
 
+(* A foreign migration may lower its claim to "LEFT", which still counts against a start. *)
 Answers(s, x, key) ==
-  /\ x.exact /\ IsSome(key) /\ The(key) \notin s.foreign
+  /\ x.exact /\ IsSome(key) /\ (The(key) \in s.foreign => x.role = Some("LEFT"))
   /\ \E e \in UnderWay(s) :
        e.key = The(key) /\ IsDecisive(e.call) /\ e.call.resource = x.resource /\ e.call.node = x.node
 

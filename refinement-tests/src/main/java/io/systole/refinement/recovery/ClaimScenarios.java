@@ -56,6 +56,15 @@ final class ClaimScenarios {
               List.of(order("a:0", "promote", 1), order("a:1", "start", 1)),
               inherits(List.of(started("a:0", 1)), List.of(), allowing(ONCE)),
               finds("a:1", 2, Role.PROMOTED));
+      case "renamed" ->
+          scenario(
+              List.of(order(A, "demote", 1)),
+              inherits(
+                  List.of(started("a:1", 1).in(Role.PROMOTED), started("a:1", 2).in(Role.PROMOTED)),
+                  List.of(),
+                  allowing(ONCE)),
+              reads(allowed(new Allowance(1, 1, true, true), ALL), ALL),
+              answer(A, 1, Optional.of(Role.STARTED), 1));
       case "risks" ->
           scenario(
               List.of(order(A, "start", 1)),

@@ -107,9 +107,11 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
     Sighting sighting = seen.sighting();
+    // That role still counts against a start, so a foreign migration may go on.
+    boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
         seen.key()
-            .filter(key -> sighting.exact() && !state.foreign().contains(key))
+            .filter(key -> sighting.exact() && (hasLeft || !state.foreign().contains(key)))
             .flatMap(state::underWay)
             .map(Intent::call)
             .filter(call -> Guard.isDecisive(call) && call.resource().equals(sighting.resource()))

@@ -14,8 +14,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.Sighting;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import java.util.Optional;
@@ -59,6 +62,17 @@ class LedgerTest {
         new LedgerEvent.LedgerOpened(ImmutableList.of(done), ImmutableList.of(START, OTHER)),
         new LedgerEffect.StartDeadline(OTHER));
     assertEffects(DISPATCH, write(done, OTHER));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, , STARTED", "migrate_to, LEFT, LEFT"})
+  void aReportedOperationEndsNoClaim(String operation, Claim.Role shown, Claim.Role left) {
+    Intent reported = intent(1, call("a", operation, N1));
+    take(
+        new LedgerEvent.LedgerOpened(ImmutableList.of(), ImmutableList.of(reported)),
+        seen(Optional.of(Claim.Role.STARTED), Optional.empty()),
+        seen(Optional.ofNullable(shown), Optional.of(key(1))));
+    assertEquals(Optional.of(left), state.holdings().claims().get("a", N1).map(Claim::role));
   }
 
   @Test
@@ -259,6 +273,10 @@ class LedgerTest {
 
   private static LedgerEvent requested(Intent intent) {
     return new LedgerEvent.OrderRequested(new OrderRequest(intent, false, 0));
+  }
+
+  private static LedgerEvent seen(Optional<Claim.Role> role, Optional<TransitionKey> key) {
+    return new LedgerEvent.ResourceSeen(new Sighting("a", N1, role, true, ""), key);
   }
 
   private static LedgerEvent ended(Ending ending) {
