@@ -118,8 +118,10 @@ public record WaitingAction(
   }
 
   private static String wayOut(Cause claim) {
-    return ". The ledger has refused it. Run 'systole resource refresh %s', or fence %s"
-        .formatted(Running.configuredId(claim.resource().orElseThrow()), claim.node());
+    return ". The ledger has refused it. Run 'systole resource refresh "
+        + Running.configuredId(claim.resource().orElseThrow())
+        + "', or fence "
+        + claim.node();
   }
 
   /** An order that the ledger refuses. */

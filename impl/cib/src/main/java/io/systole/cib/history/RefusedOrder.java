@@ -35,8 +35,7 @@ public record RefusedOrder(
           case PROMOTED -> "it may still be promoted on " + nodes;
           case UNFENCED -> "it may be active on " + nodes + ", which must be fenced first";
         };
-    return "the ledger refuses %s of %s on %s: %s".formatted(operation, resource, node, obstacle)
-        + ". This is a defect of the plan; see: systole why "
-        + resource;
+    return ("the ledger refuses " + operation + " of " + resource + " on " + node + ": " + obstacle)
+        + (". This is a defect of the plan; see: systole why " + resource);
   }
 }
