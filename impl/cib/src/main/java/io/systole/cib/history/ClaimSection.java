@@ -64,6 +64,11 @@ public final class ClaimSection {
     return section(status).attribute("dc").flatMap(ClaimSection::node);
   }
 
+  /** The number of the epoch in which that DC has written. */
+  public static long epoch(Element status) {
+    return Values.strictNumber(section(status).attribute("epoch", "")).orElse(Long.MAX_VALUE);
+  }
+
   /** How many orders were refused since the cluster has started. */
   public static long refusals(Element status) {
     return Math.max(0, Values.strictNumber(section(status).attribute("refusals", "")).orElse(0L));
@@ -90,10 +95,11 @@ public final class ClaimSection {
   }
 
   /** The children that an update merges into {@code <ledger>}. */
-  static Stream<Element> merged(Update update, NodeName dc) {
+  static Stream<Element> merged(Update update, NodeName dc, long epoch) {
     return Stream.concat(
         Stream.of(
             Element.of(TAG, "dc", dc.value(), "refusals", Long.toString(update.refusals))
+                .with("epoch", Long.toString(epoch))
                 .withChildren(holders(update.changed, update.ended))),
         update.refused.stream().map(ClaimSection::refusal));
   }

@@ -63,11 +63,12 @@ public final class LedgerSection {
 
   /** The edits after which a CIB has exactly these entries, and the updated claims. */
   public static ImmutableList<CibEdit> edits(
-      Collection<Intent> intents, ClaimSection.Update update, NodeName dc) {
+      Collection<Intent> intents, ClaimSection.Update update, NodeName dc, long epoch) {
     Element ledger =
         Element.of(TAG)
             .withChildren(
-                Stream.concat(write(intents).children().stream(), ClaimSection.merged(update, dc))
+                Stream.concat(
+                        write(intents).children().stream(), ClaimSection.merged(update, dc, epoch))
                     .toList());
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     Stream.of("intent", "intent_meta", ClaimSection.REFUSAL)

@@ -118,7 +118,8 @@ class LedgerSectionTest {
   private static Cib edited(Cib cib, List<Intent> entries) {
     ClaimSection.Update none =
         new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0);
-    EditResult result = CibEdits.apply(cib, LedgerSection.edits(entries, none, new NodeName("n1")));
+    EditResult result =
+        CibEdits.apply(cib, LedgerSection.edits(entries, none, new NodeName("n1"), 1));
     return assertInstanceOf(EditResult.Applied.class, result, result::toString).cib();
   }
 

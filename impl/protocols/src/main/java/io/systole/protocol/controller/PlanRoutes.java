@@ -39,6 +39,11 @@ final class PlanRoutes {
       case PlannerEffect.OpenLedger _ -> {
         to.status.send(new StatusEvent.LedgerWanted());
         to.ledger.sendWith(facts -> facts.claims().inheritance());
+        // Before the entries end, since a migration may have reached the node after its fencing.
+        to.then(facts ->
+            facts.claims().returned().stream()
+                .map(LedgerEvent.FencingConfirmed::new)
+                .forEach(to.ledger::send));
         to.then(facts -> facts.state().ledger().underWay().forEach(one -> inherit(to, facts, one)));
         to.then(facts -> facts.claims().fenced().forEach(node -> fenced(to, node)));
       }

@@ -27,6 +27,7 @@ import io.systole.protocol.operations.Surroundings;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -68,6 +69,25 @@ public record ClaimReader(StatusView view) {
   public List<NodeName> fenced() {
     NodeTracker tracker = view.scope().nodes().tracker();
     return tracker.fencings().keySet().stream().filter(tracker::isFenced).toList();
+  }
+
+  /**
+   * The nodes whose fencing has ended during a round, and that have joined before the ledger
+   * opened. This DC had asked for that fencing after its last write, so their stored claims are
+   * older.
+   */
+  public List<NodeName> returned() {
+    Element status = view.cib().status();
+    if (!ClaimSection.writer(status).equals(Optional.of(view.self()))) {
+      return List.of();
+    }
+    return view.scope().nodes().tracker().fencings().entrySet().stream()
+        .filter(fencing -> fencing.getValue() >= ClaimSection.epoch(status))
+        .map(Map.Entry::getKey)
+        .filter(node -> office().working().contains(node) && areOn(node))
+        .filter(node ->
+            view.cib().nodeState(node).stream().flatMap(ClaimReader::histories).findAny().isEmpty())
+        .toList();
   }
 
   /** The facts at the beginning of a plan. */

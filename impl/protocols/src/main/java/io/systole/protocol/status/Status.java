@@ -50,7 +50,11 @@ public final class Status implements Machine<StatusState, StatusEvent, StatusEff
       case StatusEvent.LedgerChanged changed ->
           step.propose(
               Purpose.LEDGER,
-              LedgerSection.edits(changed.entries(), changed.claims(), step.self()));
+              LedgerSection.edits(
+                  changed.entries(),
+                  changed.claims(),
+                  step.self(),
+                  step.scope().join().seen().number()));
       case StatusEvent.LedgerWanted _ -> LedgerTakeover.open(step);
       case StatusEvent.PlanStarted plan -> NodePlaces.planStarted(step, plan);
       case StatusEvent.EditPlanned planned -> edit(step, planned.edit());

@@ -84,7 +84,7 @@ final class ClaimsTest {
   private static Cib edited(Cib cib, Claims.Difference difference) {
     var update =
         new ClaimSection.Update(difference.changed(), difference.ended(), ImmutableList.of(), 0);
-    ImmutableList<CibEdit> edits = LedgerSection.edits(List.of(), update, DC);
+    ImmutableList<CibEdit> edits = LedgerSection.edits(List.of(), update, DC, 1);
     // Any other edit would wait for a quorum and for the disks.
     assertEquals(Set.of("status"), Set.copyOf(Lists.transform(edits, CibEdit::section)));
     return applied(cib, edits);

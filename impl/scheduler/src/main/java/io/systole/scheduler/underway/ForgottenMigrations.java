@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.graph.LedgerMarks;
@@ -16,7 +17,6 @@ import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -102,7 +102,7 @@ record ForgottenMigrations(UnderWay underWay, GraphDraft graph) {
         status.children("node_state").stream()
             .filter(state -> state.child("lrm").isPresent())
             .map(state -> state.attribute("uname", ""))
-            .collect(Collectors.toSet());
+            .collect(toImmutableSet());
     return graph.plan().cluster().nodes().stream()
         .filter(node -> node.isMember() && node.unclean() && !heard.contains(node.name()))
         .toList();
@@ -117,7 +117,7 @@ record ForgottenMigrations(UnderWay underWay, GraphDraft graph) {
   private Set<Resource> machines() {
     return graph.plan().cluster().resources().stream()
         .flatMap(one -> Stream.ofNullable(one.container()))
-        .collect(Collectors.toSet());
+        .collect(toImmutableSet());
   }
 
   private Stream<Vertex> answers(List<Node> unheard) {

@@ -172,8 +172,13 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
       unheard.add(node);
       return;
     }
+    // The history may belong to a surplus instance of a clone.
     Optional<Resource> resource =
-        underWay.subjects().on(claim.resource(), node).filter(one -> !one.orphan());
+        Stream.concat(
+                underWay.subjects().on(claim.resource(), node).stream(),
+                underWay.subjects().named(claim.resource()).stream())
+            .filter(one -> !one.orphan())
+            .findFirst();
     // The history of another node can show it, but a running operation may replace that history.
     boolean isSteady = !sends && underWay.entriesOf(claim.resource()).isEmpty();
     if (resource.isEmpty() || (isSteady && isShown(underWay, claim, node))) {

@@ -226,6 +226,18 @@ class OpenClaimsTest {
     assertTrue(plan("vm").contains("vm monitor n1 -> [stonith n2]"), plan("vm"));
   }
 
+  @Test
+  void aClaimOnANodeBeyondTheInstancesOfACloneIsEnded() {
+    cib.resources(
+            cloned("stacks", group("stack", primitive("disk"), primitive("web")), "clone-max=1"))
+        .ran("n1", "disk", "start=0")
+        .ran("n1", "web", "monitor=7")
+        .ran("n2", "disk", "stop=0")
+        .ran("n2", "web", "monitor=7");
+    claim("web", "n2", Role.STARTED);
+    assertEquals("[web start n1 -> [web stop n2], web stop n2]", plan("web"));
+  }
+
   private CibBuilder machine() {
     return cib.resources(primitive("vm", "allow-migrate=true"));
   }
