@@ -7,8 +7,11 @@
 (* [resource, node, role, digest, sender, arrival]. The argument h is any  *)
 (* record with                                                             *)
 (*   claims  a set, with at most one claim per resource and node           *)
-(*   around  [resources, other, machines, nodes, present, unfenced]; the   *)
-(*           maps resources and machines are sets of pairs                 *)
+(*   around  [resources, other, machines, awaited, targets, nodes,         *)
+(*           present, unfenced]. Its maps are sets of pairs. awaited gives *)
+(*           a remote node the configured ids that may have to start       *)
+(*           before its connection. targets gives a configured id the      *)
+(*           nodes to which it may migrate                                 *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Steps
 
@@ -24,7 +27,10 @@ IsDecisive(c) == IsClaimed(c) /\ (ChangesRole(c) \/ IsProbe(c))
 Once == [instances |-> 1, promoted |-> 1, anonymous |-> FALSE, needsFencing |-> TRUE]
 
 NoSurroundings ==
-  [resources |-> {}, other |-> Once, machines |-> {}, nodes |-> {}, present |-> {}, unfenced |-> {}]
+  [resources |-> {}, other |-> Once, machines |-> {}, awaited |-> {}, targets |-> {}, nodes |-> {},
+   present |-> {}, unfenced |-> {}]
+
+Unlimited == 2147483647
 
 (* Stands for the claims of a remote node that only its next connection reports. *)
 Any == <<"*", "">>
@@ -52,10 +58,11 @@ Changed(h, some, Change(_)) == [h EXCEPT !.claims = (@ \ some) \cup {Change(c) :
 -----------------------------------------------------------------------------
 (* How claims begin and end *)
 
-(* A guest runs nothing unless its machine may run. *)
+(* A guest runs nothing unless its machine may run, and it never runs that machine. *)
 Raised(h, new) ==
   LET old == At(h, new.resource, new.node)
-  IN IF \E p \in h.around.machines : p[1] = new.node /\ ~IsClaimedAnywhere(h, p[2]) THEN h
+  IN IF \E p \in h.around.machines : p[1] = new.node /\ (p[2] = new.resource \/ ~IsClaimedAnywhere(h, p[2]))
+       THEN h
      ELSE IF old = {} THEN [h EXCEPT !.claims = @ \cup {new}]
      ELSE Changed(h, {c \in old : Rank[c.role] < Rank[new.role]},
                   LAMBDA c : [c EXCEPT !.role = new.role])
@@ -151,6 +158,13 @@ Overlaps(h, entries, e) ==
           /\ Activates(e.call) \/ Activates(other.call)
           /\ Ends(e) \cap Ends(other) # {}
 
+(* A resource that migrates is not on an unheard node, and a clone without a limit has room for that node. *)
+AwaitsReport(h, e) ==
+  LET allowed == Allowed(h, e.call.resource)
+  IN /\ IsClaimed(e.call) /\ allowed.needsFencing
+     /\ e.call.operation = "promote" \/ (e.call.operation = "start" /\ allowed.instances # Unlimited)
+     /\ \E p \in h.around.awaited : At(h, Any, p[1]) # {} /\ e.call.resource[1] \notin p[2]
+
 Held(h, entries, r) ==
   LET coming == {e \in OfAllInstances(entries, r) : e.stage = "OPEN" /\ Activates(e.call)}
   IN {c \in {c \in h.claims : c.resource[1] = r[1]} \cup {MadeBy(e) : e \in coming} :
@@ -169,10 +183,13 @@ Objection(h, entries, e) ==
         Some([resource |-> call.resource, operation |-> call.operation, node |-> call.node,
               cause |-> cause, others |-> others])
       NodesOf(some) == {c.node : c \in some}
+      targets == UNION {p[2] : p \in {p \in h.around.targets : p[1] = call.resource[1]}}
       inside == {n \in Ends(e) : <<n, call.resource>> \in h.around.machines}
   IN IF ~(IsClaimed(call) /\ Activates(call)) THEN None
      ELSE IF allowed.needsFencing /\ ~Migrates(call) /\ h.around.unfenced # {}
        THEN Because("UNFENCED", h.around.unfenced)
+     ELSE IF call.operation = "migrate_to" /\ e.target \in h.around.nodes \ targets
+       THEN Because("TARGET", {e.target})
      ELSE IF inside # {} THEN Because("INSTANCES", inside)
      ELSE IF call.operation = "migrate_to" /\ Promoted(own) # {}
        THEN Because("PROMOTED", NodesOf(Promoted(own)))

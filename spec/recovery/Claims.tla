@@ -43,7 +43,7 @@ Host == 3
 R == <<"r", "">>
 
 Around ==
-  [N!NoSurroundings EXCEPT !.nodes = Node, !.present = Node \ reset,
+  [N!NoSurroundings EXCEPT !.nodes = Node, !.present = Node \ reset, !.targets = {<<"r", Node>>},
                            !.other.instances = IF Role = "PROMOTED" THEN 2 ELSE 1]
 
 Limits ==

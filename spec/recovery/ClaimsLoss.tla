@@ -2,7 +2,8 @@
 (***************************************************************************)
 (* Claims, where a new DC may lack the last writes of the ledger: the old  *)
 (* DC was cut off, or all nodes have restarted. The executors report what  *)
-(* they know, and a lost node counts as a holder until it is fenced.       *)
+(* they know, and a lost node counts as a holder until it is fenced. A     *)
+(* remote node may also be connected again, and report its claims.         *)
 (***************************************************************************)
 EXTENDS Claims
 
@@ -32,9 +33,13 @@ Rebuilt(copy, lost) ==
   LET heard == Node \ (lost \cup reset)
       found == SelectSeq(<<N!Claim(R, 1, Role, ""), N!Claim(R, 2, Role, "")>>,
                          LAMBDA c : c.node \in heard /\ Reports(c.node))
+      unheard == SelectSeq(<<N!Claim(N!Any, 1, "STARTED", ""), N!Claim(N!Any, 2, "STARTED", "")>>,
+                           LAMBDA c : c.node \in lost \cap Remote)
+      around == [Around EXCEPT !.present = heard, !.unfenced = lost \ Remote,
+                               !.awaited = {<<n, {}>> : n \in Remote}]
       opened == N!LedgerOpened(N!Closed, copy.entries, {issued[key] : key \in {k \in running : NodeOf(k) \in heard}})
-      inherited == N!ClaimsInherited(opened.to, [recorded |-> copy.claims, found |-> found, refusals |-> 0,
-                                                 around |-> [Around EXCEPT !.present = heard, !.unfenced = lost]])
+      inherited == N!ClaimsInherited(opened.to, [recorded |-> copy.claims, found |-> found \o unheard,
+                                                 refusals |-> 0, around |-> around])
       Read(s, n) ==
         IF n \notin heard \/ LastResults(n) = {} THEN s
         ELSE LET key == CHOOSE key \in LastResults(n) : TRUE
@@ -49,14 +54,28 @@ Loses(copy, lost) ==
   /\ orders' = {key \in orders : NodeOf(key) \in lost} /\ results' = {} /\ fresh' = fresh \ lost
   /\ UNCHANGED <<issued, running, begun, empty, holds, reset>>
 
+IsUnheard(n) == N!At(ledger, N!Any, n) # {}
+
+(* The executor makes its claim when an activation begins. *)
+Connects(n) ==
+  LET seen == [resource |-> R, node |-> n, role |-> Some(Role), digest |-> "", exact |-> FALSE]
+      told == IF Reports(n) \/ \E key \in On(running, n) : Does(key, Starting)
+              THEN N!ResourceSeen(ledger, seen, None).to ELSE ledger
+  IN /\ IsUnheard(n) /\ n \notin reset
+     /\ ledger' = Plain(N!SurroundingsRead(told, [ledger.around EXCEPT !.present = @ \cup {n}]).to)
+     /\ orders' = orders \ On(orders, n)
+     /\ UNCHANGED <<cib, issued, running, begun, empty, results, world, faults, older>>
+
 LossNext ==
   \/ Next /\ Remembers
+  \/ \E n \in Remote : Connects(n)
   \/ \E copy \in older \cup {recorded}, lost \in SUBSET Node : Loses(copy, lost)
 
 LossSpec == LossInit /\ [][LossNext]_<<vars, older>>
 
 (* Promise 2 *)
 HolderIsClaimedOrLost ==
-  \A n \in holds \ ledger.around.unfenced : \E c \in N!Held(ledger, ledger.entries, R) : c.node = n
+  \A n \in holds \ ledger.around.unfenced :
+    IsUnheard(n) \/ \E c \in N!Held(ledger, ledger.entries, R) : c.node = n
 
 =============================================================================

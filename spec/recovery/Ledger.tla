@@ -47,8 +47,9 @@ Numbered(order, number) == [order EXCEPT !.intent.call.resource[2] = number]
 Migration(from, to) == [Order("a", "migrate_to", from, {"kept"}) EXCEPT !.intent.target = to]
 Started(r, n) == N!Claim(r, n, "STARTED", "")
 
-AllPresent == [N!NoSurroundings EXCEPT !.nodes = Node, !.present = Node]
+AllPresent == [N!NoSurroundings EXCEPT !.nodes = Node, !.present = Node, !.targets = {<<"a", {1, 2}>>}]
 Allowing(field, value) == [AllPresent EXCEPT !.resources = {<<"a", [N!Once EXCEPT ![field] = value]>>}]
+Awaiting(around, first) == [around EXCEPT !.present = {1, 2}, !.awaited = {<<3, first>>}]
 
 Inherits(recorded, found, around) ==
   [type |-> "ClaimsInherited", recorded |-> recorded, found |-> found, around |-> around, refusals |-> 0]
@@ -81,6 +82,7 @@ WithClaims ==
                         Inherits({[Started(A, 2) EXCEPT !.sender = Some(3), !.arrival = "FENCED_AGAIN"]},
                                  <<>>, AllPresent),
                         <<Sees(A, 3, None, Some(2))>>),
+   barred |-> Claimed(<<Migration(1, 3)>>, Inherits({Started(A, 1)}, <<>>, AllPresent), <<>>),
    handover |-> Claimed(<<Migration(3, 2), Order("a", "migrate_from", 2, {})>>,
                         Inherits({Started(A, 3)}, <<>>, AllPresent), <<Sees(A, 3, Some("LEFT"), Some(1))>>),
    clone |-> Claimed(<<Migration(1, 2), Order("a", "start", 3, {})>>,
@@ -92,7 +94,12 @@ WithClaims ==
                      <<Reads([Allowing("needsFencing", FALSE) EXCEPT !.present = {1}]),
                        Reads([AllPresent EXCEPT !.nodes = {1}, !.present = {1, 3}]), Confirms(2)>>),
    nested |-> Claimed(<<Order("vm", "start", 3, {})>>,
-                      Inherits({}, <<>>, [AllPresent EXCEPT !.machines = {<<3, Machine>>}]), <<>>),
+                      Inherits({Started(Machine, 1)}, <<Started(Machine, 3)>>,
+                               [AllPresent EXCEPT !.machines = {<<3, Machine>>}]), <<>>),
+   unheard |-> Claimed(<<Order("a", "start", 1, {}), Order("a", "promote", 2, {})>>,
+                       Inherits({}, <<Started(N!Any, 3)>>, Awaiting(AllPresent, {})),
+                       <<Reads(Awaiting(Allowing("instances", N!Unlimited), {})),
+                         Reads(Awaiting(AllPresent, {"a"})), Confirms(3)>>),
    guest |-> Claimed(<<Order("vm", "stop", 1, {}), Order("a", "start", 2, {})>>,
                      Inherits({}, <<Started(A, 3), Started(Machine, 1)>>,
                               [AllPresent EXCEPT !.machines = {<<3, Machine>>}]),

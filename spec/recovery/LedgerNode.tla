@@ -147,7 +147,7 @@ Admit(step, limits, request) ==
       waits == [s EXCEPT !.waiting = Append(@, request)]
       objection == Objection(s, s.entries, e)
       refused == SelectSeq(objection, LAMBDA one : ~Excuses(s, s.entries, one))
-  IN IF ~HasPlaceFor(s, limits, request) \/ IsBusy(s, e.call) \/ Overlaps(s, s.entries, e)
+  IN IF ~HasPlaceFor(s, limits, request) \/ IsBusy(s, e.call) \/ Overlaps(s, s.entries, e) \/ AwaitsReport(s, e)
        THEN Taken(waits, step.does)
      ELSE IF IsSome(objection) THEN Taken([waits EXCEPT !.refused = @ \o refused], step.does)
      ELSE IF HasEffect(e.call) THEN Taken([Put(s, e) EXCEPT !.unsent = Append(@, e.key)], step.does)

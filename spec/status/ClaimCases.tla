@@ -50,11 +50,35 @@ OfRemoteNodes ==
      connection \in {<<>>, Last :> Entry("start", 0, 1), Last :> Entry("stop", 0, 1),
                      Last :> Entry("start", 0, 1) @@ Monitor :> Monitored(0, 2) @@ Failure :> Monitored(1, 2)}}
 
+OfUnseenNodes ==
+  {Case(Dc, WithOptions([Cluster EXCEPT !.resources = Connection :> Configured(<<>>)], "startup-fencing" :> "false"),
+        Known, Asked(None))}
+
+OfArrivals ==
+  {Case(Dc, [cib EXCEPT !.resources = [db |-> Configured("allow-migrate" :> migrates)] @@ remote], Known,
+        Asked(writer)) :
+     cib \in {Cluster, Three}, migrates \in {"true", "false"}, writer \in Writers,
+     remote \in {<<>>, Connection :> Configured(<<>>)}}
+
+OfLostJournals ==
+  {Case(Dc, [WithHistory(Cluster, "2", history) EXCEPT !.states["2"].places = places,
+                                                       !.resources = [db |-> Configured(<<>>)]],
+        Known, Asked(writer)) :
+     history \in {<<>>, Ran("db", Probed(7, 2)), [db |-> Resource(Pending :> Starting(5, 9))]},
+     places \in {<<>>, [forgotten |-> "true"]}, writer \in Writers}
+
+OfReturns ==
+  {Case([Dc EXCEPT !.fenced = fenced], WithHistory(Three, "2", history), Known,
+        <<[type |-> "ReturnsAsked", writer |-> writer, epoch |-> epoch]>>) :
+     fenced \in SUBSET {2, 3}, history \in {<<>>, Ran("db", Entry("start", 0, 2))}, writer \in {1, 3},
+     epoch \in 2..4}
+
 OfWitnesses ==
   {Case([Dc EXCEPT !.office[1].members = members, !.office[1].fencing = fencing], Three, Known,
         <<Of("WitnessAsked", "node", n)>>) : members \in {{1, 2}, {1, 2, 3}}, fencing \in {{}, {3}}, n \in {2, 3}}
 
-Table == OfWitnesses \cup OfHistories \cup OfEntries \cup OfLostNodes \cup OfRemoteNodes
+Table == OfWitnesses \cup OfHistories \cup OfEntries \cup OfLostNodes \cup OfRemoteNodes \cup OfLostJournals
+           \cup OfArrivals \cup OfUnseenNodes \cup OfReturns
 
 -----------------------------------------------------------------------------
 Answered(a) == a.does[Len(a.does)]

@@ -83,15 +83,36 @@ Unfenced(d) ==
 (* The status is new, or the last DC is lost together with the host. *)
 IsUnheard(d, writer) ==
   /\ Has(d.cib.resources, Connection) /\ ~IsConnected(d) /\ Range(writer) \cap Members(d.x) = {}
-  /\ IF HasState(d.cib, Remote) THEN IsReachable(StateOf(d.cib, Remote)) /\ Hosts(d) = {} ELSE writer = None
+  /\ IF HasState(d.cib, Remote) THEN IsReachable(StateOf(d.cib, Remote)) /\ Hosts(d) = {}
+     ELSE writer = None /\ Option(d.cib, "startup-fencing", "true") = "true"
+
+(* An executor that has lost its journal may hold each resource that it has no result for. *)
+Forgotten(d) ==
+  {Claim(p[1], p[2], "STARTED") :
+     p \in {p \in (DOMAIN d.cib.resources \ {Device, Connection}) \X Working(d.x) :
+              /\ Has(StateOf(d.cib, p[2]).places, "forgotten")
+              /\ \A e \in EndedIn(ResourceOf(d.cib, p[2], p[1])) : e.every # 0}}
+
+(* Without stored claims, a migration may have arrived anywhere. These tables have no locations. *)
+Arrivals(d) ==
+  {Claim(name, n, "STARTED") :
+     name \in {name \in DOMAIN d.cib.resources \ {Device, Connection} :
+                 Text(d.cib.resources[name].meta, "allow-migrate") = "true"},
+     n \in Present(d) \cup Unfenced(d) \cup IF IsUnheard(d, None) THEN {Remote} ELSE {}}
 
 (* writer is the DC that has written the claims of the CIB, if it has any. *)
 Inheritance(d, writer) ==
   [present |-> Present(d), unfenced |-> Unfenced(d), fenced |-> d.x.fenced,
    found |-> Shown(d.cib)
                \cup (IF IsSome(writer) THEN {}
-                     ELSE Sent(d.cib) \cup UNION {LeftBy(entry) : entry \in Range(d.cib.ledger)})
+                     ELSE Sent(d.cib) \cup Arrivals(d) \cup UNION {LeftBy(entry) : entry \in Range(d.cib.ledger)})
+               \cup (IF Range(writer) \cap Members(d.x) = {} THEN Forgotten(d) ELSE {})
                \cup (IF IsUnheard(d, writer) THEN {Claim("*", Remote, "STARTED")} ELSE {})]
+
+(* This DC has written the claims, and has had these nodes fenced since. They have joined again with *)
+(* nothing, so their claims end. In these tables the DC is node 1, and a fencing has the epoch seen. *)
+Returned(d, writer, epoch) ==
+  {n \in d.x.fenced \cap Working(d.x) : writer = 1 /\ d.x.seen >= epoch /\ StateOf(d.cib, n).history = <<>>}
 
 (* The node is recorded as down, and no older fencing is under way. *)
 IsFurtherFencing(d, n) ==

@@ -84,6 +84,7 @@ Handle(d, e) ==
     [] e.type = "EvidenceAsked" -> Emit(d, Evidence(d, e.intent))
     [] e.type = "AbsenteesAsked" -> Emit(d, Of("Absent", "nodes", Sorted(AbsentPerformers(d))))
     [] e.type = "ClaimsAsked" -> Emit(d, Inheritance(d, e.writer))
+    [] e.type = "ReturnsAsked" -> Emit(d, [returned |-> Returned(d, e.writer, e.epoch)])
     [] e.type = "SightingAsked" -> Emit(d, Sighting(ResourceOf(d.cib, e.node, e.resource)))
     [] e.type = "FencingAsked" ->
          Emit(d, [type |-> "FencingOrdered", node |-> e.node, again |-> IsFurtherFencing(d, e.node)])

@@ -6,6 +6,8 @@ import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
+import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -59,9 +61,21 @@ final class EventInjector {
         || layout.has(Feature.FATAL_STARTS)) {
       cluster.awaitQuiet();
       admin.cleanUp("");
+      cluster.runFor(Duration.ofSeconds(1));
+      // A monitor that ran during the clean-up has reported its failure again.
+      if (cluster.cib().stream()
+          .flatMap(Element::descendants)
+          .anyMatch(EventInjector::isFailedMonitor)) {
+        cluster.runFor(Duration.ofSeconds(1));
+        admin.cleanUp("");
+      }
     }
     cluster.awaitRest();
     admin.checkAllTaken();
+  }
+
+  private static boolean isFailedMonitor(Element entry) {
+    return entry.id().endsWith("_last_failure_0") && !entry.attribute("interval", "0").equals("0");
   }
 
   void grant() {

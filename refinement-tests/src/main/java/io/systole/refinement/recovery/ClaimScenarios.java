@@ -28,6 +28,8 @@ final class ClaimScenarios {
   private static final Allowance TWICE = new Allowance(2, 1, false, true);
   private static final ImmutableSortedSet<NodeName> ALL = nodes(1, 2, 3);
   private static final ImmutableSortedSet<NodeName> NOBODY = nodes();
+  private static final ImmutableSortedMap<String, ImmutableSortedSet<NodeName>> TARGETS =
+      ImmutableSortedMap.of(A, nodes(1, 2));
 
   private ClaimScenarios() {}
 
@@ -77,7 +79,16 @@ final class ClaimScenarios {
               confirms(2));
       case "nested" ->
           scenario(
-              List.of(order(MACHINE, "start", 3)), inherits(List.of(), List.of(), withGuest()));
+              List.of(order(MACHINE, "start", 3)),
+              inherits(List.of(started(MACHINE, 1)), List.of(started(MACHINE, 3)), withGuest()));
+      case "unheard" ->
+          scenario(
+              List.of(order(A, "start", 1), order(A, "promote", 2)),
+              inherits(List.of(), List.of(started(Claim.ANY, 3)), awaiting(ONCE)),
+              new LedgerEvent.SurroundingsRead(
+                  awaiting(new Allowance(Allowances.UNLIMITED, 1, false, true))),
+              new LedgerEvent.SurroundingsRead(awaiting(ONCE, A)),
+              confirms(3));
       case "guest" ->
           scenario(
               List.of(order(MACHINE, "stop", 1), order(A, "start", 2)),
@@ -107,6 +118,10 @@ final class ClaimScenarios {
                   List.of(),
                   allowing(ONCE)),
               answer(A, 3, Optional.empty(), 2));
+      case "barred" ->
+          scenario(
+              List.of(migration(1, 3)),
+              inherits(List.of(started(A, 1)), List.of(), allowing(ONCE)));
       case "handover" ->
           scenario(
               List.of(migration(3, 2), order(A, "migrate_from", 2)),
@@ -166,10 +181,29 @@ final class ClaimScenarios {
     return new Surroundings(allowed(allowance, ALL), ALL, NOBODY);
   }
 
+  private static Surroundings awaiting(Allowance allowance, String... first) {
+    Allowances allowed =
+        new Allowances(
+            "",
+            allowed(allowance, ALL).resources(),
+            ONCE,
+            ImmutableSortedMap.of(),
+            ImmutableSortedMap.of(node(3), ImmutableSortedSet.copyOf(first)),
+            TARGETS,
+            ALL);
+    return new Surroundings(allowed, nodes(1, 2), NOBODY);
+  }
+
   private static Surroundings withGuest() {
     Allowances allowed =
         new Allowances(
-            "", ImmutableSortedMap.of(), ONCE, ImmutableSortedMap.of(node(3), MACHINE), ALL);
+            "",
+            ImmutableSortedMap.of(),
+            ONCE,
+            ImmutableSortedMap.of(node(3), MACHINE),
+            ImmutableSortedMap.of(),
+            TARGETS,
+            ALL);
     return new Surroundings(allowed, ALL, NOBODY);
   }
 
@@ -179,6 +213,8 @@ final class ClaimScenarios {
         allowance.equals(ONCE) ? ImmutableSortedMap.of() : ImmutableSortedMap.of(A, allowance),
         ONCE,
         ImmutableSortedMap.of(),
+        ImmutableSortedMap.of(),
+        TARGETS,
         nodes);
   }
 

@@ -57,6 +57,11 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
           List.of(
               fields("type", "Absent", "nodes", LedgerTakeover.absentPerformers(view, office())));
       case SpecEvent.ClaimsAsked asked -> List.of(inheritance(asked.writer()));
+      case SpecEvent.ReturnsAsked asked ->
+          values(
+              Map.of(
+                  "returned",
+                  Set.copyOf(reader(Optional.of(asked.writer()), asked.epoch()).returned())));
       case SpecEvent.SightingAsked asked -> List.of(sighting(asked));
       case SpecEvent.FencingAsked asked ->
           values(new ClaimReader(view).fencingOrdered(asked.node()));
@@ -97,13 +102,17 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
     return view.scope().nodes().office().orElseThrow();
   }
 
-  private Tla inheritance(Optional<NodeName> writer) {
+  private ClaimReader reader(Optional<NodeName> writer, long epoch) {
     StatusState old = view.state();
-    Cib written = writer.map(dc -> CibWriter.withClaimsOf(old.cib(), dc)).orElse(old.cib());
+    Cib written = writer.map(dc -> CibWriter.withClaimsOf(old.cib(), dc, epoch)).orElse(old.cib());
     StatusState state =
         new StatusState(
             written, 0, old.replica(), Optional.empty(), Optional.empty(), old.capacity());
-    ClaimReader reader = new ClaimReader(new StatusView(state, view.scope()));
+    return new ClaimReader(new StatusView(state, view.scope()));
+  }
+
+  private Tla inheritance(Optional<NodeName> writer) {
+    ClaimReader reader = reader(writer, 0);
     var inherited = (LedgerEvent.ClaimsInherited) reader.inheritance();
     Set<Map<String, Object>> found =
         inherited.found().stream()

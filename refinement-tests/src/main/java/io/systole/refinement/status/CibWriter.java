@@ -49,8 +49,10 @@ final class CibWriter {
   }
 
   /** The CIB after a DC has written that there are no claims. */
-  static Cib withClaimsOf(Cib cib, NodeName dc) {
-    Element ledger = Element.of("ledger").plus(Element.of("claims", "dc", dc.value()));
+  static Cib withClaimsOf(Cib cib, NodeName dc, long epoch) {
+    Element ledger =
+        Element.of("ledger")
+            .plus(Element.of("claims", "dc", dc.value(), "epoch", Long.toString(epoch)));
     CibEdit edit = new CibEdit.Modify("status", Element.of("status").plus(ledger), true);
     return ((EditResult.Applied) CibEdits.apply(cib, ImmutableList.of(edit))).cib();
   }

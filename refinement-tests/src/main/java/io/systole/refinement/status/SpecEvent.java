@@ -72,6 +72,8 @@ public sealed interface SpecEvent {
   /** The claims in the CIB are those of {@code writer}, or else it has none. */
   record ClaimsAsked(Optional<NodeName> writer) implements Question {}
 
+  record ReturnsAsked(NodeName writer, long epoch) implements Question {}
+
   record SightingAsked(NodeName node, String resource) implements Question {}
 
   record FencingAsked(NodeName node) implements Question {}

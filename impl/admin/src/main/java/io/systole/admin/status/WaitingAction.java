@@ -31,7 +31,9 @@ public record WaitingAction(
     /** The node is a member, but its controller is missing. */
     CONTROLLER,
     /** The node may still hold the resource, so the ledger refuses the operation. */
-    CLAIM
+    CLAIM,
+    /** The configuration does not let the resource migrate to the node, so the ledger refuses. */
+    TARGET
   }
 
   /**
@@ -44,7 +46,7 @@ public record WaitingAction(
   /**
    * One cause of a wait.
    *
-   * @param resource of an {@link Kind#OPERATION} or a {@link Kind#CLAIM}
+   * @param resource of an {@link Kind#OPERATION}, a {@link Kind#CLAIM} or a {@link Kind#TARGET}
    * @param operation of an {@link Kind#OPERATION}
    * @param limit of a {@link Kind#PLACE}
    */
@@ -63,8 +65,10 @@ public record WaitingAction(
           Kind.OPERATION, node, Optional.of(resource), Optional.of(operation), Optional.empty());
     }
 
-    static Cause ofClaim(String resource, String node) {
-      return new Cause(Kind.CLAIM, node, Optional.of(resource), Optional.empty(), Optional.empty());
+    static Cause ofRefusal(RefusedOrder order, String node) {
+      Kind kind = order.cause() == RefusedOrder.Cause.TARGET ? Kind.TARGET : Kind.CLAIM;
+      return new Cause(
+          kind, node, Optional.of(order.resource()), Optional.empty(), Optional.empty());
     }
 
     static Cause ofLimit(Limit limit, String node) {
@@ -90,6 +94,12 @@ public record WaitingAction(
                 + " at once)";
         case CONTROLLER -> "the controller of " + node;
         case CLAIM -> "the end of its claim on " + node;
+        case TARGET ->
+            "a configuration that lets it migrate to "
+                + node
+                + ". The ledger has refused it. Run 'systole resource restart "
+                + Running.configuredId(resource.orElseThrow())
+                + "'";
       };
     }
   }
@@ -132,7 +142,7 @@ public record WaitingAction(
         order.node().value(),
         order.others().stream()
             .limit(MAX_CAUSES)
-            .map(node -> Cause.ofClaim(order.resource(), node.value()))
+            .map(node -> Cause.ofRefusal(order, node.value()))
             .collect(toImmutableList()));
   }
 

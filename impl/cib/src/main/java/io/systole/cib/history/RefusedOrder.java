@@ -23,7 +23,9 @@ public record RefusedOrder(
     /** They use up the promoted instances. */
     PROMOTED,
     /** The other nodes are lost, and may have received orders that this DC does not know. */
-    UNFENCED
+    UNFENCED,
+    /** The configuration allows no migration to the other node. */
+    TARGET
   }
 
   /** A line for the log. */
@@ -34,6 +36,7 @@ public record RefusedOrder(
           case INSTANCES -> "it may still be active on " + nodes;
           case PROMOTED -> "it may still be promoted on " + nodes;
           case UNFENCED -> "it may be active on " + nodes + ", which must be fenced first";
+          case TARGET -> "the configuration does not let it migrate to " + nodes;
         };
     return ("the ledger refuses " + operation + " of " + resource + " on " + node + ": " + obstacle)
         + (". This is a defect of the plan; see: systole why " + resource);

@@ -2,8 +2,10 @@ package io.systole.cib.resources;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
@@ -12,7 +14,9 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * How often each resource may be active. The ledger refuses what exceeds these numbers, so this
@@ -21,6 +25,9 @@ import java.util.TreeMap;
  * @param basis the digest of the configuration
  * @param resources by configured id, those that differ from {@code other}
  * @param machines by guest node, the resource in which it runs
+ * @param awaited the remote and guest nodes, each with the resources that may have to start before
+ *     its connection
+ * @param targets by configured id, the nodes to which a resource may migrate
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
 public record Allowances(
@@ -28,7 +35,12 @@ public record Allowances(
     ImmutableSortedMap<String, Allowance> resources,
     Allowance other,
     ImmutableSortedMap<NodeName, String> machines,
+    ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited,
+    ImmutableSortedMap<String, ImmutableSortedSet<NodeName>> targets,
     ImmutableSortedSet<NodeName> nodes) {
+
+  /** The instances of a clone without {@code clone-max}. */
+  public static final int UNLIMITED = Integer.MAX_VALUE;
 
   /** Each resource may run once. */
   public static final Allowances NONE =
@@ -36,6 +48,8 @@ public record Allowances(
           "",
           ImmutableSortedMap.of(),
           new Allowance(1, 1, false, true),
+          ImmutableSortedMap.of(),
+          ImmutableSortedMap.of(),
           ImmutableSortedMap.of(),
           ImmutableSortedSet.of());
 
@@ -57,17 +71,20 @@ public record Allowances(
         : read(ResolvedConfiguration.of(cib.root(), nowEpochSeconds), digest);
   }
 
+  /** The numbers of a configuration. */
+  public static Allowances of(ResolvedConfiguration configuration) {
+    return read(configuration, "");
+  }
+
   private static Allowances read(ResolvedConfiguration configuration, String basis) {
     Reader reader = new Reader(configuration);
-    Element resources = configuration.element().child("resources").orElse(Element.of("resources"));
-    reader.within(resources, ImmutableMap.of(), reader.other);
-    GuestConnections.of(resources)
-        .forEach(one -> reader.read(one, ImmutableMap.of(), reader.other));
     return new Allowances(
         basis,
         ImmutableSortedMap.copyOf(reader.allowed),
         reader.other,
         ImmutableSortedMap.copyOf(reader.machines),
+        reader.awaited(),
+        reader.targets(),
         ImmutableSortedSet.copyOf(
             NodeDefinition.all(configuration.element()).stream()
                 .flatMap(node -> name(node.name()).stream())
@@ -77,6 +94,25 @@ public record Allowances(
   /** The numbers for the id under which a node knows a resource. */
   public Allowance of(String id) {
     return resources.getOrDefault(configuredId(id), other);
+  }
+
+  /**
+   * Whether an operation has to wait for a remote node whose claims are unknown. A resource that
+   * migrates is not there, and a clone without a limit has room for that node.
+   */
+  public boolean waitsFor(NodeName unheard, String resource, String operation) {
+    Allowance allowed = of(resource);
+    Set<String> first = awaited.get(unheard);
+    return first != null
+        && !first.contains(configuredId(resource))
+        && allowed.needsFencing
+        && (operation.equals("promote")
+            || (operation.equals("start") && allowed.instances != UNLIMITED));
+  }
+
+  /** Whether a resource may migrate to a node. */
+  public boolean mayArrive(String resource, NodeName node) {
+    return targets.getOrDefault(configuredId(resource), ImmutableSortedSet.of()).contains(node);
   }
 
   /** An id without the number of its instance. */
@@ -95,11 +131,46 @@ public record Allowances(
     private final Allowance other;
     private final Map<String, Allowance> allowed = new TreeMap<>();
     private final Map<NodeName, String> machines = new TreeMap<>();
+    private final Set<String> connections = new TreeSet<>();
+    private final Set<String> migrating = new TreeSet<>();
 
     Reader(ResolvedConfiguration configuration) {
       this.configuration = configuration;
       this.fencing = configuration.options().flag(ClusterOption.FENCING_ENABLED);
       this.other = new Allowance(1, 1, false, fencing);
+      Element resources =
+          configuration.element().child("resources").orElse(Element.of("resources"));
+      within(resources, ImmutableMap.of(), other);
+      GuestConnections.of(resources).forEach(one -> read(one, ImmutableMap.of(), other));
+    }
+
+    /** A prerequisite may run on another remote node, so it may need the prerequisites of that. */
+    ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
+      if (connections.isEmpty()) {
+        return ImmutableSortedMap.of();
+      }
+      Prerequisites prerequisites = new Prerequisites(configuration);
+      connections.forEach(id ->
+          name(id).map(machines::get).ifPresent(machine -> prerequisites.addGuest(id, machine)));
+      ImmutableSortedSet<String> ofAll = prerequisites.of(connections);
+      Map<NodeName, ImmutableSortedSet<String>> awaited = new TreeMap<>();
+      for (String id : connections) {
+        ImmutableSortedSet<String> own = prerequisites.of(ImmutableSet.of(id));
+        boolean isAlone =
+            own.stream().allMatch(one -> one.equals(id) || machines.containsValue(one));
+        name(id).ifPresent(node -> awaited.put(node, isAlone ? own : ofAll));
+      }
+      return ImmutableSortedMap.copyOf(awaited);
+    }
+
+    ImmutableSortedMap<String, ImmutableSortedSet<NodeName>> targets() {
+      if (migrating.isEmpty()) {
+        return ImmutableSortedMap.of();
+      }
+      MigrationTargets targets = new MigrationTargets(configuration);
+      Set<String> ofGuests = ImmutableSet.copyOf(machines.values());
+      return ImmutableSortedMap.copyOf(
+          Maps.toMap(migrating, id -> targets.of(id, ofGuests.contains(id))));
     }
 
     void within(Element parent, Map<String, String> around, Allowance numbers) {
@@ -133,9 +204,13 @@ public record Allowances(
       if (!own.equals(other)) {
         allowed.put(primitive.id(), own);
       }
-      String machine = options.get("container");
-      if (machine != null && RemoteConnections.isConnection(primitive)) {
-        name(primitive.id()).ifPresent(guest -> machines.put(guest, machine));
+      if (RemoteConnections.isConnection(primitive)) {
+        connections.add(primitive.id());
+        Optional.ofNullable(options.get("container"))
+            .ifPresent(id -> name(primitive.id()).ifPresent(guest -> machines.put(guest, id)));
+      } else if (OptionValues.of(options).flag(ResourceOption.ALLOW_MIGRATE)
+          && !primitive.attribute("class", "").equals("stonith")) {
+        migrating.add(primitive.id());
       }
     }
 
@@ -159,7 +234,7 @@ public record Allowances(
       int instances =
           options.usable(ResourceOption.CLONE_MAX).isPresent()
               ? options.integer(ResourceOption.CLONE_MAX)
-              : Integer.MAX_VALUE;
+              : UNLIMITED;
       return new Allowance(
           anonymous ? instances : 1,
           options.integer(ResourceOption.PROMOTED_MAX),

@@ -5,6 +5,8 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The resources that a bundle stands for, as if they had been configured. */
 public final class BundleElements {
@@ -16,6 +18,14 @@ public final class BundleElements {
 
   public BundleElements(BundleSpec bundle) {
     this.bundle = bundle;
+  }
+
+  /** The addresses and containers of all replicas. */
+  static Stream<Element> outside(BundleSpec bundle) {
+    BundleElements parts = new BundleElements(bundle);
+    return IntStream.range(0, bundle.replicas())
+        .boxed()
+        .flatMap(i -> Stream.concat(parts.address(i).stream(), Stream.of(parts.container(i))));
   }
 
   /** Returns the resource for the replica's IP address, or empty if the bundle has no addresses. */

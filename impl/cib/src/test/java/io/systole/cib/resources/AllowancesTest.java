@@ -2,6 +2,7 @@ package io.systole.cib.resources;
 
 import static io.systole.testing.cibs.Resources.bundle;
 import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -76,6 +77,61 @@ final class AllowancesTest {
     assertTrue(allowed.machines().getOrDefault(new NodeName("web-1"), "").matches("web-[a-z]+-1"));
     assertEquals(2, allowed.of("httpd").instances());
     assertEquals("[guest, n1, web-0, web-1]", allowed.nodes().toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          <rsc_order id='c' first='r1' then='a'/>                                  | [r1]
+          <rsc_order id='c' first='a' then='r1' kind='Optional'/>                  | [a, r1, r2]
+          <rsc_order id='c' first='y' then='r1'/>                                  | [r1, r2, x, y]
+          <rsc_order id='c' first='r1' first-action='stop' then='g'/>              | [r1, r2, x, y]
+          <rsc_order id='c' first='a' then='r2'/>                                  | [r1]
+          <rsc_colocation id='c' rsc='a' with-rsc='r1' score='INFINITY'/>          | [r1]
+          <rsc_order id='c'><resource_set id='s'>REFERENCES</resource_set></rsc_order> | [a, r1, r2]
+          """)
+  void aConnectionHasPrerequisites(String constraint, String wanted) throws Exception {
+    String references = "<resource_ref id='a'/><resource_ref id='r1'/><resource_ref id='x'/>";
+    CibBuilder cib =
+        fenced()
+            .resources(connection("r1"), connection("r2"), primitive("a"))
+            .resources(group("g", primitive("x"), primitive("y")))
+            .constraints(constraint.replace("REFERENCES", references));
+    assertEquals(wanted, String.valueOf(read(cib).awaited().get(new NodeName("r1"))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a, start, true",
+    "a, migrate_to, false",
+    "vm, start, false",
+    "free, start, false",
+    "ping, start, false",
+    "ping, promote, true"
+  })
+  void anActivationWaitsForAnUnheardGuest(String resource, String operation, boolean waits)
+      throws CibException {
+    CibBuilder cib =
+        fenced()
+            .resources(primitive("vm", "remote-node=guest"), primitive("a"))
+            .resources(primitive("free", "requires=quorum"), cloned("pings", primitive("ping")));
+    assertEquals(waits, read(cib).waitsFor(new NodeName("guest"), resource, operation));
+  }
+
+  @Test
+  void aClusterNodeMayHoldEachInstanceOutsideTheBundles() {
+    CibBuilder cib =
+        fenced()
+            .resources(connection("r1"), group("g", primitive("a")))
+            .resources(cloned("dbs", primitive("db"), "promotable=true"))
+            .resources(cloned("ips", primitive("ip"), "globally-unique=true"))
+            .resources(bundle("box", primitive("httpd"), "replicas=1"));
+    assertEquals(
+        "{a=false, box-podman-0=false, db=true, ip:0=false, ip:1=false}",
+        HoldableIds.of(ResolvedConfiguration.of(cib.build(), 0)).toString());
   }
 
   @Test

@@ -51,6 +51,9 @@ record ClaimValues(Function<NodeName, Tla> nodes) {
         "resources", pairs(allowed.resources(), Tla::of, ClaimValues::allowance),
         "other", allowance(allowed.other()),
         "machines", pairs(allowed.machines(), nodes, ClaimValues::id),
+        "awaited",
+            pairs(allowed.awaited(), nodes, ids -> Tla.set(ids.stream().map(Tla::of).toList())),
+        "targets", pairs(allowed.targets(), Tla::of, this::set),
         "nodes", set(allowed.nodes()),
         "present", set(around.present()),
         "unfenced", set(around.unfenced()));

@@ -124,7 +124,7 @@ final class HeldNode {
       return;
     }
     if (executor instanceof ExecutorShell shell) {
-      // No plan sends an order before the connection has started.
+      // Only a wrong plan sends an order before the connection has started.
       var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
       shell.close();
       executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);

@@ -5,6 +5,8 @@ import com.google.common.collect.Iterables;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
+import io.systole.agents.OcfExitCode;
+import io.systole.agents.OperationStatus;
 import io.systole.agents.watch.Watcher;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EventLoop;
@@ -129,11 +131,18 @@ public final class RemoteExecutor {
   }
 
   /**
-   * Runs an agent once, behind the other calls of its resource.
+   * Runs an agent once, behind the other calls of its resource. A host that has joined has sent
+   * such a call before it knew of that, and has already reported it as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
   public void run(AgentCall call, Runnable pausing, Consumer<AgentResult> done) {
+    if (hasJoinedHost()) {
+      done.accept(
+          AgentResult.notRun(
+              OperationStatus.NOT_CONNECTED, OcfExitCode.ERROR, "the host has joined meanwhile"));
+      return;
+    }
     OperationOrder order = singleCalls.order(call, pausing, done);
     shell
         .take(new ExecutorEvent.Ordered(shell.state().epoch(), order, shell.nowMillis()))

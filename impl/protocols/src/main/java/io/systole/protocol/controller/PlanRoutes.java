@@ -42,6 +42,7 @@ final class PlanRoutes {
         // Before the entries end, since a migration may have reached the node after its fencing.
         to.then(facts ->
             facts.claims().returned().stream()
+                .filter(facts.claims()::areOn)
                 .map(LedgerEvent.FencingConfirmed::new)
                 .forEach(to.ledger::send));
         to.then(facts -> facts.state().ledger().underWay().forEach(one -> inherit(to, facts, one)));

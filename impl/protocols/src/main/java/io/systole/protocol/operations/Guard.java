@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Decides during one dispatch which orders the claims allow. No plan can get past these rules.
  *
- * <p>Spec: {@code Overlaps} and {@code Objection} of ClaimRules.
+ * <p>Spec: {@code Overlaps}, {@code AwaitsReport} and {@code Objection} of ClaimRules.
  */
 final class Guard {
 
@@ -71,6 +71,16 @@ final class Guard {
             .anyMatch(other -> !Sets.intersection(own, ends(other)).isEmpty());
   }
 
+  /** Whether the order has to wait, because a remote node has yet to report its claims. */
+  boolean awaitsReport(Intent order) {
+    Intent.Call call = order.call();
+    return call.isClaimed()
+        && claims
+            .ofId(Claim.ANY)
+            .anyMatch(
+                any -> around.allowed().waitsFor(any.node(), call.resource(), call.operation()));
+  }
+
   /** Why an activation is refused; empty if it may begin. */
   Optional<RefusedOrder> objection(Intent order) {
     Intent.Call call = order.call();
@@ -80,6 +90,13 @@ final class Guard {
     Allowances.Allowance allowed = around.allowed().of(call.resource());
     if (allowed.needsFencing() && !call.migrates() && !around.unfenced().isEmpty()) {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
+    }
+    NodeName target = Claim.spelling(order.target());
+    // A DC without a status looks for the resource only on these nodes.
+    if (call.is("migrate_to")
+        && around.allowed().nodes().contains(target)
+        && !around.allowed().mayArrive(call.resource(), target)) {
+      return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
     // Only the end of a machine would end its claim in its own guest.

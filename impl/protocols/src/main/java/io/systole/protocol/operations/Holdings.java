@@ -158,10 +158,11 @@ public record Holdings(Claims claims, Surroundings around) {
     return claims.get(sighting.resource(), sighting.node()).filter(sighting::refutes).isPresent();
   }
 
-  /** A guest runs nothing unless its machine may run. */
+  /** A guest runs nothing unless its machine may run, and it never runs that machine. */
   private Holdings raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
-    if (machine != null && claims.ofId(machine).findAny().isEmpty()) {
+    if (machine != null
+        && (machine.equals(claim.resource()) || claims.ofId(machine).findAny().isEmpty())) {
       return this;
     }
     return with(

@@ -202,7 +202,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         continue;
       }
       state.waiting().behind(turn).ifPresent(heads::add);
-      if (occupancy.isBusy(order.call()) || guard.overlaps(order)) {
+      if (occupancy.isBusy(order.call()) || guard.overlaps(order) || guard.awaitsReport(order)) {
         continue;
       }
       Optional<RefusedOrder> objection = guard.objection(order);

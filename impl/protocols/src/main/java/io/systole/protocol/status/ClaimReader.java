@@ -2,6 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import io.systole.cib.NodeState;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
@@ -58,8 +59,15 @@ public record ClaimReader(StatusView view) {
       status.children("node_state").stream().flatMap(this::sent).forEach(found::add);
     }
     if (writer.filter(office().members()::contains).isEmpty()) {
-      unheard(around, writer.isPresent())
-          .forEach(node -> found.add(Claim.of(Claim.ANY, node, Claim.Role.STARTED, "")));
+      List<NodeName> unheard = unheard(around, writer.isEmpty() && fencesUnseenNodes()).toList();
+      unheard.forEach(node -> found.add(Claim.of(Claim.ANY, node, Claim.Role.STARTED, "")));
+      PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
+      found.addAll(presumed.forgotten(office().working()));
+      if (writer.isEmpty()) {
+        found.addAll(
+            presumed.arrived(
+                around.allowed(), Iterables.concat(around.present(), around.unfenced(), unheard)));
+      }
     }
     return new LedgerEvent.ClaimsInherited(
         ClaimSection.read(status), found.build(), around, ClaimSection.refusals(status));
@@ -84,7 +92,7 @@ public record ClaimReader(StatusView view) {
     return view.scope().nodes().tracker().fencings().entrySet().stream()
         .filter(fencing -> fencing.getValue() >= ClaimSection.epoch(status))
         .map(Map.Entry::getKey)
-        .filter(node -> office().working().contains(node) && areOn(node))
+        .filter(office().working()::contains)
         .filter(node ->
             view.cib().nodeState(node).stream().flatMap(ClaimReader::histories).findAny().isEmpty())
         .toList();
@@ -165,8 +173,10 @@ public record ClaimReader(StatusView view) {
   /**
    * The remote nodes that may hold more than the CIB shows: the status is new, or the last DC is
    * lost together with their host.
+   *
+   * @param unseen whether a node without a state is among them
    */
-  private Stream<NodeName> unheard(Surroundings around, boolean recorded) {
+  private Stream<NodeName> unheard(Surroundings around, boolean unseen) {
     return NodeDefinition.all(view.cib().configuration()).stream()
         .filter(node -> node.kind() != NodeKind.MEMBER && node.bundle().isEmpty())
         .map(NodeDefinition::name)
@@ -177,7 +187,11 @@ public record ClaimReader(StatusView view) {
             view.cib()
                 .nodeState(node)
                 .map(state -> new NodeState(state).isMember() && host(state).isEmpty())
-                .orElse(!recorded));
+                .orElse(unseen));
+  }
+
+  private boolean fencesUnseenNodes() {
+    return view.cib().options(view.state().cibAtSeconds()).flag(ClusterOption.STARTUP_FENCING);
   }
 
   /** With {@code freeze}, the administrator lets a part without quorum restart its resources. */

@@ -93,6 +93,7 @@ final class Activity {
         && cluster.cib.has(ClusterState.SPARES_GUESTS)
         && connection.status.role == Role.STOPPED
         && !node.remoteRequiresReset
+        && host.isMember()
         && host.online
         && !host.unclean;
   }

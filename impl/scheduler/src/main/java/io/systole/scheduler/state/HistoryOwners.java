@@ -48,6 +48,10 @@ final class HistoryOwners {
   /** Null if no primitive of that name is known. */
   @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);
+    // The history of another node may have made an orphan of the resource in a bundle.
+    if (named != null && named.orphan() && node.isReplica()) {
+      named = cluster.resourcesById.getOrDefault(name + ":0", named);
+    }
     if (named == null) {
       String zero = NUMBER.matcher(name).replaceFirst("") + ":0";
       named = cluster.resourcesById.get(zero);

@@ -39,7 +39,7 @@ record ForgottenMigrations(UnderWay underWay, GraphDraft graph) {
   /**
    * @param unheard the remote nodes that may hold anything
    */
-  void order(List<Node> unheard) {
+  void order(UnheardNodes unheard) {
     List<Intent> early = early(underWay).toList();
     graph.keep(early, List.of());
     early.stream()
@@ -56,7 +56,7 @@ record ForgottenMigrations(UnderWay underWay, GraphDraft graph) {
     List<Claim> claims = ClaimSection.read(status);
     List<Vertex> fencings = after("lost_nodes", lost.stream().flatMap(this::fencings));
     List<Vertex> answers =
-        after("unheard_nodes", Stream.concat(fencings.stream(), answers(unheard)));
+        after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers(graph)));
     for (Resource resource : movable) {
       List<Vertex> probes = probes(resource, false);
       if (canFence(underWay.present())) {
@@ -118,14 +118,6 @@ record ForgottenMigrations(UnderWay underWay, GraphDraft graph) {
     return graph.plan().cluster().resources().stream()
         .flatMap(one -> Stream.ofNullable(one.container()))
         .collect(toImmutableSet());
-  }
-
-  private Stream<Vertex> answers(List<Node> unheard) {
-    return unheard.stream()
-        .map(remote -> requireNonNull(graph.plan().cluster().node(remote.name())))
-        .flatMap(remote ->
-            Stream.concat(
-                fencings(remote), OpenClaims.connecting(remote, underWay, graph).stream()));
   }
 
   /** A probe of a source waits in its executor until the migration has ended. */

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param doubted those that count as active, so that they are stopped or their node is fenced
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
-record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
+record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
 
   /**
    * A claim with its subjects.
@@ -47,10 +47,11 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
   record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
   static OpenClaims of(UnderWay underWay) {
-    OpenClaims all = new OpenClaims(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     List<Claim> claims =
         Stream.concat(ForgottenMigrations.unproven(underWay), claims(underWay.present()).stream())
             .toList();
+    OpenClaims all =
+        new OpenClaims(new ArrayList<>(), new ArrayList<>(), new UnheardNodes(underWay, claims));
     Set<List<String>> planned = claims.isEmpty() ? ImmutableSet.of() : planned(underWay);
     Map<List<String>, Claim> open = new LinkedHashMap<>();
     Set<List<String>> senders = new LinkedHashSet<>();
@@ -77,7 +78,8 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
   Optional<OpenClaims> beyondProbes(GraphDraft graph) {
     Map<Boolean, List<Open>> unprobed =
         probed.stream().collect(Collectors.partitioningBy(one -> cannotBeProbed(one, graph)));
-    List<Open> more = requireNonNull(unprobed.get(true));
+    List<Open> more = new ArrayList<>(requireNonNull(unprobed.get(true)));
+    more.addAll(unheard.beyondReach(graph));
     return more.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -102,11 +104,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
           probes.isEmpty() ? probesOfAccess(node, graph) : probes);
     }
     claims(underWay.present()).forEach(claim -> awaitMachine(claim, underWay, graph));
-    for (Node remote : unheard) {
-      hold(
-          graph.all().stream().filter(one -> mayBeUnheard(one, underWay)),
-          connecting(graph.subjects().node(new NodeName(remote.name())), underWay, graph));
-    }
+    unheard.order(graph);
     new ForgottenMigrations(underWay, graph).order(unheard);
   }
 
@@ -165,11 +163,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
 
   private void add(UnderWay underWay, Claim claim, boolean sends) {
     Node node = underWay.present().node(claim.node().value());
-    if (node == null) {
-      return;
-    }
-    if (claim.resource().equals(Claim.ANY)) {
-      unheard.add(node);
+    if (node == null || claim.resource().equals(Claim.ANY)) {
       return;
     }
     // The history may belong to a surplus instance of a clone.
@@ -275,32 +269,6 @@ record OpenClaims(List<Open> probed, List<Open> doubted, List<Node> unheard) {
             .flatMap(one -> graph.of(one).stream())
             .filter(Vertex::isProbe)
             .toList();
-  }
-
-  private static boolean mayBeUnheard(Vertex vertex, UnderWay underWay) {
-    Resource resource = vertex.resource();
-    return resource != null
-        && resource.needsFencing()
-        && !resource.isFenceDevice()
-        && !DistantProbes.runsElsewhere(resource, underWay);
-  }
-
-  /** The DC plans anew when the node has connected. A guest that has to boot holds nothing. */
-  static List<Vertex> connecting(Node remote, UnderWay underWay, GraphDraft graph) {
-    Resource connection = remote.connection();
-    if (connection == null) {
-      return List.of();
-    }
-    Resource machine = connection.container();
-    if (machine != null && machine.status().running().stream().noneMatch(Subjects::isReachable)) {
-      return graph.of(machine).stream().filter(Vertex::isProbe).toList();
-    }
-    return Stream.concat(
-            graph.of(connection).stream().filter(one -> one.isOrder() && one.is("start")),
-            underWay.entriesOf(connection.id()).stream()
-                .filter(one -> one.call().is("start") && underWay.runs(one))
-                .map(graph::await))
-        .toList();
   }
 
   /** Lets the activations among these actions wait. */

@@ -110,6 +110,33 @@ class OpenClaimsTest {
   }
 
   @Test
+  void anUnheardNodeWithoutAPlaceForItsConnectionIsFenced() {
+    web().resources(connection("r1")).option("enable-startup-probes", "false");
+    cib.constraints(at("r1", "n1", "-INFINITY"), at("r1", "n2", "-INFINITY"));
+    cib.connected("n1", "r1", "stop=0").ran("r1", "web", "monitor=7");
+    assertEquals("[web start n1]", plan("web"));
+    claim(Claim.ANY, "r1", Role.STARTED);
+    assertEquals("[web start n1 -> [stonith r1]]", plan("web"));
+  }
+
+  @Test
+  void aPrerequisiteStartsBeforeTheConnectionToAnUnheardNode() {
+    web().resources(group("link", primitive("vpn"), connection("r1")));
+    cib.constraints(at("link", "n2", "100")).option("enable-startup-probes", "false");
+    claim(Claim.ANY, "r1", Role.STARTED);
+    assertEquals("[vpn start n2]", plan("vpn"));
+    assertEquals("[web start n1 -> [r1 start n2, vpn start n2]]", plan("web"));
+  }
+
+  @Test
+  void anOldHistoryOutsideABundleDoesNotHideItsInstance() {
+    cib.resources(bundle("box", primitive("web"), "replicas=1")).ran("n2", "web", "stop=0");
+    cib.ran("n1", "box-podman-0", "start=0").connected("n1", "box-0", "start=0");
+    cib.ran("box-0", "web", "start=0");
+    assertTrue(plan("web").startsWith("[web delete n2, "), plan("web"));
+  }
+
+  @Test
   void theTargetOfAFailedMigrationIsProbedWhileItsSourceStops() {
     web()
         .ran("n1", "web", "start=0 migrate_to:n1>n2=1")

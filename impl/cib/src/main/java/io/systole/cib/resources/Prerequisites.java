@@ -1,0 +1,76 @@
+package io.systole.cib.resources;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.SetMultimap;
+import com.google.common.graph.Traverser;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The primitives that may have to start before another one, by groups and orderings. The ledger
+ * relies on this reader, so it shares no code with the scheduler.
+ */
+final class Prerequisites {
+
+  private final ResourceIds ids;
+
+  /** By id, the ids that may come first. */
+  private final SetMultimap<String, String> earlier = LinkedHashMultimap.create();
+
+  Prerequisites(ResolvedConfiguration configuration) {
+    Element all = configuration.element();
+    this.ids = new ResourceIds(configuration);
+    all.child("resources").stream()
+        .flatMap(Element::descendants)
+        .filter(resource -> resource.is("group"))
+        .forEach(group -> chain(Lists.transform(group.children("primitive"), Element::id)));
+    all.child("constraints").stream()
+        .flatMap(constraints -> constraints.children("rsc_order").stream())
+        .forEach(order -> order(order, configuration.references()));
+  }
+
+  /** The connection to a guest needs its machine. */
+  void addGuest(String connection, String machine) {
+    earlier.put(connection, machine);
+  }
+
+  /** These primitives, and all that may have to start first. In doubt a primitive is included. */
+  ImmutableSortedSet<String> of(Collection<String> primitives) {
+    Traverser<String> traverser =
+        Traverser.forGraph(primitive ->
+            ids.owners(primitive).stream()
+                .flatMap(owner -> earlier.get(owner).stream())
+                .flatMap(first -> ids.members(first).stream())
+                .toList());
+    return ImmutableSortedSet.copyOf(traverser.breadthFirst(primitives));
+  }
+
+  private void order(Element order, References references) {
+    List<Element> sets = Lists.transform(order.children("resource_set"), references::resolve);
+    List<String> named =
+        sets.isEmpty()
+            ? List.of(order.attribute("first", ""), order.attribute("then", ""))
+            : sets.stream().flatMap(set -> set.children().stream()).map(Element::id).toList();
+    // The inverse of an order of stops is an order of starts.
+    boolean bothWays =
+        order.attribute("kind", "").equals("Serialize")
+            || Stream.concat(
+                    Stream.of(order.attribute("first-action", "")),
+                    sets.stream().map(set -> set.attribute("action", "")))
+                .anyMatch(action -> action.equals("stop") || action.equals("demote"));
+    chain(named);
+    if (bothWays) {
+      chain(named.reversed());
+    }
+  }
+
+  private void chain(List<String> inOrder) {
+    for (int i = 1; i < inOrder.size(); i++) {
+      earlier.put(inOrder.get(i), inOrder.get(i - 1));
+    }
+  }
+}
