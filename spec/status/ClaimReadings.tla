@@ -84,12 +84,12 @@ Unfenced(d) ==
 IsUnheard(d, writer) ==
   /\ Has(d.cib.resources, Connection) /\ ~IsConnected(d) /\ Range(writer) \cap Members(d.x) = {}
   /\ IF HasState(d.cib, Remote) THEN IsReachable(StateOf(d.cib, Remote)) /\ Hosts(d) = {}
-     ELSE writer = None /\ Option(d.cib, "startup-fencing", "true") = "true"
+     ELSE writer = None /\ Option(d.cib, "startup-fencing", "true") # "false"
 
 (* An executor that has lost its journal may hold each resource that it has no result for. *)
 Forgotten(d) ==
   {Claim(p[1], p[2], "STARTED") :
-     p \in {p \in (DOMAIN d.cib.resources \ {Device, Connection}) \X Working(d.x) :
+     p \in {p \in (DOMAIN d.cib.resources \ {Device, Connection}) \X Present(d) :
               /\ Has(StateOf(d.cib, p[2]).places, "forgotten")
               /\ \A e \in EndedIn(ResourceOf(d.cib, p[2], p[1])) : e.every # 0}}
 

@@ -36,6 +36,8 @@ Takeovers ==
   \cup {Case(Dc, WithHistory(OnRemote([db |-> Resource(entries)], 1), "1", connection), Known,
              <<Of("EvidenceAsked", "intent", Intent(5, "db", "start", Remote))>>) :
           entries \in Traces, connection \in {<<>>, Ran("r", Entry("start", 0, 1)), Ran("r", Entry("stop", 0, 1))}}
+  \cup {Case(Dc, OnRemote([db |-> Resource(Pending :> Starting(5, 9))], 1), Known,
+             <<Of("EvidenceAsked", "intent", [Intent(5, "db", "start", Remote) EXCEPT !.call.performer = Remote])>>)}
   \cup {Case([Dc EXCEPT !.office[1].members = members,
               !.ledger = <<Intent(1, "db", "start", 3), Intent(2, "web", "start", 2), Intent(3, "db", "stop", 2)>>],
              WithOptions(WithState([Cluster EXCEPT !.nodes = Only(@, listed)], "2", state),

@@ -49,8 +49,10 @@ ShowsActive(resource) == \E e \in Values(Only(resource.entries, {Last})) : e.rc 
 Evidence(d, intent) ==
   LET call == intent.call
       history == ResourceOf(d.cib, call.node, call.resource)
-  IN [succeeded |-> SuccessIn(d.cib, intent), reported |-> call.performer \in Members(d.x),
-      connected |-> call.node = call.performer \/ ShowsActive(ResourceOf(d.cib, call.performer, Uname(call.node))),
+      hostless == call.performer = Remote  \* a pending entry whose host the status has lost
+  IN [succeeded |-> SuccessIn(d.cib, intent), reported |-> hostless \/ call.performer \in Members(d.x),
+      connected |-> \/ call.node = call.performer /\ ~hostless
+                    \/ ShowsActive(ResourceOf(d.cib, call.performer, Uname(call.node))),
       running |-> \E entry \in Values(history.entries) : IsOf(entry, intent.key),
       migration |-> call.operation = "migrate_to", active |-> ShowsActive(history)]
 

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMultiset;
 import io.systole.kernel.Trace;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Finding;
+import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +70,12 @@ final class HostileStorm {
     // The DC rests after a plan that lacks actions, until any event makes it plan again.
     events.inject(new Event(Event.Type.ATTRIBUTE, ""));
     cluster.awaitQuiet();
+    // A plan that stops a machine too early makes a stop in its guest fail. That bans the guest.
+    if (cluster.cib().stream()
+        .flatMap(Element::descendants)
+        .anyMatch(one -> one.attribute("name", "").matches("fail-count-.*#stop_0"))) {
+      events.inject(new Event(Event.Type.CLEANUP, ""));
+    }
     events.settle();
   }
 

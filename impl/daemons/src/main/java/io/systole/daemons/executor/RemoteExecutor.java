@@ -8,6 +8,7 @@ import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.watch.Watcher;
+import io.systole.cib.NodeState;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
@@ -102,7 +103,9 @@ public final class RemoteExecutor {
     }
     host = join.attribute(RelayMessages.HOST);
     connection = Optional.of(news);
-    send(journal(RelayMessages.JOINED, ExecutorJournalCodec.all(shell.state()), shell.state()));
+    Element joined =
+        journal(RelayMessages.JOINED, ExecutorJournalCodec.all(shell.state()), shell.state());
+    send(shell.store().hasForgotten() ? joined.with(NodeState.FORGOTTEN, "true") : joined);
     shell.watches(shell.state().watches().wanted()).forEach(this::send);
     flush();
   }

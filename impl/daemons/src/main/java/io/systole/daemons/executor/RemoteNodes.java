@@ -6,6 +6,7 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
@@ -108,13 +109,19 @@ final class RemoteNodes {
             && OperationKey.once(executed.attribute("operation", "")).isStart();
     return executor(executed.attribute("rsc", ""))
         .filter(_ -> begun)
-        .map(executor -> LrmHistory.claims(executor.state()))
-        .filter(claims -> !claims.isEmpty())
-        .map(claims ->
-            executed.plus(
-                Element.of("remote-node", "id", executed.attribute("rsc", ""), "connected", "true")
-                    .withChildren(claims)))
+        .map(executor -> claims(executed.attribute("rsc", ""), executor))
+        .filter(claims -> !claims.children().isEmpty() || claims.has(NodeState.FORGOTTEN))
+        .map(executed::plus)
         .orElse(executed);
+  }
+
+  private static Element claims(String node, NodeExecutor executor) {
+    Element claims =
+        Element.of("remote-node", "id", node, "connected", "true")
+            .withChildren(LrmHistory.claims(executor.state()));
+    return executor instanceof RemoteRelay relay && relay.hasForgotten()
+        ? claims.with(NodeState.FORGOTTEN, "true")
+        : claims;
   }
 
   /** Runs an operation of a connection. For any thread. */

@@ -3,6 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
+import io.systole.cib.NodeState;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
@@ -67,6 +68,7 @@ final class RemoteRelay implements NodeExecutor {
 
   private long requests;
   private boolean joined;
+  private boolean forgotten;
 
   private record Passed(
       ExecutorRequest request,
@@ -174,6 +176,11 @@ final class RemoteRelay implements NodeExecutor {
     secrets.close();
   }
 
+  /** Whether the remote node has lost its journal, so that its claims are incomplete. */
+  boolean hasForgotten() {
+    return forgotten;
+  }
+
   boolean hasJoined() {
     return joined;
   }
@@ -188,7 +195,10 @@ final class RemoteRelay implements NodeExecutor {
     for (Element one : news.children()) {
       String resource = one.attribute("rsc", "");
       switch (one.name()) {
-        case RelayMessages.JOINED -> joined(recalled(reported.onlyClaims(_ -> false), one));
+        case RelayMessages.JOINED -> {
+          forgotten = one.has(NodeState.FORGOTTEN);
+          joined(recalled(reported.onlyClaims(_ -> false), one));
+        }
         case RelayMessages.JOURNAL -> {
           reported = recalled(reported, one);
           remember(one.children(), Set.of());

@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +106,20 @@ class RemoteRelayTest {
     }
     startConnection();
     assertEquals(List.of(), claims());
+  }
+
+  @Test
+  void aDaemonReportsThatItHasLostItsJournal() throws Exception {
+    daemon.destroyForcibly().waitFor();
+    try (Stream<Path> files = Files.walk(folder.resolve("far"))) {
+      Files.writeString(
+          files.filter(one -> one.endsWith(ExecutorStore.JOURNAL)).collect(onlyElement()),
+          "<damaged\n");
+    }
+    startDaemon();
+    startConnection();
+
+    assertTrue(event.child("remote-node").orElseThrow().has("forgotten"), event::toString);
   }
 
   @Test

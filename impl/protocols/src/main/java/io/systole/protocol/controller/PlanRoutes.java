@@ -100,6 +100,7 @@ final class PlanRoutes {
     Office office = to.state().dc().orElseThrow();
     LedgerTakeover.absentPerformers(to.facts().cib(), office)
         .forEach(node -> to.ledger.send(new LedgerEvent.NodeFenced(node)));
+    to.then(facts -> facts.claims().unreported().forEach(to.ledger::send));
     to.then(
         facts -> to.emit(new ControllerEffect.AskScheduler(number, facts.cib().question(office))));
   }

@@ -23,6 +23,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.Office;
+import io.systole.protocol.operations.Holdings;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Surroundings;
 import io.systole.xml.Element;
@@ -62,7 +63,12 @@ public record ClaimReader(StatusView view) {
       List<NodeName> unheard = unheard(around, writer.isEmpty() && fencesUnseenNodes()).toList();
       unheard.forEach(node -> found.add(Claim.of(Claim.ANY, node, Claim.Role.STARTED, "")));
       PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
-      found.addAll(presumed.forgotten(office().working()));
+      found.addAll(
+          presumed.forgotten(
+              around.allowed(),
+              Iterables.concat(
+                  office().working(),
+                  Iterables.filter(NodeStates.remote(view.cib()).keySet(), this::isConnected))));
       if (writer.isEmpty()) {
         found.addAll(
             presumed.arrived(
@@ -124,6 +130,25 @@ public record ClaimReader(StatusView view) {
         .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
         .<LedgerEvent>map(sighting -> new LedgerEvent.ResourceSeen(sighting, Optional.empty()))
         .toList();
+  }
+
+  /**
+   * The claims that replace {@code *} for a remote node which has connected without its journal.
+   */
+  public List<LedgerEvent> unreported() {
+    Holdings holdings = view.scope().ledger().holdings();
+    List<NodeName> heard =
+        NodeStates.remote(view.cib()).keySet().stream()
+            .filter(node ->
+                holdings.claims().on(node).stream()
+                    .anyMatch(one -> one.resource().equals(Claim.ANY)))
+            .toList();
+    return new PresumedClaims(view.cib(), view.state().cibAtSeconds())
+        .forgotten(holdings.around().allowed(), heard).stream()
+            .map(
+                one -> new Sighting(one.resource(), one.node(), Optional.of(one.role()), false, ""))
+            .<LedgerEvent>map(sighting -> new LedgerEvent.ResourceSeen(sighting, Optional.empty()))
+            .toList();
   }
 
   /** Whether the ledger has any claim of a node. */

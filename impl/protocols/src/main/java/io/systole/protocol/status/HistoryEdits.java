@@ -5,6 +5,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
+import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
@@ -30,6 +31,11 @@ final class HistoryEdits {
   /** The results of one operation. */
   static CibEdit add(String id, NodeName node, Element resource) {
     return inHistory(id, node, Element.of("lrm_resources").plus(resource));
+  }
+
+  /** The node's executor has lost its journal. */
+  static CibEdit markForgotten(String id, NodeName node) {
+    return inHistory(id, node, Element.of("lrm_resources", NodeState.FORGOTTEN, "true"));
   }
 
   /** The whole history, in place of what the CIB had. */

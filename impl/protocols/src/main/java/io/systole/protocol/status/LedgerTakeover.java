@@ -41,10 +41,13 @@ public final class LedgerTakeover {
     Cib cib = view.cib();
     Intent.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
+    // A pending entry of a remote node has no host if the status has lost it. No member reports it.
+    boolean hostless = view.isRemote(call.performer());
     return new Evidence(
         successOf(cib, intent),
-        view.scope().nodes().office().orElseThrow().members().contains(call.performer()),
-        call.node().equals(call.performer())
+        hostless
+            || view.scope().nodes().office().orElseThrow().members().contains(call.performer()),
+        (call.node().equals(call.performer()) && !hostless)
             || showsActive(
                 SeenResult.resource(cib.nodeState(call.performer()), call.node().value())),
         history.stream()

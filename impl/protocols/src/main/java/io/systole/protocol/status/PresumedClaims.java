@@ -1,6 +1,5 @@
 package io.systole.protocol.status;
 
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
@@ -9,6 +8,7 @@ import io.systole.cib.history.Sighting;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.HoldableIds;
 import io.systole.cib.resources.MigrationTargets;
+import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
 import java.util.ArrayList;
@@ -25,16 +25,17 @@ import java.util.Set;
 record PresumedClaims(Cib cib, long nowSeconds) {
 
   /** An executor that has lost its journal may hold each resource that it has no result for. */
-  List<Claim> forgotten(Set<NodeName> members) {
+  List<Claim> forgotten(Allowances allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
-    for (NodeName node : members) {
-      if (cib.nodeState(node).filter(state -> new NodeState(state).hasForgotten()).isEmpty()) {
+    for (NodeName node : nodes) {
+      if (cib.nodeState(node).filter(state -> new NodeState(state).hasForgotten()).isEmpty()
+          || isReplica(node)) {
         continue;
       }
       Set<String> known = withResult(node);
       for (Map.Entry<String, Boolean> id : HoldableIds.of(configuration()).entrySet()) {
         Claim.Role role = id.getValue() ? Claim.Role.PROMOTED : Claim.Role.STARTED;
-        if (!known.contains(id.getKey())) {
+        if (!known.contains(id.getKey()) && mayBeOn(allowed, id.getKey(), node)) {
           claims.add(Claim.of(id.getKey(), node, role, ""));
         }
       }
@@ -42,10 +43,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
     return claims;
   }
 
-  /**
-   * An executor does not see a migration arrive, and the source may have forgotten it. A resource
-   * that has to start before a connection is not on the node behind that.
-   */
+  /** An executor does not see a migration arrive, and the source may have forgotten it. */
   List<Claim> arrived(Allowances allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     if (allowed.targets().isEmpty()) {
@@ -55,17 +53,30 @@ record PresumedClaims(Cib cib, long nowSeconds) {
     Set<String> ids = HoldableIds.of(configuration()).keySet();
     for (NodeName node : nodes) {
       NodeName key = Claim.spelling(node);
-      Set<String> first = allowed.awaited().getOrDefault(key, ImmutableSortedSet.of());
       for (String id : ids) {
-        String configured = Allowances.configuredId(id);
         if (allowed.mayArrive(id, key)
-            && !first.contains(configured)
-            && targets.canProbe(configured, key)) {
+            && mayBeOn(allowed, id, key)
+            && targets.canProbe(Allowances.configuredId(id), key)) {
           claims.add(Claim.of(id, node, Claim.Role.STARTED, ""));
         }
       }
     }
     return claims;
+  }
+
+  /** A remote node runs nothing that has to start before its connection. No guest has another. */
+  private static boolean mayBeOn(Allowances allowed, String id, NodeName node) {
+    Set<String> first = allowed.awaited().get(Claim.spelling(node));
+    return first == null
+        || !(first.contains(Allowances.configuredId(id))
+            || (allowed.machines().containsKey(Claim.spelling(node))
+                && allowed.machines().containsValue(id)));
+  }
+
+  /** A container is probed for its one resource at each connection. */
+  private boolean isReplica(NodeName node) {
+    return NodeDefinition.all(cib.configuration()).stream()
+        .anyMatch(one -> one.name().equals(node.value()) && !one.bundle().isEmpty());
   }
 
   private Set<String> withResult(NodeName node) {

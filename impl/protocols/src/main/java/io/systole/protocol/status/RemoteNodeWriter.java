@@ -12,6 +12,7 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,13 +65,13 @@ final class RemoteNodeWriter {
               .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
               .add(HistoryEdits.dropAll(state.id()))
               .addAll(unprobed(step, node.get()))
-              .addAll(added(step, node.get(), claims(result)))
+              .addAll(claims(step, node.get(), result))
               .build();
       case "migrate_from" ->
           ImmutableList.<CibEdit>builder()
               .add(modify(up))
               .addAll(ceased(step, node.get()))
-              .addAll(added(step, node.get(), claims(result)))
+              .addAll(claims(step, node.get(), result))
               .build();
       case "stop" -> disconnected(step, node.get());
       default -> ImmutableList.of();
@@ -118,8 +119,13 @@ final class RemoteNodeWriter {
         added(step, node, CleanedFailures.without(history, step.cib().nodeState(node)).children()));
   }
 
-  private static List<Element> claims(Element result) {
-    return result.child(HISTORY).map(Element::children).orElse(ImmutableList.of());
+  private static List<CibEdit> claims(StatusStep step, NodeName node, Element result) {
+    Element told = result.child(HISTORY).orElse(Element.of(HISTORY));
+    List<CibEdit> edits = new ArrayList<>(added(step, node, told.children()));
+    if (told.has(NodeState.FORGOTTEN)) {
+      edits.add(HistoryEdits.markForgotten(step.idOf(node), node));
+    }
+    return edits;
   }
 
   private static List<CibEdit> added(StatusStep step, NodeName node, List<Element> resources) {

@@ -163,6 +163,7 @@ class SlowOperationsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void onlyAMigrationOutlastsTheFencingOfItsNode(boolean migrates) {
+    addMachine();
     plan(graph(migrates ? MIGRATION : START));
     cluster.crash(2);
     assertEquals(1, ledger().size());
@@ -172,6 +173,7 @@ class SlowOperationsTest {
 
   @Test
   void aSourceThatReturnsWithoutItsHistoryProvesNothing() {
+    addMachine();
     plan(graph(MIGRATION));
     cluster.crash(2);
     cluster.restartController(2, 2);
@@ -181,6 +183,7 @@ class SlowOperationsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aMigrationBeginsOnlyIfItsTargetHasTheEntry(boolean cutOff) {
+    addMachine();
     if (cutOff) {
       cluster.paused.add(node(3));
     }
@@ -284,6 +287,16 @@ class SlowOperationsTest {
   }
 
   /** An attribute changes. The next plan is this one, and later ones are empty. */
+  private void addMachine() {
+    Element option =
+        Element.of("nvpair", "id", "vm-live", "name", "allow-migrate", "value", "true");
+    edit(
+        new CibEdit.Create(
+            "resources",
+            Element.of("primitive", "id", "vm", "class", "ocf", "provider", "test", "type", "Vm")
+                .plus(Element.of("meta_attributes", "id", "vm-meta").plus(option))));
+  }
+
   private void plan(Element graph) {
     Iterator<Element> plans = List.of(graph).iterator();
     cluster.scheduler = _ -> plans.hasNext() ? plans.next() : graph();
