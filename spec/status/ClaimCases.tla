@@ -67,6 +67,13 @@ OfLostJournals ==
      history \in {<<>>, Ran("db", Probed(7, 2)), [db |-> Resource(Pending :> Starting(5, 9))]},
      places \in {<<>>, [forgotten |-> "true"]}, writer \in Writers}
 
+OfGuests ==
+  {Case(Dc, [WithHistory(Cluster, "2", history) EXCEPT
+               !.resources = [db |-> Configured(<<>>)] @@ Connection :> Configured(meta), !.ledger = ledger],
+        Known, Asked(Some(1))) :
+     history \in {<<>>, Ran("db", Entry("start", 0, 2))}, meta \in {<<>>, [container |-> "db"]},
+     ledger \in {<<>>, <<Intent(5, "db", "start", 2)>>}}
+
 OfReturns ==
   {Case([Dc EXCEPT !.fenced = fenced], WithHistory(Three, "2", history), Known,
         <<[type |-> "ReturnsAsked", writer |-> writer, epoch |-> epoch]>>) :
@@ -78,7 +85,7 @@ OfWitnesses ==
         <<Of("WitnessAsked", "node", n)>>) : members \in {{1, 2}, {1, 2, 3}}, fencing \in {{}, {3}}, n \in {2, 3}}
 
 Table == OfWitnesses \cup OfHistories \cup OfEntries \cup OfLostNodes \cup OfRemoteNodes \cup OfLostJournals
-           \cup OfArrivals \cup OfUnseenNodes \cup OfReturns
+           \cup OfArrivals \cup OfUnseenNodes \cup OfReturns \cup OfGuests
 
 -----------------------------------------------------------------------------
 Answered(a) == a.does[Len(a.does)]
@@ -95,6 +102,13 @@ LostNodeMayHoldAnything ==
     (/\ c.cib.options = <<>> /\ 3 \notin Members(c.scope) \cup c.scope.fenced \cup c.scope.awaited
      /\ IsListed(c.cib, 3) /\ ~IsExpectedDown(StateOf(c.cib, 3)))
       => 3 \in Answered(a).unfenced)
+
+(* The resources in a guest go on without a connection. *)
+FoundMachineMayHoldAnything ==
+  After("ClaimsAsked", LAMBDA c, e, a :
+    (/\ Has(c.cib.resources, Connection) /\ Has(c.cib.resources[Connection].meta, "container")
+     /\ c.cib.ledger = <<>> /\ Claim("db", 2, "STARTED") \in Answered(a).found)
+      => Claim("*", Remote, "STARTED") \in Answered(a).found)
 
 (* Claims!Resets: a node may be reset as soon as its fencing is ordered. *)
 NodeInFencingIsAbsent ==

@@ -100,14 +100,21 @@ Arrivals(d) ==
                  Text(d.cib.resources[name].meta, "allow-migrate") = "true"},
      n \in Present(d) \cup Unfenced(d) \cup IF IsUnheard(d, None) THEN {Remote} ELSE {}}
 
+(* A ledger drops the claims in a guest whose machine has none, but a lost node may return with that *)
+(* machine. In these tables no claim is stored. *)
+IsUnexpectedGuest(d, found) ==
+  /\ Has(d.cib.resources, Connection) /\ ~IsConnected(d)
+  /\ \E c \in found : /\ Text(d.cib.resources[Connection].meta, "container") = c.resource
+                      /\ \A entry \in Range(d.cib.ledger) : entry.call.resource # c.resource
+
 (* writer is the DC that has written the claims of the CIB, if it has any. *)
 Inheritance(d, writer) ==
-  [present |-> Present(d), unfenced |-> Unfenced(d), fenced |-> d.x.fenced,
-   found |-> Shown(d.cib)
-               \cup (IF IsSome(writer) THEN {}
-                     ELSE Sent(d.cib) \cup Arrivals(d) \cup UNION {LeftBy(entry) : entry \in Range(d.cib.ledger)})
-               \cup (IF Range(writer) \cap Members(d.x) = {} THEN Forgotten(d) ELSE {})
-               \cup (IF IsUnheard(d, writer) THEN {Claim("*", Remote, "STARTED")} ELSE {})]
+  LET found == Shown(d.cib) \cup Forgotten(d)
+                 \cup IF IsSome(writer) THEN {}
+                      ELSE Sent(d.cib) \cup Arrivals(d) \cup UNION {LeftBy(entry) : entry \in Range(d.cib.ledger)}
+  IN [present |-> Present(d), unfenced |-> Unfenced(d), fenced |-> d.x.fenced,
+      found |-> found \cup IF IsUnheard(d, writer) \/ (IsSome(writer) /\ IsUnexpectedGuest(d, found))
+                           THEN {Claim("*", Remote, "STARTED")} ELSE {}]
 
 (* This DC has written the claims, and has had these nodes fenced since. They have joined again with *)
 (* nothing, so their claims end. In these tables the DC is node 1, and a fencing has the epoch seen. *)

@@ -59,21 +59,26 @@ public record ClaimReader(StatusView view) {
       LedgerSection.read(status).forEach(entry -> leftBy(entry).ifPresent(found::add));
       status.children("node_state").stream().flatMap(this::sent).forEach(found::add);
     }
-    if (writer.filter(office().members()::contains).isEmpty()) {
-      List<NodeName> unheard = unheard(around, writer.isEmpty() && fencesUnseenNodes()).toList();
-      unheard.forEach(node -> found.add(Claim.of(Claim.ANY, node, Claim.Role.STARTED, "")));
-      PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
+    List<NodeName> unheard =
+        writer.filter(office().members()::contains).isPresent()
+            ? List.of()
+            : unheard(around, writer.isEmpty() && fencesUnseenNodes()).toList();
+    PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
+    found.addAll(
+        presumed.forgotten(
+            around.allowed(),
+            Iterables.concat(
+                office().working(),
+                Iterables.filter(NodeStates.remote(view.cib()).keySet(), this::isConnected))));
+    if (writer.isEmpty()) {
       found.addAll(
-          presumed.forgotten(
-              around.allowed(),
-              Iterables.concat(
-                  office().working(),
-                  Iterables.filter(NodeStates.remote(view.cib()).keySet(), this::isConnected))));
-      if (writer.isEmpty()) {
-        found.addAll(
-            presumed.arrived(
-                around.allowed(), Iterables.concat(around.present(), around.unfenced(), unheard)));
-      }
+          presumed.arrived(
+              around.allowed(), Iterables.concat(around.present(), around.unfenced(), unheard)));
+    }
+    List<NodeName> guests =
+        writer.isEmpty() ? List.of() : presumed.unexpectedGuests(around, found.build());
+    for (NodeName node : Iterables.concat(unheard, guests)) {
+      found.add(Claim.of(Claim.ANY, node, Claim.Role.STARTED, ""));
     }
     return new LedgerEvent.ClaimsInherited(
         ClaimSection.read(status), found.build(), around, ClaimSection.refusals(status));

@@ -4,6 +4,8 @@ import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.HoldableIds;
@@ -11,16 +13,18 @@ import io.systole.cib.resources.MigrationTargets;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The claims that an executor cannot report, for a DC that may lack the last writes of the ledger.
  * Probes end them.
  *
- * <p>Spec: {@code Forgotten} and {@code Arrivals} of ClaimReadings.
+ * <p>Spec: {@code Forgotten}, {@code Arrivals} and {@code IsUnexpectedGuest} of ClaimReadings.
  */
 record PresumedClaims(Cib cib, long nowSeconds) {
 
@@ -64,6 +68,20 @@ record PresumedClaims(Cib cib, long nowSeconds) {
     return claims;
   }
 
+  /**
+   * The unconnected guests whose machine is found, but is unknown to the stored ledger. That ledger
+   * has dropped their claims, if a lost node had the machine.
+   */
+  List<NodeName> unexpectedGuests(Surroundings around, List<Claim> found) {
+    Set<String> unexpected = new TreeSet<>();
+    found.forEach(claim -> unexpected.add(claim.resource()));
+    ClaimSection.read(cib.status()).forEach(claim -> unexpected.remove(claim.resource()));
+    LedgerSection.read(cib.status()).forEach(entry -> unexpected.remove(entry.call().resource()));
+    return Maps.filterValues(around.allowed().machines(), unexpected::contains).keySet().stream()
+        .filter(guest -> !around.present().contains(guest) && !isReplica(guest))
+        .toList();
+  }
+
   /** A remote node runs nothing that has to start before its connection. No guest has another. */
   private static boolean mayBeOn(Allowances allowed, String id, NodeName node) {
     Set<String> first = allowed.awaited().get(Claim.spelling(node));
@@ -76,7 +94,8 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   /** A container is probed for its one resource at each connection. */
   private boolean isReplica(NodeName node) {
     return NodeDefinition.all(cib.configuration()).stream()
-        .anyMatch(one -> one.name().equals(node.value()) && !one.bundle().isEmpty());
+        .filter(one -> !one.bundle().isEmpty())
+        .anyMatch(one -> NodeName.key(one.name()).equals(NodeName.key(node.value())));
   }
 
   private Set<String> withResult(NodeName node) {
