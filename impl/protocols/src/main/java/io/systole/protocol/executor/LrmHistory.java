@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.LedgerSection;
@@ -26,6 +27,10 @@ public final class LrmHistory {
 
   private static final String META = "CRM_meta_";
   private static final String TIMEOUT = "CRM_meta_timeout";
+
+  /** The last is the address of a bundle's replica. */
+  private static final ImmutableSet<String> ADDED_BY_THE_CLUSTER =
+      ImmutableSet.of("crm_feature_set", "id", "pcmk_external_ip");
 
   private LrmHistory() {}
 
@@ -122,7 +127,7 @@ public final class LrmHistory {
   }
 
   private static boolean isOfTheResource(String name) {
-    return !name.startsWith(META) && !name.equals("crm_feature_set") && !name.equals("id");
+    return !name.startsWith(META) && !ADDED_BY_THE_CLUSTER.contains(name);
   }
 
   private static Element resource(String id, AgentName agent, ImmutableList<Element> operations) {

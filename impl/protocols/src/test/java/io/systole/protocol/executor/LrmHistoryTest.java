@@ -37,6 +37,14 @@ final class LrmHistoryTest {
         LrmHistory.digest(ImmutableMap.of("op_sleep", "10", "CRM_meta_timeout", "20000"), false));
   }
 
+  /** The scheduler leaves it out too, and would otherwise restart the resource in each plan. */
+  @Test
+  void theAddressOfAReplicaIsNotInTheDigest() {
+    assertEquals(
+        LrmHistory.digest(ImmutableMap.of(), false),
+        LrmHistory.digest(ImmutableMap.of("pcmk_external_ip", "192.0.2.1"), false));
+  }
+
   @Test
   void aGoodResultLeavesOneEntry() {
     Entry entry = new Entry(7, order(3, "a", OperationKey.once("start")), OK, TIMES);
