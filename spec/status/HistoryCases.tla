@@ -42,6 +42,13 @@ Others ==
                        Of("LedgerChanged", "entries", <<Intent(1, "db", "start", 2)>>),
                        Of("EditPlanned", "edit", [type |-> "ForgetResource", node |-> 2, resource |-> "db"])}}
 
+Duties ==
+  {Case(Dc, [Cluster EXCEPT !.ledger = <<Intent(4, "web", "stop", 2)>>, !.duties = stored], Known, <<event>>) :
+     stored \in {<<>>, <<Duty("db"), Duty("web")>>},
+     event \in {Of("EditPlanned", "edit", Of("StoreDuties", "duties", new)) : new \in {<<>>, <<Duty("web")>>}}
+                 \cup {Of("EditPlanned", "edit", Of("EndDuties", "duties", <<Duty("db")>>)),
+                       Of("LedgerChanged", "entries", <<>>)}}
+
 Whole(resources, forRound) ==
   [type |-> "WriteHistory", told |-> Told(resources, None), forRound |-> forRound, keys |-> {4}]
 
@@ -57,7 +64,7 @@ WholeHistory ==
                                      Monitored(7, 3),
                                      [Entry("start", 1, 1) EXCEPT !.at = 0], [Entry("start", 1, 1) EXCEPT !.at = 99]}}}
 
-Table == NewResult \cup Others \cup WholeHistory
+Table == NewResult \cup Others \cup Duties \cup WholeHistory
 
 -----------------------------------------------------------------------------
 (* Recovery's guards reportsHistory and reportsRunning. *)

@@ -64,6 +64,8 @@ Tasks ==
      action \in {[Operation(1, op, "db", n) EXCEPT !.marks = marks, !.meta = meta] :
                    op \in {"start", "monitor"}, n \in {3, Remote}, marks \in Marks, meta \in Metas}
                   \cup {Pseudo(op, n) : op \in {"release", "running", "stonith"}, n \in {0, Remote}}
+                  \cup {[Pseudo(op, 0) EXCEPT !.released = <<[resource |-> "db", node |-> "n2", task |-> "stop"]>>] :
+                          op \in {"owe", "discharge"}}
                   \cup {Event(op, n, <<>>) :
                           op \in {"do_shutdown", "clear_failcount", "lrm_delete", "other"}, n \in {0, 2}}
                   \cup {[Event("do_shutdown", n, <<>>) EXCEPT !.router = 1] : n \in {0, 2}}

@@ -114,6 +114,9 @@ Task(d, action) ==
       awaited == KeyIn(Text(action.marks, "intent")) \cap {intent.key : intent \in Range(UnderWay(d.x))}
   IN IF action.kind = "pseudo_event"
      THEN IF action.node # 0 /\ Fences(action) THEN <<Of("ForgetGuest", "guest", action.node)>>
+          ELSE IF action.op \in {"owe", "discharge"}
+          THEN <<Of(IF action.op = "owe" THEN "StoreDuties" ELSE "EndDuties", "duties",
+                    Mapped(action.released, LAMBDA duty : Duty(duty.resource)))>>
           ELSE <<Of("Release", "keys", Released(d.x, action))>>
      ELSE IF Performer(action) = 0 THEN unrunnable
      ELSE IF action.kind = "rsc_op"

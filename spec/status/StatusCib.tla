@@ -98,7 +98,10 @@ Configured(meta) == [meta |-> meta, parameters |-> <<>>]
 (* ban is the kind of a rule that keeps the device off this node; levels have targets. *)
 NoCib ==
   [root |-> <<>>, options |-> <<>>, nodes |-> <<>>, resources |-> <<>>, locations |-> <<>>,
-   ban |-> "", levels |-> <<>>, states |-> <<>>, ledger |-> <<>>, granted |-> FALSE]
+   ban |-> "", levels |-> <<>>, states |-> <<>>, ledger |-> <<>>, duties |-> <<>>, granted |-> FALSE]
+
+(* In these tables a duty is a stop on node 2. *)
+Duty(name) == [resource |-> name, node |-> 2, task |-> "STOP", lastCall |-> 0, grounds |-> ""]
 
 Bootstrap == "cib-bootstrap-options"
 

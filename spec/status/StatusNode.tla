@@ -30,6 +30,9 @@ DaemonLost(d, daemon) ==
 EditPlanned(d, edit) ==
   CASE edit.type = "ForgetGuest" -> ForgetNode(d, edit.guest)
     [] edit.type = "ClearFailures" -> ClearFailures(d, edit.node, edit.resource)
+    [] edit.type = "StoreDuties" -> Propose(d, "UPKEEP", [d.written EXCEPT !.duties = edit.duties])
+    [] edit.type = "EndDuties" ->
+         Propose(d, "UPKEEP", [d.written EXCEPT !.duties = SelectSeq(@, LAMBDA duty : duty \notin Range(edit.duties))])
     [] edit.type = "ForgetResource" ->
          Propose(d, "UPKEEP", WithoutResource(d.written, IdOf(d, edit.node), edit.node, edit.resource))
 

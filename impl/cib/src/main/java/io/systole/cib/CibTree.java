@@ -15,7 +15,15 @@ final class CibTree {
 
   private static final ImmutableSet<String> NOT_IN_HISTORY =
       ImmutableSet.of(
-          "node_state", "lrm", "transient_attributes", "intent", "intent_meta", "refusal", "claim");
+          "node_state",
+          "lrm",
+          "transient_attributes",
+          "intent",
+          "intent_meta",
+          "refusal",
+          "claim",
+          "duties",
+          "duty");
 
   private CibTree() {}
 

@@ -7,6 +7,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.DutySection;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
@@ -39,6 +40,7 @@ final class CibReader {
         before.levels(),
         byId(cib.status().children("node_state"), CibReader::state),
         LedgerSection.read(cib.status()),
+        DutySection.read(cib.status()),
         before.granted());
   }
 

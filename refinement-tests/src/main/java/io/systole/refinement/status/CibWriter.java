@@ -9,6 +9,7 @@ import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.DutySection;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
@@ -37,6 +38,7 @@ final class CibWriter {
     }
     Element status =
         LedgerSection.with(section("status", cib.states(), CibWriter::state), cib.ledger());
+    status = DutySection.with(status, cib.duties());
     if (cib.granted()) {
       status = status.plus(Element.of("tickets").plus(Element.of("ticket_state", "id", "site")));
     }

@@ -58,8 +58,11 @@ public record SpecAction(
     if (!resource.isEmpty()) {
       action.child(CibWriter.withAgent("primitive", resource).build());
     }
-    released.forEach(
-        entry -> action.child(Element.builder(LedgerMarks.ENTRY).attributes(entry).build()));
+    released.forEach(entry ->
+        action.child(
+            Element.builder(entry.containsKey("task") ? "duty" : LedgerMarks.ENTRY)
+                .attributes(entry)
+                .build()));
     Element.Builder attributes = Element.builder("attributes");
     meta.forEach((name, value) -> attributes.attribute(META + name, value));
     return action.child(attributes.build()).build();

@@ -3,6 +3,7 @@ package io.systole.refinement.status;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.conformance.binding.Names;
 import io.systole.kernel.NodeName;
@@ -21,6 +22,7 @@ public record SpecCib(
     List<Map<String, String>> levels,
     Map<String, State> states,
     List<Intent> ledger,
+    List<Duty> duties,
     boolean granted) {
 
   static final Names NAMES =

@@ -137,6 +137,10 @@ final class ProcessWatcher {
       Daemons daemons = Daemons.now();
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
+        if (!watched.containsKey(one.getKey())) {
+          // Its process may have ended after the last monitor had looked.
+          one.getValue().ended("no process was found");
+        }
       }
     } catch (IOException e) {
       log.warning("processes are not watched, so a crash waits for the next monitor: " + e);

@@ -2,11 +2,20 @@ package io.systole.cib.graph;
 
 /** The additions to Pacemaker's graph by which a plan for a live cluster refers to the ledger. */
 public final class LedgerMarks {
-  /** The operation of a {@code <crm_event>} that ends when the entry {@link #INTENT} ends. */
+  /**
+   * The operation of a {@code <crm_event>} that ends when the entry {@link #INTENT} has ended, or
+   * at once without one.
+   */
   public static final String AWAIT = "await";
 
   /** The operation of a {@code <pseudo_event>} that removes its {@link #ENTRY} children. */
   public static final String RELEASE = "release";
+
+  /** The operation of a {@code <pseudo_event>} whose {@code <duty>} children replace all others. */
+  public static final String OWE = "owe";
+
+  /** The operation of a {@code <pseudo_event>} that removes its {@code <duty>} children. */
+  public static final String DISCHARGE = "discharge";
 
   /** Names an entry by {@link #INTENT} or by {@link #ACTION}. */
   public static final String ENTRY = "entry";
@@ -28,6 +37,9 @@ public final class LedgerMarks {
 
   /** On an {@code <rsc_op>}: the priority of its synapse, by which it gets a free place. */
   public static final String PRIORITY = "priority";
+
+  /** An option of an operation: its agent receives the parameters of the resource's start. */
+  public static final String AS_STARTED = "as_started";
 
   private LedgerMarks() {}
 }

@@ -66,7 +66,7 @@ final class Observations {
   private static boolean hasSentOrders(ControllerState state) {
     PlannerState planner = state.planner();
     return planner.isRunning()
-        ? !state.ledger().writes().underWay()
+        ? !state.ledger().writes().underWay() && !state.proposals().holdsUpkeep()
         : planner.rests(state.readiness());
   }
 

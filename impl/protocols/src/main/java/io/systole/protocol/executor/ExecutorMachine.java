@@ -46,6 +46,9 @@ import java.util.Optional;
 public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
+  /** A recurring call whose first run is further away is confirmed at once, so the DC can rest. */
+  static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
+
   @Override
   public Step<ExecutorState, ExecutorEffect> step(ExecutorState state, ExecutorEvent event) {
     return switch (event) {
@@ -93,11 +96,24 @@ public final class ExecutorMachine
     }
     if (call.operation().isRecurring() && order.startDelayMillis() > 0) {
       draft.act(new SetTimer(call.id(), order.startDelayMillis()));
+      if (order.startDelayMillis() > MAX_AWAITED_DELAY_MILLIS) {
+        resource = confirmed(draft, resource, call);
+      }
     } else {
       resource = resource.queue(call);
     }
     draft.put(resource);
     return draft.step();
+  }
+
+  /** The first run reports only another result than the expected one, as each later run does. */
+  private static ManagedResource confirmed(
+      ExecutorStepBuilder draft, ManagedResource resource, Call call) {
+    Entry entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
+    draft.act(new Tell(entry));
+    return resource
+        .recur(Recurrence.first(call).told(entry.outcome()))
+        .with(resource.history().with(entry));
   }
 
   private static Optional<ExecutorRefusal> refusal(

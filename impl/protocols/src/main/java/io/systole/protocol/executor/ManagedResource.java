@@ -193,7 +193,7 @@ public record ManagedResource(
     Call call = waiting.getFirst();
     OperationKey operation = call.operation();
     Call next =
-        operation.isStop() && started.isPresent()
+        call.order().isAboutLastStart() && started.isPresent()
             ? call.with(call.order().asStartedBy(started.get()))
             : call;
     return new ManagedResource(

@@ -1,7 +1,9 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
@@ -42,6 +44,12 @@ public record OperationOrder(
 
   /** The value of {@link #ADMITTED} in a call whose host has an executor for the remote node. */
   public static final String BY_HOST = "host";
+
+  private static final String AS_STARTED = "CRM_meta_" + LedgerMarks.AS_STARTED;
+
+  /** By these an agent knows which instance of a unique clone is meant. */
+  private static final ImmutableSet<String> OF_INSTANCE =
+      ImmutableSet.of("CRM_meta_clone", "CRM_meta_clone_max", "CRM_meta_globally_unique");
 
   /** Longer ids are refused: no file system would keep them, and no reader would read them. */
   public static final int MAX_ID_LENGTH = 255;
@@ -92,18 +100,24 @@ public record OperationOrder(
    */
   OperationOrder asStartedBy(OperationOrder start) {
     TreeMap<String, String> both = new TreeMap<>();
+    boolean unique = start.parameters.getOrDefault("CRM_meta_globally_unique", "").equals("true");
     start.parameters.forEach((name, value) -> {
-      if (!isOfOperation(name)) {
+      if (!isOfOperation(name) || (unique && OF_INSTANCE.contains(name))) {
         both.put(name, value);
       }
     });
     parameters.forEach((name, value) -> {
-      if (isOfOperation(name)) {
+      if (isOfOperation(name) && !both.containsKey(name) && !name.equals(AS_STARTED)) {
         both.put(name, value);
       }
     });
     return new OperationOrder(
         key, resource, start.agent, operation, ImmutableSortedMap.copyOf(both));
+  }
+
+  /** Whether it is about what the last start has brought up, whatever is configured since. */
+  boolean isAboutLastStart() {
+    return operation.isStop() || parameters.containsKey(AS_STARTED);
   }
 
   private static boolean isOfOperation(String name) {

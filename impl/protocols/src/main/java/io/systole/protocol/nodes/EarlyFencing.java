@@ -6,9 +6,9 @@ import java.util.Optional;
 
 /**
  * The fencing of a lost node, requested when the DC opens the epoch. The device then works while
- * the members join and the scheduler plans. Its result is kept until a plan has sent its first
- * orders. So that plan is one that would have requested the fencing, with the same order and
- * notifications.
+ * the members join and the scheduler plans. Its result is kept until a plan has stored its duties
+ * and sent its first orders. So that plan is one that would have requested the fencing, with the
+ * same order and notifications.
  *
  * @param epoch the number of the last epoch for which an early fencing was considered
  * @param target until those orders are sent

@@ -10,6 +10,7 @@ import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.DutySection;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
@@ -95,7 +96,7 @@ public record PlanReader(StatusView view) {
           .node()
           .filter(_ -> action.fences())
           .<PlanTask>map(PlanTask.ForgetGuest::new)
-          .orElseGet(() -> new PlanTask.Release(released(action)));
+          .orElseGet(() -> point(action));
     }
     PlanTask unrunnable = new PlanTask.ForPlanner(new PlannerEvent.ActionUnrunnable(action.id()));
     if (action.performer().isEmpty()) {
@@ -118,6 +119,15 @@ public record PlanReader(StatusView view) {
       case "lrm_delete" -> new PlanTask.ForgetResource(node, resource);
       default -> unrunnable;
     };
+  }
+
+  private PlanTask point(GraphAction action) {
+    if (action.operation().equals(LedgerMarks.OWE)) {
+      return new PlanTask.StoreDuties(DutySection.among(action.element()));
+    }
+    return action.operation().equals(LedgerMarks.DISCHARGE)
+        ? new PlanTask.EndDuties(DutySection.among(action.element()))
+        : new PlanTask.Release(released(action));
   }
 
   private PlannerEvent operation(GraphAction action) {

@@ -2,6 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Duty;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.planning.PlannerEvent;
@@ -31,6 +32,12 @@ public sealed interface PlanTask {
   record ForgetGuest(NodeName guest) implements Edit {}
 
   record ClearFailures(NodeName node, String resource) implements Edit {}
+
+  /** These duties replace the stored ones. */
+  record StoreDuties(ImmutableList<Duty> duties) implements Edit {}
+
+  /** These duties are done. */
+  record EndDuties(ImmutableList<Duty> duties) implements Edit {}
 
   /** The action ends as soon as the edit waits in the queue. */
   record ForgetResource(NodeName node, String resource) implements Edit {}

@@ -97,6 +97,12 @@ public record ProposalQueue(
         && isAcceptedIn(cib);
   }
 
+  /** Whether upkeep of the DC, such as the duties of its plan, is not in the CIB yet. */
+  public boolean holdsUpkeep() {
+    return Stream.concat(underWay.stream(), waiting.stream())
+        .anyMatch(batch -> batch.purpose() == Purpose.UPKEEP);
+  }
+
   /** Whether the history waits on which the confirmation of a round depends. */
   boolean holdsHistoryOf(Epoch round) {
     return waiting.stream()

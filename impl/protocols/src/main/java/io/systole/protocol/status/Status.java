@@ -1,6 +1,9 @@
 package io.systole.protocol.status;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
@@ -102,6 +105,10 @@ public final class Status implements Machine<StatusState, StatusEvent, StatusEff
       case PlanTask.ForgetGuest(NodeName guest) -> RemoteFencing.forget(step, guest);
       case PlanTask.ClearFailures(NodeName node, String resource) ->
           FailureCounter.clear(step, resource, node);
+      case PlanTask.StoreDuties(ImmutableList<Duty> duties) ->
+          step.propose(Purpose.UPKEEP, DutySection.replacement(duties));
+      case PlanTask.EndDuties(ImmutableList<Duty> duties) ->
+          step.propose(Purpose.UPKEEP, DutySection.removal(duties));
       case PlanTask.ForgetResource(NodeName node, String resource) ->
           step.propose(Purpose.UPKEEP, HistoryEdits.drop(step.idOf(node), node, resource));
     }

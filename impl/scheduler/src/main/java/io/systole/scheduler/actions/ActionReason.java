@@ -16,7 +16,8 @@ public sealed interface ActionReason {
     NO_QUORUM("no quorum"),
     QUORUM_FREEZE("quorum freeze"),
     DEFINITION_CHANGED("resource definition change"),
-    MULTIPLY_ACTIVE("being multiply active");
+    MULTIPLY_ACTIVE("being multiply active"),
+    OWED("a recovery that has begun");
 
     private final String text;
 

@@ -41,7 +41,8 @@ public final class Actions {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
     new StatedOrders(actions).add();
     new BuiltInOrders(actions).add();
-    new HistoryChecks(actions).add();
+    HistoryChecks histories = new HistoryChecks(actions);
+    histories.add();
     ResourceActions resources = new ResourceActions(actions);
     new Probes(actions).add();
     cluster.topLevel().forEach(resources::add);
@@ -49,6 +50,9 @@ public final class Actions {
     new RemoteOrders(actions).add();
     new FencingActions(actions).add();
     new MigrationOrders(actions).add();
+    if (cluster.isForLivePlan()) {
+      histories.markOutdatedDemotions();
+    }
     return new Actions(actions);
   }
 

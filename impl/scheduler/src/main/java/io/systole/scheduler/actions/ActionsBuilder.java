@@ -188,13 +188,15 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
+    // It was active in this part of the cluster until its restart began.
+    boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;
       case FREEZE -> {
         boolean active = !resource.status().running().isEmpty();
-        yield active && assignment.nextRole(resource).compareTo(role(resource)) <= 0;
+        yield owed || (active && assignment.nextRole(resource).compareTo(role(resource)) <= 0);
       }
-      case DEMOTE -> role(resource).atLeast(Role.UNPROMOTED);
+      case DEMOTE -> owed || role(resource).atLeast(Role.UNPROMOTED);
       case IGNORE, FENCE -> true;
     };
   }

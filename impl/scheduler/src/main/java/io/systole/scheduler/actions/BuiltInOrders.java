@@ -227,6 +227,28 @@ final class BuiltInOrders {
       }
     } else if (previous != null) {
       follow(previous, member, traits.promotable);
+      if (actions.cluster.isForLivePlan() && member.top().isClone()) {
+        awaitProbes(group, member);
+      }
+    }
+  }
+
+  /**
+   * After a clean-up an earlier member looks stopped until its probe. In Pacemaker's graph the
+   * later members of a cloned group restart meanwhile. A probe on a remote node may itself wait for
+   * their stops.
+   */
+  private void awaitProbes(Resource group, Resource member) {
+    Node node = member.status().onlyRunning();
+    if (node == null || !node.isMember() || node != actions.assignment.node(member)) {
+      return;
+    }
+    for (Resource earlier : group.children().subList(0, group.children().indexOf(member))) {
+      if (earlier.status().running().isEmpty()) {
+        for (String task : List.of("demote", "stop")) {
+          actions.order(earlier, "monitor", member, task, Order.bits(IF_ON_SAME_NODE));
+        }
+      }
     }
   }
 
@@ -244,7 +266,9 @@ final class BuiltInOrders {
     }
     if (promotable) {
       actions.order(previous, "promote", member, "promote", RAISES);
-      actions.order(member, "demote", previous, "demote", ORDER);
+      // In Pacemaker's graph the member is promoted again without a demotion.
+      int implied = actions.cluster.isForLivePlan() ? Order.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
+      actions.order(member, "demote", previous, "demote", ORDER | implied);
     }
   }
 

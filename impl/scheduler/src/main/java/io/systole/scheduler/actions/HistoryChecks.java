@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.state.ActiveSpan;
 import io.systole.scheduler.state.ClusterState;
@@ -58,6 +59,14 @@ final class HistoryChecks {
         }
       }
     }
+  }
+
+  /** The demotion of an instance that has to restart gets the parameters of its start. */
+  void markOutdatedDemotions() {
+    actions.outdated.forEach((resource, node) ->
+        actions.table.of(resource, "demote", 0).stream()
+            .filter(demote -> demote.node == node)
+            .forEach(demote -> demote.addMeta(LedgerMarks.AS_STARTED, "true")));
   }
 
   private static <T> List<Map.Entry<Node, T>> byNode(Map<Node, T> values) {
@@ -183,9 +192,10 @@ final class HistoryChecks {
     }
   }
 
-  private static boolean defines(String task) {
+  private boolean defines(String task) {
     return switch (task) {
       case "monitor", "start", "promote", "migrate_from" -> true;
+      case "demote" -> actions.cluster.isForLivePlan();
       default -> false;
     };
   }
@@ -251,9 +261,14 @@ final class HistoryChecks {
     }
     Action reload = actions.action(resource, "reload-agent", node, false);
     reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
-    for (String task : new String[] {"stop_0", "demote_0"}) {
-      actions.order(
-          Order.End.only(reload), Order.End.of(resource, task), ORDERED, THEN_CANCELS_FIRST);
+    Order.End first = Order.End.only(reload);
+    actions.order(first, Order.End.of(resource, "stop_0"), ORDERED, THEN_CANCELS_FIRST);
+    if (actions.cluster.isForLivePlan()) {
+      // The entry of a change of the role would hide that the reload is still due.
+      actions.order(first, Order.End.of(resource, "demote_0"), ORDERED);
+      actions.order(first, Order.End.of(resource, "promote_0"), ORDERED);
+    } else {
+      actions.order(first, Order.End.of(resource, "demote_0"), ORDERED, THEN_CANCELS_FIRST);
     }
   }
 }

@@ -106,10 +106,12 @@ final class RecurringActions {
     if (actions.assignment.managed(resource)) {
       order(resource, "start", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       order(resource, "reload-agent", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+      // A change of the role ends the monitors, also if the role is the same afterwards.
+      Relation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
       if (next == Role.PROMOTED) {
-        order(resource, "promote", monitor, ORDERED, UNRUNNABLE_FIRST_BLOCKS);
+        order(resource, "promote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       } else if (actions.role(resource) == Role.PROMOTED) {
-        order(resource, "demote", monitor, ORDERED, UNRUNNABLE_FIRST_BLOCKS);
+        order(resource, "demote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       }
     }
   }

@@ -2,14 +2,17 @@ package io.systole.scheduler.actions;
 
 import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 
+import io.systole.cib.history.Duty;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,13 +184,40 @@ final class ResourceActions {
         stops |= !actions.action(resource, "start", next, true).optional;
       }
     }
-    Way way = new Way(current, next, stops, promotes, spares);
+    Duties duties = actions.preferences.duties();
+    boolean stays =
+        next != null && status.running().contains(next) && actions.assignment.managed(resource);
+    boolean owesStop =
+        stays
+            && !stops
+            && !status.failed()
+            && duties.owes(resource, Duty.Task.STOP)
+            && status.running().size() == 1;
+    boolean owesDemotion =
+        stays
+            && !status.failed()
+            && duties.owes(resource, Duty.Task.DEMOTE)
+            && actions.nextRole(resource) == Role.PROMOTED;
+    if (owesDemotion) {
+      actions.action(resource, "demote", next, false);
+    }
+    Way way = new Way(current, next, stops || owesStop, promotes || owesDemotion, spares);
     restart(resource, way);
     change(resource, way);
+    if (owesStop || owesDemotion) {
+      noteOwed(resource);
+    }
     recurring.add(resource);
     if (migrates && current != null) {
       migration.add(resource, current);
     }
+  }
+
+  private void noteOwed(Resource resource) {
+    Stream.of("demote", "stop", "start", "promote")
+        .flatMap(task -> actions.table.of(resource, task, 0).stream())
+        .filter(action -> action.reason == ActionReason.Simple.NONE)
+        .forEach(action -> action.reason = ActionReason.Simple.OWED);
   }
 
   /** Where it runs; of several places the one that may stay, else one that can be trusted. */

@@ -148,7 +148,8 @@ final class Assigner {
     if (!assignment.managed(resource)) {
       assignment.nextRole[index] = assignment.role[index];
       assignment.assign(resource, AssignmentBuilder.current(resource), true, stopIfNone);
-    } else if (cluster.options().is(ClusterOption.STOP_ALL_RESOURCES)) {
+    } else if (cluster.options().is(ClusterOption.STOP_ALL_RESOURCES)
+        || assignment.preferences.duties().ends(resource)) {
       assignment.assign(resource, null, true, stopIfNone);
     } else {
       giveBest(resource, prefer, stopIfNone);
@@ -229,6 +230,7 @@ final class Assigner {
       assignment.recordChange(resource, seen, "", "it has to stay stopped");
     } else if (next.compareTo(assignment.role[index]) > 0
         && !cluster.quorate()
+        && !assignment.preferences.duties().isOwedMore(resource)
         && cluster.noQuorumPolicy() == Options.NoQuorumPolicy.FREEZE) {
       assignment.nextRole[index] = assignment.role[index];
     }
@@ -253,7 +255,15 @@ final class Assigner {
               && table.get(prefer.index()) >= 0
               && assignment.available(prefer)
               && prefer.held() == best.held();
-      chosen = preferable ? prefer : settle(resource, table, best);
+      Node natural = preferable ? prefer : settle(resource, table, best);
+      chosen =
+          assignment
+              .preferences
+              .duties()
+              .goal(resource)
+              .filter(goal -> table.has(goal.index()) && table.get(goal.index()) >= 0)
+              .filter(assignment::available)
+              .orElse(natural);
     }
     // A resource in a container stops with the container. It is not moved out first.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
@@ -266,9 +276,10 @@ final class Assigner {
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
+    // While a recovery is half done, the numbers of resources on the nodes mean little.
+    boolean recovering = !assignment.preferences.duties().open().isEmpty();
     boolean stays =
-        !uniqueInstance
-            && table.get(best.index()) > 0
+        (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)
             && assignment.available(best)
             && running != null
             && table.has(running.index())

@@ -60,6 +60,10 @@ final class NodeOrder {
     }
     if (!minimal) {
       if (balanced) {
+        // The order of the resources depends on where they run, so they would swap in each plan.
+        if (assignment.cluster.isForLivePlan() && (a == active) != (b == active)) {
+          return a == active ? -1 : 1;
+        }
         order = assignment.capacity.compare(a, b);
         if (order != 0) {
           return order;

@@ -141,7 +141,8 @@ final class PromotionRule {
   private boolean applies(Resource resource, Node node) {
     Scores table = assignment.scores(resource);
     boolean tolerated = table.has(node.index()) && table.get(node.index()) >= 0;
-    if (resource.anonymousInstance() && anonymousApplies(resource, node)) {
+    if ((resource.anonymousInstance() && anonymousApplies(resource, node))
+        || assignment.preferences.duties().startsOn(resource, node)) {
       return tolerated;
     }
     boolean knownSomewhere =
@@ -332,7 +333,13 @@ final class PromotionRule {
         && colocations.withThisInRole(clone).stream().noneMatch(this::needsHeldNode)) {
       instances.sort(Comparator.comparing(this::isOnHeldNode));
     }
+    instances.sort(Comparator.comparing(instance -> !isChosenAlready(instance)));
     assignment.sorted[clone.index()] = instances;
+  }
+
+  private boolean isChosenAlready(Resource instance) {
+    Node node = assignment.location(instance);
+    return node != null && assignment.preferences.duties().promotes(instance, node);
   }
 
   private boolean isOnHeldNode(Resource instance) {
@@ -402,6 +409,7 @@ final class PromotionRule {
   private boolean frozen(Resource instance) {
     return assignment.state(instance, true).compareTo(Role.PROMOTED) < 0
         && !assignment.cluster.quorate()
+        && !isChosenAlready(instance)
         && assignment.cluster.noQuorumPolicy() == Options.NoQuorumPolicy.FREEZE;
   }
 

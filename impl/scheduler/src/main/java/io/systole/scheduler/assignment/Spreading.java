@@ -1,6 +1,7 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -69,6 +70,10 @@ final class Spreading {
   }
 
   private @Nullable Node stayingPlace(Resource clone, Resource instance, int share) {
+    Duties duties = assignment.preferences.duties();
+    if (duties.ends(instance) || duties.goal(instance).isPresent()) {
+      return duties.goal(instance).orElse(null);
+    }
     List<Node> running = instance.status().running();
     if (running.isEmpty() || !assignment.provisional(instance) || failed(instance)) {
       return null;

@@ -98,7 +98,29 @@ public final class Inputs {
           first.node() != null && link.then().node() != null && first.node() != link.then().node();
       return !apart && !ordered.optional(first);
     }
-    return !stuckBeforeClone(link);
+    return !stuckBeforeClone(link) && !isLeftToInstances(link);
+  }
+
+  /** Each instance of an interleaved clone has a link of its own, to its partner on its node. */
+  private boolean isLeftToInstances(Link link) {
+    Resource first = link.first().resource();
+    Resource then = link.then().resource();
+    if (first == null
+        || then == null
+        || first == then
+        || !isOnePerNode(first)
+        || !isOnePerNode(then)) {
+      return false;
+    }
+    boolean up = link.first().is("running") && link.then().is("start") && then.interleave();
+    boolean down = link.first().is("stopped") && link.then().is("stop") && first.interleave();
+    return (up || down)
+        && !link.has(Relation.SERIALIZE)
+        && ordered.actions().cluster().isForLivePlan();
+  }
+
+  private static boolean isOnePerNode(Resource resource) {
+    return resource.isClone() && resource.parent() == null && resource.cloneNodeMax() == 1;
   }
 
   /** Whether a link only orders its actions, with no other effect. */

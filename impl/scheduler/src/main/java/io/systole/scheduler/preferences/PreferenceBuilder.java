@@ -2,6 +2,7 @@ package io.systole.scheduler.preferences;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Range;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Ban;
 import io.systole.scheduler.state.ClusterState;
@@ -24,6 +25,9 @@ final class PreferenceBuilder {
   final ListMultimap<Resource, Colocation> dependents = multimap();
   final List<OrderConstraint> orders = new ArrayList<>();
   final DiscoveryTable discovery = new DiscoveryTable();
+
+  /** The places of the contributions of stickiness. */
+  Range<Integer> sticky = Range.closedOpen(0, 0);
 
   PreferenceBuilder(ClusterState cluster) {
     this.cluster = cluster;
@@ -66,7 +70,9 @@ final class PreferenceBuilder {
     new HealthRule(cluster.options()).apply(this);
     ConstraintReader constraints = new ConstraintReader(this);
     constraints.read();
+    int lasting = contributions.size();
     new StickinessRule(this).apply();
+    sticky = Range.closedOpen(lasting, contributions.size());
     new ThresholdRule(this).apply();
     new MembershipRule(this).apply();
     new ContainerRule(this).apply();

@@ -1,11 +1,15 @@
 package io.systole.scheduler.preferences;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Range;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The scores and constraints that follow from configuration and history. The result of the second
@@ -29,6 +33,8 @@ public final class Preferences {
   private final ImmutableList<Contribution> contributions;
   private final DiscoveryTable discovery;
   private final long recheckBy;
+  private final Range<Integer> sticky;
+  private final Supplier<Duties> duties;
 
   /** A location constraint that counts only for one role. */
   public record LocationForRole(String id, Role role, Scores scores) {}
@@ -43,6 +49,9 @@ public final class Preferences {
     this.contributions = ImmutableList.copyOf(b.contributions);
     this.discovery = b.discovery;
     this.recheckBy = b.recheck.epochSeconds();
+    this.sticky = b.sticky;
+    ClusterState cluster = b.cluster;
+    this.duties = Suppliers.memoize(() -> Duties.of(cluster, this));
   }
 
   public static Preferences of(ClusterState cluster) {
@@ -98,6 +107,19 @@ public final class Preferences {
 
   public ImmutableList<Contribution> contributions() {
     return contributions;
+  }
+
+  /** The contributions that do not depend on where the resources run. */
+  List<Contribution> lastingContributions() {
+    return ImmutableList.<Contribution>builder()
+        .addAll(contributions.subList(0, sticky.lowerEndpoint()))
+        .addAll(contributions.subList(sticky.upperEndpoint(), contributions.size()))
+        .build();
+  }
+
+  /** The steps that earlier plans still owe. Only a live plan has any. */
+  public Duties duties() {
+    return duties.get();
   }
 
   /** When, in seconds since the epoch, time alone will change what is asked for; 0 if never. */

@@ -24,7 +24,10 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
       switch (entry.task()) {
         case "stop" -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case "start", "migrate_from" -> start = i;
-        case "promote", "demote" -> promoted = i;
+        case "promote" -> promoted = i;
+        // A demotion that still runs has no parameters on record, so those of the promotion count.
+        case "demote" ->
+            promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
         case "monitor" -> {
           if (monitored <= stop
               && (entry.rc() == OcfResult.OK || entry.rc() == OcfResult.PROMOTED)) {

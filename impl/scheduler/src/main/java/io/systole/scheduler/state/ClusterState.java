@@ -22,6 +22,12 @@ public final class ClusterState {
    */
   public static final String SPARES_GUESTS = "spares-guests";
 
+  /**
+   * An attribute of a CIB: its plan is for a DC that plans anew on each event. Pacemaker's graphs
+   * rely on a DC that lets a transition end, and on a further plan after it.
+   */
+  public static final String FOR_LIVE_PLAN = "for-live-plan";
+
   final Element cib;
   final long now;
   final Origin origin;
@@ -120,6 +126,11 @@ public final class ClusterState {
    */
   public static ClusterState readPresent(Element cib, long nowEpochSeconds, Origin origin) {
     return new ClusterReader(cib, nowEpochSeconds, origin).withoutTickets().read();
+  }
+
+  /** See {@link #FOR_LIVE_PLAN}. */
+  public boolean isForLivePlan() {
+    return cib.has(FOR_LIVE_PLAN);
   }
 
   public Element cib() {

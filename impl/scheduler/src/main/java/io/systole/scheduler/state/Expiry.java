@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.history.OperationRecord;
+import java.util.function.BooleanSupplier;
 
 /** Decides whether a result is so old that it no longer counts as a failure. */
 final class Expiry {
@@ -13,8 +14,13 @@ final class Expiry {
     this.digests = new Digests(cluster);
   }
 
-  /** Whether the entry has expired. A fail count that is to be cleared on that account is noted. */
-  boolean expired(Resource resource, Node node, HistoryEntry entry) {
+  /**
+   * Whether the entry has expired. A fail count that is to be cleared on that account is noted.
+   *
+   * @param unrecovered whether the recovery from any failure of this history is still due. A live
+   *     plan would drop that recovery with the fail count
+   */
+  boolean expired(Resource resource, Node node, HistoryEntry entry, BooleanSupplier unrecovered) {
     if (entry.status() == OperationRecord.NOT_INSTALLED) {
       return false;
     }
@@ -24,6 +30,10 @@ final class Expiry {
     int counting = 0;
     if (timeout > 0 && entry.changed() >= 0) {
       expired = failures.age(node, entry.changed()) >= timeout && !awaitsFencing(resource, entry);
+      if (expired && cluster.cib.has(ClusterState.FOR_LIVE_PLAN) && unrecovered.getAsBoolean()) {
+        expired = false;
+        cluster.recheckAt(cluster.now + timeout);
+      }
       counting = failures.effective(resource, node, entry);
       if (counting > 0) {
         cluster.recheckAt(failures.lastByOwnClock(resource, node) + timeout + 1);

@@ -86,7 +86,7 @@ final class HistoryReader {
     ResourceStatus status = resource.status;
     Role before = status.role;
     status.role = Role.UNKNOWN;
-    ResultReader.Outcome outcome = new ResultReader.Outcome(resource, node);
+    ResultReader.Outcome outcome = new ResultReader.Outcome(resource, node, entries);
     for (HistoryEntry entry : entries) {
       results.read(outcome, entry);
     }

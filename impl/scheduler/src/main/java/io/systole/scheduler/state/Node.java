@@ -208,7 +208,7 @@ public final class Node {
 
   /** Whether it is a guest that goes on running its resources while its connection is stopped. */
   public boolean reconnects() {
-    return reconnects;
+    return reconnects && !remoteRequiresReset;
   }
 
   public boolean probesAllowed() {

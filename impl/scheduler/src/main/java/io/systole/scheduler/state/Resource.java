@@ -405,6 +405,11 @@ public final class Resource {
     return top != this && top.isClone() && !top.unique() && !keepsNumber;
   }
 
+  /** The id under which nodes know it. Instances of an anonymous clone share one. */
+  public String nameOnNodes() {
+    return anonymousInstance() ? configId() : id();
+  }
+
   /** Whether an instance of a unique clone, or a member of such an instance, or the clone. */
   public boolean uniqueInstance() {
     Resource top = top();

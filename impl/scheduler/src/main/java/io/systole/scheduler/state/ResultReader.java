@@ -4,6 +4,7 @@ import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +27,12 @@ final class ResultReader {
   static final class Outcome {
     final Resource resource;
     final Node node;
+    final List<HistoryEntry> entries;
     @Nullable HistoryEntry lastFailure;
     OnFail onFail = OnFail.IGNORE;
 
-    Outcome(Resource resource, Node node) {
+    Outcome(Resource resource, Node node, List<HistoryEntry> entries) {
+      this.entries = entries;
       this.resource = resource;
       this.node = node;
     }
@@ -60,7 +63,12 @@ final class ResultReader {
       return;
     }
     HistoryEntry entry = withoutDegradation(raw);
-    boolean expired = expiry.expired(outcome.resource, outcome.node, entry);
+    boolean expired =
+        expiry.expired(
+            outcome.resource,
+            outcome.node,
+            entry,
+            () -> outcome.entries.stream().anyMatch(one -> awaitsRecovery(outcome, one)));
     entry = judged(outcome, entry, expired);
     if (expired && entry.targetRc() != entry.rc()) {
       if (entry.intervalMillis() == 0) {
@@ -84,6 +92,26 @@ final class ResultReader {
       }
       default -> failure(outcome, entry);
     }
+  }
+
+  /** Whether a monitor has failed, and the operation that its {@code on-fail} asks for is due. */
+  private boolean awaitsRecovery(Outcome outcome, HistoryEntry entry) {
+    if (entry.intervalMillis() == 0
+        || isAsExpected(entry)
+        || !outcome.resource.status.managed
+        || !outcome.node.online
+        || outcome.node.maintenance
+        || onFail(outcome, entry) == OnFail.IGNORE) {
+      return false;
+    }
+    return outcome.entries.stream()
+        .filter(later -> later.callId() > entry.callId() && isAsExpected(later))
+        .noneMatch(later -> later.intervalMillis() == 0 || later.key().equals(entry.key()));
+  }
+
+  private static boolean isAsExpected(HistoryEntry entry) {
+    OperationRecord record = new OperationRecord(entry.xml());
+    return record.isPending() || record.isAsExpected();
   }
 
   /** The resource has to be stopped, but no failure is counted. It is not multiply active. */

@@ -57,12 +57,19 @@ final class Adoption {
     Guests.awaitConnections(graph);
     Guests.connectBeforeStops(underWay, graph);
     claims.order(underWay, graph);
+    new OwedRestarts(underWay, graph).order();
     holdPromotions();
     holdSuccessors();
     releaseTheRest();
-    graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
+    graph.all().stream()
+        .filter(one -> repeatsDemotion(one) || repeatsDuty(one))
+        .forEach(Vertex::skip);
     holdShutdowns();
+    graph.all().stream()
+        .filter(Adoption::leavesNoCopy)
+        .forEach(one -> one.mark(LedgerMarks.REPLANS));
     markUrgent();
+    DutyStatement.add(graph);
     return graph.build();
   }
 
@@ -82,10 +89,23 @@ final class Adoption {
               && (call.is("stop") || call.is("notify") || hasSameParameters(intent));
     } else {
       foreseen = takeOver(intent, node, end);
+      if (call.recurs()) {
+        graph.subjects().on(call.resource(), node).ifPresent(one -> awaitScore(one.top(), end));
+      }
     }
     dependents.uses(node, end);
     if (!foreseen) {
       end.mark(LedgerMarks.REPLANS);
+    }
+  }
+
+  /** Many agents set their promotion score in the first monitor. */
+  private void awaitScore(Resource clone, Vertex firstMonitor) {
+    if (clone.promotable()) {
+      graph
+          .within(clone)
+          .filter(one -> one.is("promote") || one.meta("notify_operation").equals("promote"))
+          .forEach(one -> one.waitFor(firstMonitor));
     }
   }
 
@@ -184,7 +204,7 @@ final class Adoption {
     for (Resource orphan : graph.plan().cluster().resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
         OpenClaims.hold(
-            graph.subjects().named(Subjects.name(orphan)).stream()
+            graph.subjects().named(orphan.nameOnNodes()).stream()
                 .flatMap(one -> graph.of(one).stream())
                 .filter(one -> one.is("start")),
             OpenClaims.stopsOf(orphan, underWay, graph));
@@ -219,6 +239,29 @@ final class Adoption {
         .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
         .limit(1)
         .anyMatch(last -> last.task().equals("demote") && last.rc() == OcfResult.OK);
+  }
+
+  /** With {@code stop_only}, a resource starts only in the plan after the stops of all copies. */
+  private static boolean leavesNoCopy(Vertex vertex) {
+    Resource resource = vertex.resource();
+    return resource != null
+        && vertex.isOrder()
+        && vertex.is("stop")
+        && resource.multipleActive() == Resource.MultipleActive.STOP_ONLY
+        && resource.status().running().size() > 1;
+  }
+
+  /** The history of one node may call for a stop or demotion on another until all is done. */
+  private boolean repeatsDuty(Vertex vertex) {
+    return vertex.isOrder()
+        && (vertex.is("stop") || vertex.is("demote"))
+        && graph.of(requireNonNull(vertex.resource())).contains(vertex)
+        && graph
+            .plan()
+            .preferences()
+            .duties()
+            .hasDone(
+                requireNonNull(vertex.resource()), vertex.task(), requireNonNull(vertex.node()));
   }
 
   /** A node that has left counts as empty, so it first has to report all that it runs. */

@@ -1,14 +1,18 @@
 package io.systole.scheduler.underway;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.NotificationRound.Place;
@@ -45,7 +49,7 @@ final class CloneNotifications {
     this.planned = graph.within(clone).toList();
     this.entries =
         Subjects.primitivesOf(clone)
-            .map(Subjects::name)
+            .map(Resource::nameOnNodes)
             .distinct()
             .flatMap(name -> underWay.entriesOf(name).stream())
             .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one, graph)))
@@ -65,8 +69,11 @@ final class CloneNotifications {
   void add() {
     Map<Place, String> lost = new LinkedHashMap<>();
     Stream.of("demote", "start", "promote").forEach(task -> lost.putAll(round(task).lost(graph)));
+    lost.putAll(fenced("stop"));
     lost.keySet().removeAll(round("stop").listed("stop").keySet());
     lost.keySet().removeAll(round("stop").reached(graph).keySet());
+    Map<Place, String> demoted = fenced("demote");
+    demoted.keySet().removeAll(round("demote").listed("demote").keySet());
     boolean first = lost.isEmpty();
     for (String task : NotificationRound.TASKS) {
       NotificationRound round = round(task);
@@ -85,10 +92,11 @@ final class CloneNotifications {
           .ifPresent(witnesses::add);
       first &= orders.isEmpty();
     }
-    List<Vertex> announcing =
-        lost.isEmpty()
-            ? orders("stop").stream().filter(one -> isOfType(one, "pre")).toList()
-            : report(lost);
+    if (!demoted.isEmpty()) {
+      report("demote", demoted);
+    }
+    List<Vertex> announcing = lost.isEmpty() ? announcements("stop") : report("stop", lost);
+    Stream.of("demote", "stop").forEach(this::oweForFencings);
     witnesses.forEach(release -> announcing.forEach(release::waitFor));
     planned.stream().filter(one -> !one.isProbe()).forEach(one -> earlier.forEach(one::waitFor));
     awaitDecidingProbes();
@@ -125,14 +133,62 @@ final class CloneNotifications {
         .toList();
   }
 
+  private List<Vertex> announcements(String task) {
+    return orders(task).stream().filter(one -> isOfType(one, "pre")).toList();
+  }
+
+  /** The instances that a fencing has ended before any other instance was notified of a task. */
+  private Map<Place, String> fenced(String task) {
+    Map<Place, String> fenced = new LinkedHashMap<>();
+    for (Duty duty : Duties.stored(graph.plan().cluster())) {
+      Resource instance = graph.plan().cluster().resource(duty.resource());
+      Node node = graph.plan().cluster().node(duty.node().value());
+      if (duty.task() == notification(task)
+          && instance != null
+          && instance.isWithin(clone)
+          && node != null
+          && !graph.subjects().runs(instance.nameOnNodes(), node)) {
+        fenced.put(new Place(instance.nameOnNodes(), node.name()), instance.id());
+      }
+    }
+    return fenced;
+  }
+
+  /** A fencing erases the history from which its notifications are planned, so they are duties. */
+  private void oweForFencings(String task) {
+    Map<Place, String> fenced = new LinkedHashMap<>();
+    planned.stream()
+        .filter(one -> one.is(task) && !one.isOrder() && one.node() != null)
+        .filter(one -> requireNonNull(one.resource()).isPrimitive())
+        .forEach(one -> fenced.put(Place.of(one), requireNonNull(one.resource()).id()));
+    owe(task, fenced, announcements(task))
+        .ifPresent(end ->
+            orders(task).stream()
+                .filter(one -> isOfType(one, "post"))
+                .forEach(one -> one.waitFor(end)));
+  }
+
+  private Optional<Vertex> owe(String task, Map<Place, String> fenced, List<Vertex> announcements) {
+    List<Duty> duties = new ArrayList<>();
+    fenced.forEach((place, id) ->
+        duties.add(new Duty(id, new NodeName(place.node()), notification(task), 0, "")));
+    return duties.isEmpty() || announcements.isEmpty()
+        ? Optional.empty()
+        : Optional.of(graph.discharge(duties, announcements));
+  }
+
+  private static Duty.Task notification(String task) {
+    return task.equals("stop") ? Duty.Task.NOTIFY_STOP : Duty.Task.NOTIFY_DEMOTE;
+  }
+
   /**
-   * Reports the stop of instances that were fenced during another task. No plan has that stop any
-   * more. Returns the notifications before it.
+   * Reports the demotion or stop of instances that were fenced. No plan has that action any more.
+   * Returns the notifications before it.
    */
-  private List<Vertex> report(Map<Place, String> lost) {
-    NotificationRound round = new NotificationRound(clone, "stop", round("demote").entries());
+  private List<Vertex> report(String task, Map<Place, String> lost) {
+    NotificationRound round = new NotificationRound(clone, task, round("demote").entries());
     List<Vertex> before = send(round, "pre", lost, ImmutableSet.of());
-    earlier.add(graph.point(clone.id(), before));
+    earlier.add(owe(task, lost, before).orElseGet(() -> graph.point(clone.id(), before)));
     List<Vertex> after = send(round, "post", lost, ImmutableSet.of());
     earlier.add(
         graph.release(
@@ -223,10 +279,18 @@ final class CloneNotifications {
   private List<Vertex> owed(NotificationRound round, Map<Place, String> reached) {
     Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
     List<Intent> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
+    // A fencing does not wait for the notifications before it.
+    List<Vertex> late =
+        sent.isEmpty() && before.stream().allMatch(one -> one.call().is("notify"))
+            ? send(round, "pre", reached, before.stream().map(Place::of).collect(toImmutableSet()))
+            : List.of();
     List<Vertex> owed =
         send(round, "post", reached, sent.stream().map(Place::of).collect(toImmutableSet()));
-    owed.forEach(post -> awaitAll(before, post));
-    return owed;
+    for (Vertex post : owed) {
+      awaitAll(before, post);
+      late.forEach(post::waitFor);
+    }
+    return ImmutableList.copyOf(Iterables.concat(late, owed));
   }
 
   /** Notifies the active instances, other than those that have it or should have stopped. */
@@ -239,7 +303,7 @@ final class CloneNotifications {
     for (Resource instance : Subjects.primitivesOf(clone).toList()) {
       for (Node node : instance.status().running()) {
         if (graph.host(node).isPresent()
-            && !spared.contains(new Place(Subjects.name(instance), node.name()))) {
+            && !spared.contains(new Place(instance.nameOnNodes(), node.name()))) {
           Map<String, String> meta = graph.options(instance, "notify");
           meta.putAll(variables);
           String key = instance.id() + "_" + type + "_notify_" + round.task() + "_0";

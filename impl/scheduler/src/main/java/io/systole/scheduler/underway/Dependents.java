@@ -55,6 +55,7 @@ final class Dependents {
   void add(Begun begun) {
     byOrders(begun, _ -> true);
     inGroup(begun);
+    inOrderedClone(begun);
     besideOrders(begun);
   }
 
@@ -112,7 +113,7 @@ final class Dependents {
   }
 
   private void ofResource(Begun begun) {
-    graph.of(Subjects.name(begun.resource), begun.node).stream()
+    graph.of(begun.resource.nameOnNodes(), begun.node).stream()
         // A notification that is skipped needs no agent.
         .filter(one -> one.isOrder() || !one.is("notify"))
         .forEach(one -> one.waitFor(begun.end));
@@ -174,8 +175,11 @@ final class Dependents {
         return true;
       }
     }
+    // The points of a collective have no node, so a negative colocation orders it as a whole.
+    boolean ofPrimitives =
+        (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Order.has(order.flags(), Relation.IF_ON_SAME_NODE)
-        || Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE);
+        || (ofPrimitives && Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
   }
 
   /** The orderings that come after a resource. */
@@ -216,8 +220,25 @@ final class Dependents {
         && group.metaIs(ResourceOption.ORDERED, true)) {
       group.children().stream()
           .takeWhile(member -> member != begun.resource)
-          .flatMap(member -> graph.of(Subjects.name(member), begun.node).stream())
+          .flatMap(member ->
+              (member.anonymousInstance()
+                      ? graph.of(member.nameOnNodes(), begun.node)
+                      : graph.of(member))
+                  .stream())
           .filter(one -> one.is("stop") || one.is("start"))
+          .forEach(one -> one.waitFor(begun.end));
+    }
+  }
+
+  /** The numbers of anonymous instances change between plans, so each operation holds all. */
+  private void inOrderedClone(Begun begun) {
+    Resource clone = begun.resource.top();
+    if (clone.isClone()
+        && clone.metaIs(ResourceOption.ORDERED, false)
+        && COMPLETION.containsKey(begun.task)) {
+      graph
+          .within(clone)
+          .filter(one -> one.isOrder() && one.is(begun.task))
           .forEach(one -> one.waitFor(begun.end));
     }
   }

@@ -125,7 +125,7 @@ record ForgottenMigrations(UnderWay underWay, GraphDraft graph) {
     return Stream.concat(
         probes(resource, true).stream(),
         claims.stream()
-            .filter(claim -> claim.resource().equals(Subjects.name(resource)))
+            .filter(claim -> claim.resource().equals(resource.nameOnNodes()))
             .flatMap(claim -> Stream.ofNullable(graph.plan().cluster().node(claim.node().value())))
             .flatMap(this::fencings));
   }

@@ -10,8 +10,11 @@ import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Score;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.graph.GraphBuilder;
@@ -46,6 +49,8 @@ final class GraphDraft {
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
   private final Map<TransitionKey, Vertex> awaited = new TreeMap<>();
   private final Set<TransitionKey> claimed = new TreeSet<>();
+  private final List<Duty> notificationsOwed = new ArrayList<>();
+  private final List<Vertex> dischargers = new ArrayList<>();
   private int lastId;
 
   GraphDraft(Plan plan) {
@@ -201,6 +206,46 @@ final class GraphDraft {
                 .attribute("operation_key", subject + "_settled_0"));
     inputs.forEach(point::waitFor);
     return point;
+  }
+
+  /** Adds the point at which these duties replace the stored ones. */
+  Vertex store(Collection<Duty> duties) {
+    return duties(LedgerMarks.OWE, duties);
+  }
+
+  /** Notifications are owed until these orders have entries, which then show the rest. */
+  Vertex discharge(Collection<Duty> notifications, Collection<Vertex> orders) {
+    Vertex point = duties(LedgerMarks.DISCHARGE, notifications);
+    orders.forEach(point::waitFor);
+    notificationsOwed.addAll(notifications);
+    dischargers.add(point);
+    return point;
+  }
+
+  List<Duty> notificationsOwed() {
+    return notificationsOwed;
+  }
+
+  List<Vertex> dischargers() {
+    return dischargers;
+  }
+
+  private Vertex duties(String operation, Collection<Duty> duties) {
+    return add(
+        Element.builder("pseudo_event")
+            .attribute("operation", operation)
+            .attribute("operation_key", "duties_" + operation + "_0")
+            .children(DutySection.elements(duties)));
+  }
+
+  /** Adds a point at which the DC plans anew. */
+  Vertex replan(NodeName node) {
+    return add(
+        Element.builder("crm_event")
+            .attribute("operation", LedgerMarks.AWAIT)
+            .attribute("operation_key", "duties_done_0")
+            .attribute("on_node", node.value())
+            .attribute(LedgerMarks.REPLANS, "true"));
   }
 
   boolean isKept(Intent intent) {

@@ -22,7 +22,8 @@ public record LivePlan(Plan plan, GraphDocument graph) {
    *
    * @param reader reads a CIB at the time of the plan
    */
-  public static LivePlan of(Element cib, Function<Element, ClusterState> reader) {
+  public static LivePlan of(Element given, Function<Element, ClusterState> reader) {
+    Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true");
     LivePlan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"), reader);
     return Guests.areReconnected(sparing.plan)
         ? sparing

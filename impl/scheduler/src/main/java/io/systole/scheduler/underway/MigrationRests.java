@@ -111,6 +111,9 @@ final class MigrationRests {
       if (entry.isPresent()) {
         Optional<Vertex> running = entry.filter(underWay::runs).map(graph::await);
         running.ifPresent(chain::add);
+        if (underWay.changeSince(entry.get()) != Digests.Change.SAME) {
+          running.ifPresent(end -> end.mark(LedgerMarks.REPLANS));
+        }
         return running;
       }
       complete &=

@@ -37,7 +37,7 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
     static Place of(Vertex vertex) {
       return new Place(
-          Subjects.name(requireNonNull(vertex.resource())), requireNonNull(vertex.node()).name());
+          requireNonNull(vertex.resource()).nameOnNodes(), requireNonNull(vertex.node()).name());
     }
   }
 

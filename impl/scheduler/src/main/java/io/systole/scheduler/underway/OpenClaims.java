@@ -134,7 +134,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
   static List<Vertex> stopsOf(Resource primitive, UnderWay underWay, GraphDraft graph) {
     return Stream.concat(
             graph.of(primitive).stream().filter(one -> one.is("stop")),
-            underWay.entriesOf(Subjects.name(primitive)).stream()
+            underWay.entriesOf(primitive.nameOnNodes()).stream()
                 .filter(one -> one.call().is("stop") && underWay.runs(one))
                 .map(graph::await))
         .toList();

@@ -69,11 +69,20 @@ final class Projection {
     change(
         call,
         call.node(),
-        history ->
-            after(
-                lock.isEmpty() ? history.without(Intent.LOCK) : history.with(Intent.LOCK, lock),
-                operation,
-                call.node()));
+        history -> {
+          Element own = call.is("start") ? withAgent(history, call) : history;
+          return after(
+              lock.isEmpty() ? own.without(Intent.LOCK) : own.with(Intent.LOCK, lock),
+              operation,
+              call.node());
+        });
+  }
+
+  /** The start may follow a change of the agent. */
+  private static Element withAgent(Element history, Intent.Call start) {
+    return history.without("provider").toBuilder()
+        .attributes(StatusHistories.empty(start).attributes())
+        .build();
   }
 
   private void add(Migration migration) {

@@ -26,11 +26,6 @@ final class Subjects {
     this.cluster = cluster;
   }
 
-  /** The id under which nodes know a primitive. Instances of an anonymous clone share one. */
-  static String name(Resource primitive) {
-    return primitive.anonymousInstance() ? primitive.configId() : primitive.id();
-  }
-
   static String withoutNumber(String instance) {
     return instance.replaceFirst(":\\d+$", "");
   }
@@ -52,12 +47,12 @@ final class Subjects {
         : resource.children().stream().flatMap(Subjects::primitivesOf);
   }
 
-  /** The primitives that have this {@link #name}. */
+  /** The primitives that have this {@link Resource#nameOnNodes}. */
   List<Resource> named(String name) {
     if (byName.isEmpty()) {
       cluster.resources().stream()
           .filter(Resource::isPrimitive)
-          .forEach(one -> byName.put(name(one), one));
+          .forEach(one -> byName.put(one.nameOnNodes(), one));
     }
     // A clone that was unique has left histories with numbers.
     return byName.get(byName.containsKey(name) ? name : withoutNumber(name));

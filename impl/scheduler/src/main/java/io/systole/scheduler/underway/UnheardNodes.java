@@ -64,8 +64,8 @@ final class UnheardNodes {
     NodeName name = Claim.spelling(new NodeName(node.name()));
     return graph.all().stream()
         .filter(one -> one.isOrder() && isClaimed(requireNonNull(one.resource())))
-        .filter(one ->
-            allowed.waitsFor(name, Subjects.name(requireNonNull(one.resource())), one.task()))
+        .filter(
+            one -> allowed.waitsFor(name, requireNonNull(one.resource()).nameOnNodes(), one.task()))
         .toList();
   }
 
@@ -115,7 +115,7 @@ final class UnheardNodes {
   private static OpenClaims.Open doubt(Vertex activation, Node node) {
     Resource resource = requireNonNull(activation.resource());
     Claim claim =
-        Claim.of(Subjects.name(resource), new NodeName(node.name()), Claim.Role.STARTED, "");
+        Claim.of(resource.nameOnNodes(), new NodeName(node.name()), Claim.Role.STARTED, "");
     return new OpenClaims.Open(claim, resource, node, false);
   }
 }

@@ -20,6 +20,7 @@ final class ReasonText {
           "this part of the cluster has no quorum, and no-quorum-policy is freeze";
       case Simple.DEFINITION_CHANGED -> "its parameters have changed since it was started";
       case Simple.MULTIPLY_ACTIVE -> "it is active on more nodes than one";
+      case Simple.OWED -> "a recovery that has begun still owes this step";
       case Simple.NONE -> "";
       case ActionReason.Ordered ordered -> ordered(ordered);
       case ActionReason.Colocated(Resource primary) ->

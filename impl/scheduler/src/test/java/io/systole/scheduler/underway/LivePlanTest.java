@@ -7,6 +7,7 @@ import static io.systole.testing.cibs.Constraints.order;
 import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
 import static io.systole.testing.cibs.Resources.needing;
 import static io.systole.testing.cibs.Resources.primitive;
 import static java.util.Objects.requireNonNull;
@@ -99,6 +100,69 @@ class LivePlanTest {
         .ran("n2", "a", "start=0");
     during("a start n1");
     assertEquals("[b start n1*, b start n2" + star + "]", calls());
+  }
+
+  @Test
+  void anInterleavedInstanceDoesNotFollowAPlannedStartElsewhere() {
+    cib.resources(cloned("as", primitive("a")), cloned("bs", primitive("b"), "interleave=true"))
+        .constraints(order("as", "bs"));
+    during("b start n1");
+    assertEquals("[a start n2, b start n2]", calls());
+  }
+
+  @Test
+  void theInstancesOfAnOrderedCloneStopOneAfterTheOther() {
+    cib.resources(cloned("as", primitive("a"), "ordered=true")).to(Plans::running);
+    cib.attribute("n2", "standby", "on");
+    during("a stop n2");
+    cib.attribute("n1", "standby", "on");
+    assertEquals("[a stop n1*]", calls());
+  }
+
+  @Test
+  void aLostResourceStartsAfterTheStopsOfItsDependents() {
+    cib.resources(primitive("db"), group("app", primitive("a1"), primitive("a2")))
+        .constraints(order("db", "app"))
+        .attribute("n2", "standby", "on")
+        .ran("n1", "a1", "start=0")
+        .ran("n1", "a2", "start=0");
+    during("a2 stop n1");
+    assertEquals("[a1 start n1*, a1 stop n1*, a2 start n1*, db start n1*]", calls());
+    during("a1 stop n1");
+    assertEquals("[a1 start n1*, a2 start n1*, db start n1*]", calls());
+  }
+
+  @Test
+  void aFailureDoesNotExpireBeforeItsRecovery() {
+    cib.resources(
+            group(
+                "g",
+                monitored(primitive("db", "failure-timeout=1s"), "interval=10s"),
+                primitive("app")))
+        .attribute("n2", "standby", "on")
+        .ran("n1", "db", "start=0", "last-rc-change=1")
+        .ran("n1", "db", "monitor/10000=1", "last-rc-change=1")
+        .status("n1", "fail-count-db#monitor_10000", "1")
+        .status("n1", "last-failure-db#monitor_10000", "1")
+        .ran("n1", "app", "start=0");
+    assertTrue(
+        new InterruptedPlan(cib.build())
+            .graph().synapses().stream()
+                .noneMatch(
+                    one -> one.action().attribute("operation", "").equals("clear_failcount")));
+    during("app stop n1");
+    assertEquals("[app start n1*, db start n1*, db stop n1*]", calls());
+  }
+
+  @Test
+  void aRestartOutlastsTheDemotionThatBeginsIt() {
+    cib.resources(cloned("dbs", primitive("db"), "promotable=true", "clone-max=1"))
+        .status("n1", "master-db", "10")
+        .ran("n1", "db", "promote=0", "op-digest=old")
+        .ran("n2", "db", "monitor=7")
+        .underWay("n1", "db", "demote");
+    status = cib.build().child("status").orElseThrow();
+    assertEquals("[db promote n1*, db start n1*, db stop n1*]", calls());
   }
 
   @Test

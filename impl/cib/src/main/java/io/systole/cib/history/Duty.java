@@ -1,0 +1,50 @@
+package io.systole.cib.history;
+
+import com.google.common.base.Ascii;
+import io.systole.kernel.NodeName;
+
+/**
+ * A step that a recovery still owes. It outlasts the plan and the DC.
+ *
+ * @param resource the id under which nodes know it; for a notification, the id of the instance
+ * @param node in lower case
+ * @param lastCall of a stop or demotion: the id of the instance's last call when it was planned
+ * @param grounds the digest of the facts that the recovery was planned for; empty for a
+ *     notification, which is owed whatever happens
+ */
+public record Duty(String resource, NodeName node, Task task, int lastCall, String grounds) {
+
+  /** The kind of step. */
+  public enum Task {
+    DEMOTE,
+    STOP,
+    START,
+    PROMOTE,
+    /** The other instances have to learn that a fencing has ended this one's promoted role. */
+    NOTIFY_DEMOTE,
+    /** They have to learn that a fencing has ended this instance. */
+    NOTIFY_STOP;
+
+    /** Such as {@code stop} or {@code notify-stop}. */
+    public String word() {
+      return Ascii.toLowerCase(name()).replace('_', '-');
+    }
+
+    public boolean notifies() {
+      return this == NOTIFY_DEMOTE || this == NOTIFY_STOP;
+    }
+  }
+
+  public Duty {
+    node = Claim.spelling(node);
+  }
+
+  /** Names the step. */
+  public String id() {
+    return resource + "_" + task.word() + "_" + node;
+  }
+
+  public Duty on(String otherGrounds) {
+    return new Duty(resource, node, task, lastCall, otherGrounds);
+  }
+}

@@ -1,0 +1,94 @@
+package io.systole.cib.history;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibEdit;
+import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes the duties in {@code <ledger>}. A DC without duties replaces that whole element,
+ * so it leaves no outdated ones behind.
+ */
+public final class DutySection {
+  private static final String STATUS = "status";
+  private static final String TAG = "duties";
+  private static final String DUTY = "duty";
+
+  private DutySection() {}
+
+  /** The duties in a {@code <status>}. */
+  public static ImmutableList<Duty> read(Element status) {
+    return status.at(LedgerSection.TAG, TAG).map(DutySection::among).orElse(ImmutableList.of());
+  }
+
+  /** The {@code <duty>} children. Anybody may edit the status, so unreadable ones are left out. */
+  public static ImmutableList<Duty> among(Element parent) {
+    return parent.children(DUTY).stream()
+        .flatMap(one -> duty(one).stream())
+        .collect(toImmutableList());
+  }
+
+  /** A {@code <duty>} for each. */
+  public static List<Element> elements(Collection<Duty> duties) {
+    return duties.stream().map(DutySection::element).toList();
+  }
+
+  /** The {@code <status>} with these duties in place of its own. */
+  public static Element with(Element status, Collection<Duty> duties) {
+    return duties.isEmpty() && status.at(LedgerSection.TAG, TAG).isEmpty()
+        ? status
+        : StatusHistories.changed(
+            status,
+            LedgerSection.TAG,
+            ledger ->
+                StatusHistories.changed(ledger, TAG, all -> all.withChildren(elements(duties))));
+  }
+
+  /** The edits after which a CIB has exactly these duties. */
+  public static ImmutableList<CibEdit> replacement(Collection<Duty> duties) {
+    CibEdit removal = new CibEdit.Delete(STATUS, Element.of(TAG));
+    return duties.isEmpty()
+        ? ImmutableList.of(removal)
+        : ImmutableList.of(
+            removal, new CibEdit.Modify(STATUS, with(Element.of(STATUS), duties), true));
+  }
+
+  /** The edits after which a CIB lacks these duties. */
+  public static ImmutableList<CibEdit> removal(Collection<Duty> duties) {
+    return duties.stream()
+        .<CibEdit>map(one -> new CibEdit.Delete(STATUS, Element.of(DUTY, "id", one.id())))
+        .collect(toImmutableList());
+  }
+
+  private static Element element(Duty duty) {
+    return Element.builder(DUTY)
+        .attribute("id", duty.id())
+        .attribute("resource", duty.resource())
+        .attribute("node", duty.node().value())
+        .attribute("task", duty.task().word())
+        .attribute("last-call", duty.lastCall())
+        .attribute("grounds", duty.grounds())
+        .build();
+  }
+
+  private static Optional<Duty> duty(Element element) {
+    String node = element.attribute("node", "");
+    return Stream.of(Duty.Task.values())
+        .filter(task -> task.word().equals(element.attribute("task", "")) && NodeName.isValid(node))
+        .findFirst()
+        .map(task ->
+            new Duty(
+                element.attribute("resource", ""),
+                new NodeName(node),
+                task,
+                Values.integer(element.attribute("last-call", ""), 0),
+                element.attribute("grounds", "")));
+  }
+}

@@ -1,0 +1,287 @@
+package io.systole.scheduler.preferences;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored duties that bind a live plan. They hold for a family until all are done, or until its
+ * {@link Grounds} change. Meanwhile its resources go where the first plan has sent them.
+ *
+ * <p>Spec: {@code Binding} of Duties.
+ */
+public final class Duties {
+  static final Duties NONE = new Duties();
+
+  private final SetMultimap<String, Duty> binding = LinkedHashMultimap.create();
+  private final List<Duty> open = new ArrayList<>();
+  private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
+  private final Map<Resource, Outcome> outcomes = new LinkedHashMap<>();
+  private final SetMultimap<Resource, Duty.Task> undoing = LinkedHashMultimap.create();
+
+  private Duties() {}
+
+  static Duties of(ClusterState cluster, Preferences preferences) {
+    List<Duty> stored = stored(cluster).stream().filter(one -> !one.task().notifies()).toList();
+    if (stored.isEmpty()) {
+      return NONE;
+    }
+    Duties duties = new Duties();
+    Grounds grounds = new Grounds(cluster, preferences);
+    for (Families.Family family : Families.of(cluster, preferences, stored)) {
+      Outcome outcome = Outcome.of(family);
+      String now = grounds.of(family, outcome);
+      if (family.duties().stream().allMatch(one -> one.grounds().equals(now))) {
+        duties.take(cluster, family, outcome);
+      }
+    }
+    return duties;
+  }
+
+  /** All duties in the status of a live plan, also those that are done or pointless. */
+  public static ImmutableList<Duty> stored(ClusterState cluster) {
+    return cluster
+        .cib()
+        .child("status")
+        .filter(_ -> cluster.isForLivePlan())
+        .map(DutySection::read)
+        .orElse(ImmutableList.of());
+  }
+
+  /**
+   * The duties to store for the steps of a plan. A family whose steps were all owed before keeps
+   * its stored duties, so a new plan without a cause writes nothing.
+   */
+  public List<Duty> restated(ClusterState cluster, Preferences preferences, List<Duty> steps) {
+    if (steps.isEmpty()) {
+      return List.of();
+    }
+    Set<String> known = new LinkedHashSet<>();
+    binding.values().forEach(one -> known.add(one.id()));
+    Map<String, Duty> all = new LinkedHashMap<>();
+    Stream.concat(binding.values().stream(), steps.stream())
+        .forEach(one -> all.putIfAbsent(one.id(), one));
+    Set<Duty> kept = new LinkedHashSet<>();
+    Set<String> renewed = new LinkedHashSet<>();
+    for (Families.Family family : Families.of(cluster, preferences, all.values())) {
+      if (family.duties().stream().allMatch(one -> known.contains(one.id()))) {
+        kept.addAll(family.duties());
+      } else {
+        family.duties().forEach(one -> renewed.add(one.id()));
+      }
+    }
+    steps.stream().filter(one -> renewed.contains(one.id())).forEach(kept::add);
+    Grounds grounds = new Grounds(cluster, preferences);
+    List<Duty> restated = new ArrayList<>();
+    for (Families.Family family : Families.of(cluster, preferences, kept)) {
+      String digest = grounds.of(family, Outcome.of(family));
+      family.duties().forEach(one -> restated.add(one.on(digest)));
+    }
+    return restated;
+  }
+
+  /** The binding duties that have not begun. */
+  public List<Duty> open() {
+    return open;
+  }
+
+  /** The node to which a primitive, or an instance that is a group, has been sent. */
+  public Optional<Node> goal(Resource resource) {
+    return goals.getOrDefault(resource, Optional.empty());
+  }
+
+  /** Whether an inactive primitive is owed a start on a node. */
+  public boolean startsOn(Resource primitive, @Nullable Node node) {
+    return node != null
+        && primitive.status().running().isEmpty()
+        && goal(primitive).equals(Optional.of(node));
+  }
+
+  /** Whether a primitive or instance is owed a start or a promotion. */
+  public boolean isOwedMore(Resource resource) {
+    return goal(resource)
+        .filter(node ->
+            running(resource).findAny().isEmpty()
+                || (promotes(resource, node) && !primitives(resource).allMatch(Duties::isPromoted)))
+        .isPresent();
+  }
+
+  /** Whether a stop or demotion was owed, and is the last call on its node by now. */
+  public boolean hasDone(Resource primitive, String task, Node node) {
+    return binding.get(primitive.nameOnNodes()).stream()
+        .filter(duty -> duty.task().word().equals(task))
+        .filter(duty -> NodeName.same(duty.node().value(), node.name()))
+        .anyMatch(duty ->
+            calls(primitive, node)
+                .max(Comparator.comparingInt(HistoryEntry::callId))
+                .filter(last ->
+                    last.callId() > duty.lastCall()
+                        && last.task().equals(task)
+                        && last.rc() == OcfResult.OK)
+                .isPresent());
+  }
+
+  /** Whether a stop is owed, and no start. */
+  public boolean ends(Resource resource) {
+    return goals.containsKey(resource) && goal(resource).isEmpty();
+  }
+
+  /** Whether an instance has been chosen for the promoted role on a node. */
+  public boolean promotes(Resource instance, Node node) {
+    return primitives(instance)
+        .anyMatch(one -> outcomes.containsKey(one) && outcomes.get(one).isPromoted(one, node));
+  }
+
+  /** Whether a stop or demotion of a primitive is still owed. */
+  public boolean owes(Resource primitive, Duty.Task task) {
+    return undoing.containsEntry(primitive, task);
+  }
+
+  /** The id of the last call on a node that was not a recurring one. */
+  public static int lastCall(Resource primitive, Node node) {
+    return calls(primitive, node).mapToInt(HistoryEntry::callId).reduce(0, Math::max);
+  }
+
+  private static Stream<HistoryEntry> calls(Resource primitive, Node node) {
+    return Stream.ofNullable(primitive.status().histories().get(node))
+        .flatMap(history -> history.entries().stream())
+        .filter(entry -> entry.intervalMillis() == 0);
+  }
+
+  private void take(ClusterState cluster, Families.Family family, Outcome outcome) {
+    SetMultimap<String, Resource> byName = LinkedHashMultimap.create();
+    family.members().stream()
+        .filter(Resource::isPrimitive)
+        .forEach(one -> byName.put(one.nameOnNodes(), one));
+    int before = open.size();
+    for (Duty duty : family.duties()) {
+      Node node = cluster.node(duty.node().value());
+      Optional<Resource> there =
+          byName.get(duty.resource()).stream()
+              .filter(one -> one.status().running().contains(node))
+              .findFirst();
+      if (node != null && isOpen(duty, there, node)) {
+        open.add(duty);
+        there.ifPresent(one -> undoing.put(one, duty.task()));
+      }
+    }
+    if (open.size() > before) {
+      family.duties().forEach(one -> binding.put(one.resource(), one));
+      byName.values().forEach(one -> outcomes.put(one, outcome));
+      family.members().forEach(one -> send(cluster, one, outcome));
+    }
+  }
+
+  /** A call after the planned one shows that the instance has been restarted or promoted again. */
+  private static boolean isOpen(Duty duty, Optional<Resource> there, Node node) {
+    Optional<Resource> unchanged =
+        there.filter(one ->
+            calls(one, node)
+                .noneMatch(
+                    call -> call.callId() > duty.lastCall() && !call.task().equals("demote")));
+    return switch (duty.task()) {
+      case STOP -> unchanged.isPresent();
+      case DEMOTE -> unchanged.filter(Duties::isPromoted).isPresent();
+      case START -> there.isEmpty();
+      case PROMOTE -> there.filter(Duties::isPromoted).isEmpty();
+      case NOTIFY_DEMOTE, NOTIFY_STOP -> false;
+    };
+  }
+
+  private static boolean isPromoted(Resource primitive) {
+    return primitive.status().role() == Role.PROMOTED;
+  }
+
+  /** The resource in a replica has no choice of a node. */
+  private void send(ClusterState cluster, Resource member, Outcome outcome) {
+    Resource parent = member.parent();
+    if (member.isClone() && !member.unique()) {
+      if (parent == null) {
+        share(member.children(), nodes(cluster, member, outcome), outcome);
+      }
+    } else if (!member.anonymousInstance()
+        && !member.isClone()
+        && !member.isBundle()
+        && !member.inReplica()) {
+      List<Node> nodes = nodes(cluster, member, outcome);
+      if (nodes.size() <= 1) {
+        sendTo(member, nodes.stream().findFirst(), outcome);
+      }
+    }
+  }
+
+  /** An instance keeps its node if it can. Those that are active take the other nodes first. */
+  private void share(Collection<Resource> instances, List<Node> nodes, Outcome outcome) {
+    List<Node> free = new ArrayList<>(nodes);
+    List<Resource> others = new ArrayList<>();
+    for (Resource instance : instances) {
+      Optional<Node> own = running(instance).filter(free::contains).findFirst();
+      if (own.isPresent() && !instance.orphan()) {
+        free.remove(own.get());
+        primitives(instance).forEach(one -> sendTo(one, own, outcome));
+        sendTo(instance, own, outcome);
+      } else if (!instance.orphan()) {
+        others.add(instance);
+      }
+    }
+    others.sort(Comparator.comparing(one -> running(one).findAny().isEmpty()));
+    for (Resource instance : others) {
+      Optional<Node> next = free.isEmpty() ? Optional.empty() : Optional.of(free.removeFirst());
+      primitives(instance).forEach(one -> sendTo(one, next, outcome));
+      sendTo(instance, next, outcome);
+    }
+  }
+
+  /** A resource that is neither active nor owed a start is left to the assignment. */
+  private void sendTo(Resource resource, Optional<Node> node, Outcome outcome) {
+    Optional<Node> goal =
+        node.filter(one -> primitives(resource).anyMatch(part -> outcome.isActive(part, one)));
+    if (goal.isPresent() || running(resource).findAny().isPresent()) {
+      goals.put(resource, goal);
+    }
+  }
+
+  /** The starts of an ordered clone keep their order, since their nodes come in that order. */
+  private List<Node> nodes(ClusterState cluster, Resource resource, Outcome outcome) {
+    List<String> names = primitives(resource).map(Resource::nameOnNodes).distinct().toList();
+    return Stream.concat(
+            names.stream()
+                .flatMap(name -> binding.get(name).stream())
+                .filter(duty -> duty.task() == Duty.Task.START)
+                .map(duty -> duty.node().value()),
+            names.stream().flatMap(name -> outcome.active().get(name).stream()))
+        .distinct()
+        .flatMap(name -> Stream.ofNullable(cluster.node(name)))
+        .toList();
+  }
+
+  private static Stream<Node> running(Resource resource) {
+    return primitives(resource).flatMap(one -> one.status().running().stream());
+  }
+
+  private static Stream<Resource> primitives(Resource resource) {
+    return resource.isPrimitive()
+        ? Stream.of(resource)
+        : resource.children().stream().flatMap(Duties::primitives);
+  }
+}

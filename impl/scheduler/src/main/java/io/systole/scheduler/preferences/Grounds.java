@@ -1,0 +1,132 @@
+package io.systole.scheduler.preferences;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
+import io.systole.cib.PromotionAttributes;
+import io.systole.cib.history.Duty;
+import io.systole.cib.options.ClusterOption;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Digest;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Digests the facts for which a family's recovery was planned. The steps of that recovery change
+ * none of them, so a different digest means a cause to decide anew.
+ */
+final class Grounds {
+  private final Preferences preferences;
+  private final List<Node> usable;
+  private final String ofCluster;
+  private final ImmutableListMultimap<Resource, Contribution> scores;
+  private final ImmutableListMultimap<Resource, OrderConstraint> orders;
+
+  Grounds(ClusterState cluster, Preferences preferences) {
+    this.preferences = preferences;
+    this.usable = cluster.nodes().stream().filter(Grounds::isUsable).toList();
+    this.ofCluster =
+        List.of(
+                cluster.quorate(),
+                cluster.noQuorumPolicy(),
+                cluster.options().is(ClusterOption.STOP_ALL_RESOURCES),
+                cluster.options().placementStrategy(),
+                usable.stream().map(Grounds::condition).sorted().toList())
+            .toString();
+    this.scores =
+        Multimaps.index(
+            preferences.lastingContributions().stream()
+                .filter(one -> isUsable(one.node()))
+                .iterator(),
+            Contribution::resource);
+    this.orders =
+        Multimaps.index(
+            preferences.orders().stream().filter(one -> one.then().resource() != null).iterator(),
+            one -> requireNonNull(one.then().resource()));
+  }
+
+  String of(Families.Family family, Outcome outcome) {
+    // The instances of an anonymous clone swap their numbers, so equal facts count once.
+    Set<String> facts = new TreeSet<>(List.of(ofCluster, outcome.toString()));
+    Multiset<String> stops = TreeMultiset.create();
+    family.duties().stream()
+        .filter(one -> one.task() == Duty.Task.STOP)
+        .forEach(one -> stops.add(one.resource()));
+    for (Resource member : family.members()) {
+      Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
+      if (!member.orphan()) {
+        configuration(member, fact);
+        failures(member, fact);
+        // A resource that is active twice is banned everywhere until the first of its stops.
+        if (member.multipleActive() != Resource.MultipleActive.STOP_ONLY
+            || stops.count(member.nameOnNodes()) < 2) {
+          scores(member, fact);
+        }
+      }
+    }
+    return Digest.of(String.join("\n", facts).getBytes(UTF_8)).toString();
+  }
+
+  /** The recovery itself fences nodes, lets them leave, and connects remote nodes. */
+  static boolean isUsable(Node node) {
+    return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
+  }
+
+  private static String condition(Node node) {
+    return List.of(node.name(), node.standby(), node.maintenance(), node.held(), node.utilization())
+        .toString();
+  }
+
+  private void configuration(Resource member, Consumer<Object> fact) {
+    if (member.parent() == null) {
+      fact.accept(member.xml().digest());
+    }
+    fact.accept(
+        List.of(member.status().managed(), member.stickiness(), member.meta("target-role")));
+    for (Colocation one : preferences.dependsOn(member)) {
+      fact.accept(
+          List.of(
+              one.primary().nameOnNodes(), one.score(), one.dependentRole(), one.primaryRole()));
+    }
+    orders.get(member).forEach(one -> fact.accept(List.of(one.id(), one.relations())));
+  }
+
+  private void scores(Resource member, Consumer<Object> fact) {
+    scores
+        .get(member)
+        .forEach(one -> fact.accept(List.of(one.node().name(), one.score(), one.element())));
+    for (Node node : member.top().promotable() ? usable : List.<Node>of()) {
+      for (Preferences.LocationForRole location : preferences.locationsForRole(member)) {
+        if (location.scores().has(node.index())) {
+          fact.accept(List.of(node.name(), location.id(), location.scores().get(node.index())));
+        }
+      }
+      node.attribute(PromotionAttributes.score(member.nameOnNodes()))
+          .ifPresent(score -> fact.accept(List.of(node.name(), score)));
+    }
+  }
+
+  /** The fencing of a remote node erases its failures. */
+  private static void failures(Resource member, Consumer<Object> fact) {
+    member
+        .status()
+        .histories()
+        .forEach((node, history) -> {
+          if (isUsable(node) && node.online() && !node.unclean()) {
+            history.entries().stream()
+                .filter(entry -> entry.id().endsWith("_last_failure_0"))
+                .map(HistoryEntry::xml)
+                .forEach(entry -> fact.accept(List.of(node.name(), entry.digest())));
+          }
+        });
+  }
+}

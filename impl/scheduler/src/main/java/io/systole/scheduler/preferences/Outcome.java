@@ -1,0 +1,64 @@
+package io.systole.scheduler.preferences;
+
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.history.Duty;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+
+/**
+ * The state of a family after all its duties. It is the same at each step of the recovery. Both
+ * tables have the nodes in lower case, by the names of the primitives.
+ */
+record Outcome(SetMultimap<String, String> active, SetMultimap<String, String> promoted) {
+
+  static Outcome of(Families.Family family) {
+    Outcome outcome = new Outcome(table(), table());
+    for (Resource member : family.members()) {
+      if (member.isPrimitive()) {
+        member.status().running().stream()
+            .filter(Grounds::isUsable)
+            .forEach(node -> outcome.add(member, node));
+      }
+    }
+    for (Duty.Task task : Duty.Task.values()) {
+      family.duties().stream().filter(duty -> duty.task() == task).forEach(outcome::apply);
+    }
+    return outcome;
+  }
+
+  boolean isActive(Resource primitive, Node node) {
+    return active.containsEntry(primitive.nameOnNodes(), NodeName.key(node.name()));
+  }
+
+  boolean isPromoted(Resource primitive, Node node) {
+    return promoted.containsEntry(primitive.nameOnNodes(), NodeName.key(node.name()));
+  }
+
+  private void add(Resource primitive, Node node) {
+    active.put(primitive.nameOnNodes(), NodeName.key(node.name()));
+    if (primitive.status().role() == Role.PROMOTED) {
+      promoted.put(primitive.nameOnNodes(), NodeName.key(node.name()));
+    }
+  }
+
+  private void apply(Duty duty) {
+    String node = duty.node().value();
+    switch (duty.task()) {
+      case DEMOTE -> promoted.remove(duty.resource(), node);
+      case STOP -> {
+        promoted.remove(duty.resource(), node);
+        active.remove(duty.resource(), node);
+      }
+      case START -> active.put(duty.resource(), node);
+      case PROMOTE -> promoted.put(duty.resource(), node);
+      case NOTIFY_DEMOTE, NOTIFY_STOP -> {}
+    }
+  }
+
+  private static SetMultimap<String, String> table() {
+    return MultimapBuilder.treeKeys().treeSetValues().build();
+  }
+}

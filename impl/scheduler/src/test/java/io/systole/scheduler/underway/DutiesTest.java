@@ -1,0 +1,148 @@
+package io.systole.scheduler.underway;
+
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
+import static io.systole.testing.cibs.Resources.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.history.DutySection;
+import io.systole.scheduler.Plans;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.xml.Element;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Recoveries that are planned anew halfway, with a cause and without one. */
+class DutiesTest {
+  private final CibBuilder cib = CibBuilder.nodes("n1", "n2");
+
+  @Test
+  void aFailedResourceRestartsWhereItsStickinessHeldIt() {
+    cib.resources(primitive("db", "resource-stickiness=100")).constraints(at("db", "n1", "50"));
+    cib.ran("n1", "db", "monitor=7").ran("n2", "db", "start=0 monitor/10000=7!");
+    assertEquals("[db stop n2, db start n2]", finished(after("db stop n2").replanned()));
+  }
+
+  @Test
+  void aNewPreferenceIsACause() {
+    cib.resources(primitive("db", "resource-stickiness=100"));
+    cib.ran("n1", "db", "monitor=7").ran("n2", "db", "start=0 monitor/10000=7!");
+    PlayedCluster cluster = after("db stop n2");
+    cib.constraints(at("db", "n1", "50"));
+    assertEquals("[db stop n2, db start n1]", finished(cluster.configured(cib.build())));
+  }
+
+  @Test
+  void aChangeOfAnotherServiceIsNoCause() {
+    cib.resources(primitive("db", "resource-stickiness=100")).constraints(at("db", "n1", "50"));
+    cib.ran("n1", "db", "monitor=7").ran("n2", "db", "start=0 monitor/10000=7!");
+    PlayedCluster cluster = after("db stop n2");
+    cib.resources(primitive("web", "target-role=Stopped")).attribute("n1", "rack", "7");
+    assertEquals("[db stop n2, db start n2]", finished(cluster.configured(cib.build())));
+  }
+
+  @Test
+  void aChangeThatIsTakenBackRestartsNothingMore() {
+    cib.resources(group("g", primitive("fs"), primitive("db"), primitive("app")))
+        .to(Plans::running);
+    Element before = cib.build();
+    cib.parameter("fs", "device=b");
+    assertEquals("[app stop n1, app start n1]", finished(after("app stop n1").configured(before)));
+  }
+
+  @Test
+  void allCopiesStopAlthoughOnlyOneIsLeft() {
+    cib.resources(primitive("db")).ran("n1", "db", "start=0").ran("n2", "db", "start=0");
+    cib.constraints(at("db", "n2", "50"));
+    assertEquals(
+        "[db stop n1, db stop n2, db start n2]", finished(after("db stop n1").replanned()));
+  }
+
+  @Test
+  void aRestartWithoutQuorumIsFinished() {
+    cib.withoutQuorum("freeze").resources(primitive("db"));
+    cib.ran("n1", "db", "start=0 monitor/10000=7!").ran("n2", "db", "monitor=7");
+    assertEquals("[db stop n1, db start n1]", finished(after("db stop n1").replanned()));
+  }
+
+  @Test
+  void theSurvivorLearnsOfAFencingThatHasOvertakenTheNotifications() {
+    cib.fencing()
+        .resources(cloned("dbs", primitive("db"), "notify=true"))
+        .to(Plans::running)
+        .lost("n2");
+    PlayedCluster cluster = new PlayedCluster(cib.build());
+    cluster.fence();
+    assertEquals(
+        List.of("db pre-stop n1 [n2]", "db post-stop n1 [n2]"),
+        ended(cluster.replanned()).stream()
+            .filter(one -> one.intent().call().is("notify"))
+            .map(one -> one.text().replaceFirst(" \\w+$", ""))
+            .toList());
+  }
+
+  @Test
+  void aNewPlanWithoutACauseKeepsTheStoredDutiesUntilTheEnd() {
+    cib.resources(primitive("db"), primitive("app")).constraints(order("db", "app"));
+    PlayedCluster cluster = after("db start n1");
+    PlayedCluster again = cluster.replanned();
+    assertFalse(DutySection.read(status(cluster)).isEmpty());
+    assertEquals(DutySection.read(status(cluster)), DutySection.read(status(again)));
+    finished(again);
+    assertTrue(DutySection.read(status(again)).isEmpty());
+  }
+
+  @Test
+  void aLaterMemberIsDemotedBeforeAnEarlierOneIsPromotedAgain() {
+    String first = monitored(primitive("a"), "interval=9s", "role=Promoted", "on-fail=demote");
+    cib.resources(cloned("c", group("g", first, primitive("b")), "promotable=true", "clone-max=1"));
+    cib.status("n1", "master-a", "10").ran("n2", "a", "monitor=7").ran("n2", "b", "monitor=7");
+    cib.ran("n1", "a", "promote=0 monitor/9000=9!").ran("n1", "b", "promote=0");
+    assertEquals(
+        "[b demote n1, a demote n1, a promote n1, b promote n1]",
+        finished(new PlayedCluster(cib.build())));
+  }
+
+  @Test
+  void aDemotionForARestartWaitsForTheProbeThatMayMakeItNeedless() {
+    cib.resources(
+        cloned("c", group("g", primitive("a"), primitive("b")), "promotable=true", "clone-max=1"));
+    cib.status("n1", "master-b", "10").ran("n2", "a", "monitor=7").ran("n2", "b", "monitor=7");
+    PlayedCluster cluster = new PlayedCluster(cib.ran("n1", "b", "promote=0").build());
+    while (cluster.beginnings() > 0) {
+      cluster.steps().getFirst().run();
+    }
+    assertEquals(List.of(), cluster.log());
+  }
+
+  /** The cluster when this call has ended, and no other with an effect has begun. */
+  private PlayedCluster after(String call) {
+    PlayedCluster cluster = new PlayedCluster(cib.build());
+    cluster.runThrough(call);
+    return cluster;
+  }
+
+  private static String finished(PlayedCluster cluster) {
+    return ended(cluster).stream().map(Ordered::name).toList().toString();
+  }
+
+  private static List<Ordered> ended(PlayedCluster cluster) {
+    while (!cluster.steps().isEmpty()) {
+      cluster.steps().getFirst().run();
+    }
+    assertFalse(cluster.isStuck());
+    return cluster.log().stream()
+        .filter(PlayedCluster.Event::ends)
+        .map(PlayedCluster.Event::order)
+        .toList();
+  }
+
+  private static Element status(PlayedCluster cluster) {
+    return cluster.cib().child("status").orElseThrow();
+  }
+}

@@ -1,0 +1,228 @@
+package io.systole.scheduler.underway;
+
+import static com.google.common.collect.MoreCollectors.onlyElement;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.StatusHistories;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** A DC that runs live plans one step at a time, with agents that always succeed. */
+final class PlayedCluster {
+  static final long NOW = 1_790_000_000L;
+
+  private final Recorder status;
+  private final Map<TransitionKey, Intent> ledger = new TreeMap<>();
+  private final Map<TransitionKey, Ordered> running = new LinkedHashMap<>();
+  private final List<Event> log = new ArrayList<>();
+  private final Map<Integer, Synapse> waiting = new LinkedHashMap<>();
+  private final Map<TransitionKey, Synapse> awaited = new TreeMap<>();
+  private final Set<Integer> done = new TreeSet<>();
+  private List<Synapse> graph = List.of();
+  private int transition;
+
+  /** An agent begins or ends a call with an effect. */
+  record Event(Ordered order, boolean ends) {}
+
+  PlayedCluster(Element cib) {
+    this(new Recorder(cib, NOW));
+    plan();
+  }
+
+  private PlayedCluster(Recorder status) {
+    this.status = status;
+  }
+
+  /** The same cluster after the DC has planned anew. */
+  PlayedCluster replanned() {
+    return configured(status.cib());
+  }
+
+  /** The same cluster after the DC has planned for the configuration of this CIB. */
+  PlayedCluster configured(Element cib) {
+    PlayedCluster next = new PlayedCluster(status.with(cib.child("configuration").orElseThrow()));
+    next.ledger.putAll(ledger);
+    next.running.putAll(running);
+    next.log.addAll(log);
+    next.transition = transition;
+    next.plan();
+    return next;
+  }
+
+  /** The CIB with the ledger. */
+  Element cib() {
+    return StatusHistories.changed(
+        status.cib(), "status", old -> LedgerSection.with(old, ledger.values()));
+  }
+
+  List<Event> log() {
+    return log;
+  }
+
+  List<Synapse> graph() {
+    return graph;
+  }
+
+  /** Whether actions wait although no step is possible. */
+  boolean isStuck() {
+    return steps().isEmpty() && !waiting.isEmpty();
+  }
+
+  /** The steps that may come next: first the actions that can begin, then the ends of calls. */
+  List<Runnable> steps() {
+    List<Runnable> steps = new ArrayList<>();
+    ready().forEach(one -> steps.add(() -> begin(one)));
+    running.values().forEach(one -> steps.add(() -> end(one)));
+    return steps;
+  }
+
+  /** Runs the probes, and then one call with an effect that waits for nothing else. */
+  void runThrough(String call) {
+    runReady(one -> one.intent().call().isProbe());
+    runReady(one -> one.name().equals(call));
+    assertEquals(call, log.getLast().order().name());
+  }
+
+  private void runReady(Predicate<Ordered> wanted) {
+    ready().stream()
+        .filter(one -> one.action().is("rsc_op") && wanted.test(Ordered.of(one.action(), 0)))
+        .forEach(this::begin);
+    List.copyOf(running.values()).forEach(this::end);
+  }
+
+  /** Runs the one fencing that waits for nothing. */
+  void fence() {
+    begin(ready().stream().filter(one -> one.action().is("crm_event")).collect(onlyElement()));
+  }
+
+  int beginnings() {
+    return ready().size();
+  }
+
+  private List<Synapse> ready() {
+    return waiting.values().stream().filter(one -> done.containsAll(one.inputs())).toList();
+  }
+
+  private void plan() {
+    transition++;
+    graph =
+        LivePlan.of(cib(), read -> ClusterState.read(read, NOW, Origin.LIVE)).graph().synapses();
+    done.clear();
+    awaited.clear();
+    waiting.clear();
+    graph.forEach(one -> waiting.put(one.actionId(), one));
+    passPoints();
+  }
+
+  /** Actions that need no agent and no device take no time. */
+  private void passPoints() {
+    for (boolean more = true; more; ) {
+      List<Synapse> points = ready().stream().filter(PlayedCluster::isPoint).toList();
+      points.forEach(this::pass);
+      more = !points.isEmpty();
+      if (points.stream()
+          .anyMatch(
+              one -> one.action().has(LedgerMarks.REPLANS) && done.contains(one.actionId()))) {
+        plan();
+        return;
+      }
+    }
+  }
+
+  private static boolean isPoint(Synapse synapse) {
+    return synapse.action().is("pseudo_event")
+        || synapse.action().attribute("operation", "").equals(LedgerMarks.AWAIT);
+  }
+
+  private void pass(Synapse point) {
+    Element action = point.action();
+    waiting.remove(point.actionId());
+    TransitionKey key = TransitionKey.parse(action.attribute(LedgerMarks.INTENT, "")).orElse(null);
+    if (key != null && running.containsKey(key)) {
+      awaited.put(key, point);
+      return;
+    }
+    release(action.children(LedgerMarks.ENTRY));
+    status.event(action);
+    done.add(point.actionId());
+  }
+
+  private void release(Collection<Element> entries) {
+    for (Element entry : entries) {
+      ledger
+          .values()
+          .removeIf(one ->
+              !one.isOpen()
+                  && (one.key().toString().equals(entry.attribute(LedgerMarks.INTENT, ""))
+                      || (one.key().transition() == transition
+                          && Integer.toString(one.key().action())
+                              .equals(entry.attribute(LedgerMarks.ACTION, "")))));
+    }
+  }
+
+  private void begin(Synapse synapse) {
+    waiting.remove(synapse.actionId());
+    if (synapse.action().is("rsc_op")) {
+      Ordered order = Ordered.of(synapse.action(), transition);
+      running.put(order.intent().key(), order);
+      ledger.put(order.intent().key(), order.intent());
+      awaited.put(order.intent().key(), synapse);
+      note(order, false);
+    } else {
+      Element before = status.cib();
+      status.event(synapse.action());
+      boolean erases =
+          synapse.action().attribute("operation", "").matches("clear_failcount|lrm_delete");
+      if (erases && !before.equals(status.cib())) {
+        plan();
+      } else {
+        confirm(synapse);
+      }
+    }
+  }
+
+  private void end(Ordered order) {
+    TransitionKey key = order.intent().key();
+    running.remove(key);
+    ledger.computeIfPresent(key, (_, entry) -> entry.kept() ? entry.at(Intent.Stage.DONE) : null);
+    status.operation(order);
+    note(order, true);
+    Synapse synapse = awaited.remove(key);
+    Intent.Call call = order.intent().call();
+    if (synapse == null || call.is("delete") || (call.agent().isConnection() && call.is("start"))) {
+      plan();
+    } else {
+      confirm(synapse);
+    }
+  }
+
+  private void confirm(Synapse synapse) {
+    done.add(synapse.actionId());
+    if (synapse.action().has(LedgerMarks.REPLANS)) {
+      plan();
+    } else {
+      passPoints();
+    }
+  }
+
+  private void note(Ordered order, boolean ends) {
+    if (order.intent().call().hasEffect()) {
+      log.add(new Event(order, ends));
+    }
+  }
+}
