@@ -157,6 +157,10 @@ Overlaps(h, entries, e) ==
           /\ other.stage = "OPEN" /\ other.call.resource = e.call.resource
           /\ Activates(e.call) \/ Activates(other.call)
           /\ Ends(e) \cap Ends(other) # {}
+     \* A guest can be up before the start of its machine has ended, and so before it can have claims.
+     \/ \E p \in h.around.machines, other \in entries :
+          /\ Activates(e.call) /\ p[1] \in Ends(e)
+          /\ other.stage = "OPEN" /\ other.call.resource = p[2] /\ other.call.operation = "start"
 
 (* A resource that migrates is not on an unheard node, and a clone without a limit has room for that node. *)
 AwaitsReport(h, e) ==

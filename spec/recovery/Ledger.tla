@@ -96,6 +96,8 @@ WithClaims ==
    nested |-> Claimed(<<Order("vm", "start", 3, {})>>,
                       Inherits({Started(Machine, 1)}, <<Started(Machine, 3)>>,
                                [AllPresent EXCEPT !.machines = {<<3, Machine>>}]), <<>>),
+   booting |-> Claimed(<<Order("vm", "start", 1, {}), Order("a", "start", 3, {})>>,
+                       Inherits({}, <<>>, [AllPresent EXCEPT !.machines = {<<3, Machine>>}]), <<>>),
    unheard |-> Claimed(<<Order("a", "start", 1, {}), Order("a", "promote", 2, {})>>,
                        Inherits({}, <<Started(N!Any, 3)>>, Awaiting(AllPresent, {})),
                        <<Reads(Awaiting(Allowing("instances", N!Unlimited), {})),

@@ -65,6 +65,7 @@ final class Guard {
     }
     Set<NodeName> own = ends(order);
     return own.stream().anyMatch(node -> isAwaited(call.resource(), node))
+        || (call.activates() && own.stream().anyMatch(this::isBooting))
         || entriesOf(call)
             .filter(other -> other.isOpen() && other.call().resource().equals(call.resource()))
             .filter(other -> call.activates() || other.call().activates())
@@ -140,6 +141,17 @@ final class Guard {
     return refused.cause() == Cause.INSTANCES
         && around.allowed().of(call.resource()).instances() > 1
         && entriesOf(call).anyMatch(entry -> entry.call().migrates());
+  }
+
+  /**
+   * A guest can be up before the start of its machine has ended, and so before it can have claims.
+   */
+  private boolean isBooting(NodeName guest) {
+    String machine = around.allowed().machines().get(guest);
+    return machine != null
+        && entries.get(Allowances.configuredId(machine)).stream()
+            .anyMatch(one ->
+                one.isOpen() && one.call().is("start") && one.call().resource().equals(machine));
   }
 
   private boolean isAwaited(String resource, NodeName node) {

@@ -104,12 +104,32 @@ record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
           probes.isEmpty() ? probesOfAccess(node, graph) : probes);
     }
     claims(underWay.present()).forEach(claim -> awaitMachine(claim, underWay, graph));
+    claims(underWay.present()).forEach(claim -> awaitNeedlessStart(claim, underWay, graph));
     unheard.order(graph);
     new ForgottenMigrations(underWay, graph).order(unheard);
   }
 
   private static List<Claim> claims(ClusterState present) {
     return present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
+  }
+
+  /** A start does not end the promoted role, so the next plan has to probe that instance. */
+  private static void awaitNeedlessStart(Claim claim, UnderWay underWay, GraphDraft graph) {
+    for (Intent start : underWay.entriesOf(claim.resource())) {
+      if (claim.role() == Claim.Role.PROMOTED
+          && start.call().is("start")
+          && Claim.spelling(start.call().node()).equals(claim.node())
+          && underWay.runs(start)) {
+        Vertex end = graph.await(start);
+        end.mark(LedgerMarks.REPLANS);
+        Vertex.hold(
+            graph.subjects().named(claim.resource()).stream()
+                .flatMap(one -> graph.of(one).stream())
+                .filter(one -> one.is("promote"))
+                .toList(),
+            List.of(end));
+      }
+    }
   }
 
   /** A claim in a guest that no planned stop ends lasts until the guest's machine has stopped. */
