@@ -1,8 +1,12 @@
 package io.systole.cluster.jgroups;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -17,14 +21,25 @@ final class FreePorts {
   private static final AtomicInteger NEXT =
       new AtomicInteger((int) (ProcessHandle.current().pid() * 37 % RANGE));
 
+  private static final Queue<DatagramSocket> RESERVED = new ConcurrentLinkedQueue<>();
+
   private FreePorts() {}
 
   static int next() {
     while (true) {
       int port = FIRST + NEXT.getAndIncrement() % RANGE;
-      if (isFree(port) && isFree(port + WATCH_OFFSET)) {
+      if (reserve(port) && isFree(port) && isFree(port + WATCH_OFFSET)) {
         return port;
       }
+    }
+  }
+
+  /** A node listens long after its port was chosen. The UDP port keeps other processes from it. */
+  private static boolean reserve(int port) {
+    try {
+      return RESERVED.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+    } catch (SocketException e) {
+      return false;
     }
   }
 
