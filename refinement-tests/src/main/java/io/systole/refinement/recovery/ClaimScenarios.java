@@ -81,6 +81,10 @@ final class ClaimScenarios {
           scenario(
               List.of(order(MACHINE, "start", 3)),
               inherits(List.of(started(MACHINE, 1)), List.of(started(MACHINE, 3)), withGuest()));
+      case "booting" ->
+          scenario(
+              List.of(order(MACHINE, "start", 1), order(A, "start", 3)),
+              inherits(List.of(), List.of(), withGuest()));
       case "unheard" ->
           scenario(
               List.of(order(A, "start", 1), order(A, "promote", 2)),
