@@ -59,6 +59,12 @@ public record OperationRecord(Element element) {
   /** The {@link #status} of an entry that has none. */
   public static final int NO_STATUS = -2;
 
+  /**
+   * The attribute of an {@code <lrm_resource>} with the call id of its last failure, if that is a
+   * recurring call which has been cancelled since.
+   */
+  public static final String CANCELLED_CALL = "cancelled-call";
+
   private static final String STATUS = "op-status";
   private static final String RC = "rc-code";
   private static final String KEY = "transition-key";

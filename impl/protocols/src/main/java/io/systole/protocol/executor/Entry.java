@@ -90,6 +90,11 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
         SortedCollections.with(order.parameters(), OperationOrder.REPLACED_CALL, call));
   }
 
+  /** The same result, with the parameters of a start. */
+  Entry asStartedBy(OperationOrder start) {
+    return new Entry(callId, order.asStartedBy(start), outcome, times);
+  }
+
   /** The same result, of another operation. */
   Entry as(String operation) {
     return of(OperationKey.once(operation), order.parameters());

@@ -46,11 +46,28 @@ public final class LrmHistory {
       if (claims || !operations.isEmpty()) {
         Element shown =
             notified(resource(resource.id(), resource.agent(), operations), resource.history());
-        Element known = claims ? shown.with(LocalClaim.ATTRIBUTE, resource.claim().word()) : shown;
-        all.child(resource.holdingOrder().map(order -> contained(known, order)).orElse(known));
+        Element.Builder known = shown.toBuilder();
+        known.attribute(OperationRecord.CANCELLED_CALL, cancelledCall(resource));
+        if (claims) {
+          known.attribute(LocalClaim.ATTRIBUTE, resource.claim().word());
+        }
+        Element whole = known.build();
+        all.child(resource.holdingOrder().map(order -> contained(whole, order)).orElse(whole));
       }
     }
     return all.build();
+  }
+
+  /** A later call that ends the monitors shows by itself that the failed one has ended. */
+  private static Optional<String> cancelledCall(ManagedResource resource) {
+    History history = resource.history();
+    return history
+        .failure()
+        .filter(failure -> failure.order().operation().isRecurring())
+        .filter(failure -> !resource.recurring().containsKey(failure.order().operation()))
+        .filter(
+            failure -> history.last().filter(last -> last.callId() > failure.callId()).isEmpty())
+        .map(failure -> Long.toString(failure.callId()));
   }
 
   /** A failed demotion or stop does not show that the resource may still be promoted. */

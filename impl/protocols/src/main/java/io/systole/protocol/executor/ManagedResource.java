@@ -211,9 +211,15 @@ public record ManagedResource(
   /**
    * Returns the history entry for a result. A reload is recorded as the start or promotion that led
    * to the current role. A demotion or migration keeps the proof that an older failure was
-   * recovered from.
+   * recovered from. A probe that finds the resource has the parameters with which it was started.
    */
   Entry recorded(Entry entry) {
+    if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
+      return started
+          .filter(start -> start.agent().equals(entry.order().agent()))
+          .map(entry::asStartedBy)
+          .orElse(entry);
+    }
     String name = entry.order().operation().name();
     if (history.failure().isPresent() && (name.equals("demote") || name.equals("migrate_to"))) {
       return history

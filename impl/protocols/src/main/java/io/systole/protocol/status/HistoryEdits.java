@@ -38,6 +38,13 @@ final class HistoryEdits {
     return inHistory(id, node, Element.of("lrm_resources", NodeState.FORGOTTEN, "true"));
   }
 
+  /** The entry of a failure stays, but its recurring call has ended. */
+  static CibEdit markCancelled(String id, NodeName node, String resource, Element failure) {
+    String call = Integer.toString(SeenResult.callOf(failure));
+    return add(
+        id, node, Element.of("lrm_resource", "id", resource, OperationRecord.CANCELLED_CALL, call));
+  }
+
   /** The whole history, in place of what the CIB had. */
   static ImmutableList<CibEdit> replace(String id, NodeName node, Element resources) {
     return ImmutableList.of(dropAll(id), inHistory(id, node, resources));

@@ -16,6 +16,7 @@ import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Writes the operations of this node's executor into the CIB. */
 final class HistoryWriter {
@@ -122,16 +123,21 @@ final class HistoryWriter {
   private static void removeMonitor(StatusStep step, Order order) {
     String interval = OrderReader.meta(order.operation(), "CRM_meta_interval");
     String name = OrderReader.meta(order.operation(), "CRM_meta_operation");
-    results(
-        step,
-        HistoryEdits.remove(
-            step.cib(),
-            place(step, Optional.of(order)),
-            OrderReader.resourceOf(order),
-            entry ->
-                SeenResult.recurs(entry)
-                    && entry.attribute("operation", "").equals(name)
-                    && entry.attribute("interval", "").equals(interval)));
+    NodeName node = place(step, Optional.of(order));
+    String resource = OrderReader.resourceOf(order);
+    Predicate<Element> isCancelled =
+        entry ->
+            entry.attribute("operation", "").equals(name)
+                && entry.attribute("interval", "").equals(interval);
+    ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
+    SeenResult.resource(step.cib().nodeState(node), resource).stream()
+        .flatMap(history -> history.children().stream())
+        .filter(isCancelled.and(SeenResult::isFailureEntry))
+        .forEach(failure ->
+            edits.add(HistoryEdits.markCancelled(step.idOf(node), node, resource, failure)));
+    edits.addAll(
+        HistoryEdits.remove(step.cib(), node, resource, isCancelled.and(SeenResult::recurs)));
+    results(step, edits.build());
   }
 
   /** The node whose history has the result of an order: this one, or a remote one. */

@@ -11,8 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The options of an order that change what an agent receives, or when. */
@@ -51,6 +54,35 @@ final class CallOptionsTest {
     assertEquals(monitor, running().operation());
     step(ended(1, FAILED));
     assertTrue(resource().history().failure().isPresent());
+  }
+
+  @Test
+  void aProbeIsRecordedWithTheParametersOfTheStart() {
+    order(1, OperationKey.once("start"), ImmutableMap.of("ip", "192.0.2.1"));
+    step(ended(1, OK));
+    step(new ExecutorEvent.ForgetOrdered(FIRST, Samples.key(2, 1), "a"));
+    order(3, OperationKey.once("monitor"), ImmutableMap.of("ip", "192.0.2.2"));
+    step(ended(2, OK));
+    assertEquals(
+        ImmutableMap.of("ip", "192.0.2.1"),
+        resource().history().last().orElseThrow().order().parameters());
+  }
+
+  @Test
+  void theHistoryShowsThatAFailedMonitorIsCancelled() {
+    OperationKey monitor = new OperationKey("monitor", 10_000);
+    order(1, monitor, ImmutableMap.of());
+    step(ended(1, FAILED));
+    assertEquals(Optional.empty(), cancelledCall());
+    step(new ExecutorEvent.CancelOrdered(FIRST, "a", monitor));
+    assertEquals(Optional.of("1"), cancelledCall());
+  }
+
+  private Optional<String> cancelledCall() {
+    return LrmHistory.resources(runner.state(), new NodeName("n1"))
+        .children()
+        .getFirst()
+        .attribute(OperationRecord.CANCELLED_CALL);
   }
 
   private void order(int action, OperationKey operation, Map<String, String> parameters) {

@@ -111,6 +111,9 @@ final class HistoryChecks {
 
   private void noteRecurring(Resource resource, Node node, ResourceStatus.History history) {
     for (HistoryEntry entry : history.recurring()) {
+      if (isPast(history, entry)) {
+        continue;
+      }
       Action action =
           actions.action(
               Action.Name.of(resource, entry.task(), entry.intervalMillis()), node, true);
@@ -118,6 +121,12 @@ final class HistoryChecks {
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().expiredMonitors().contains(entry.id());
     }
+  }
+
+  /** The entry of a failure stays until a clean-up, but may no longer show what runs. */
+  private boolean isPast(ResourceStatus.History history, HistoryEntry entry) {
+    return history.recorded().isCancelled(entry)
+        || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
   }
 
   /** Now that it is known where containers will be. */
@@ -181,10 +190,17 @@ final class HistoryChecks {
     for (int i = Math.max(0, span.start()); i < entries.size(); i++) {
       HistoryEntry entry = entries.get(i);
       boolean recurring = entry.intervalMillis() > 0;
+      boolean past = isPast(history, entry);
       if (recurring && inMaintenance(resource, node)) {
-        cancel(resource, node, entry);
+        if (!past) {
+          cancel(resource, node, entry);
+        }
       } else if (recurring || defines(entry.task())) {
-        boolean changed = checkDefinition(resource, node, entry);
+        boolean changed =
+            past
+                ? isGone(resource, entry)
+                    || digests.compare(resource, node, entry) != Digests.Change.SAME
+                : checkDefinition(resource, node, entry);
         if (changed && actions.cluster.failCounts().effective(resource, node) != 0) {
           clearFailCount(resource, node, "action definition changed");
         }
@@ -208,13 +224,15 @@ final class HistoryChecks {
     actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), ORDERED);
   }
 
+  private static boolean isGone(Resource resource, HistoryEntry entry) {
+    return entry.intervalMillis() > 0
+        && OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false) == null;
+  }
+
   /** Whether the operation is not defined as it was when it ran. */
   private boolean checkDefinition(Resource resource, Node node, HistoryEntry entry) {
     boolean recurring = entry.intervalMillis() > 0;
-    boolean gone =
-        recurring
-            && OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false) == null;
-    if (gone) {
+    if (isGone(resource, entry)) {
       if (actions.cluster.options().is(ClusterOption.CANCEL_REMOVED_ACTIONS)) {
         cancel(resource, node, entry);
       }

@@ -245,6 +245,7 @@ final class Assigner {
       return;
     }
     Scores table = assignment.scores(resource);
+    assignment.preferences.duties().goal(resource).ifPresent(goal -> keepOpen(resource, goal));
     Node best = order.best(table, AssignmentBuilder.current(resource));
     Node chosen = null;
     if (best != null) {
@@ -268,6 +269,17 @@ final class Assigner {
     // A resource in a container stops with the container. It is not moved out first.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
     assignment.assign(resource, chosen, forced, stopIfNone);
+  }
+
+  /** The steps of a recovery change stickiness and colocations. Only a ban closes its goal. */
+  private void keepOpen(Resource resource, Node goal) {
+    Scores table = assignment.scores(resource);
+    int node = goal.index();
+    if (table.has(node) && table.get(node) < 0 && table.get(node) > -Score.INFINITY) {
+      Scores seen = assignment.snapshot(resource);
+      table.set(node, 0);
+      assignment.recordChange(resource, seen, "", "a recovery that has begun sends it there");
+    }
   }
 
   /** The best node; among equally good ones that on which the resource runs. */

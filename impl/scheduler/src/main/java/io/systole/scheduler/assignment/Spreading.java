@@ -84,8 +84,21 @@ final class Spreading {
             && assignment.instancesOn(clone)[node.index()] >= share;
     boolean unwanted =
         !assignment.scores(instance).has(node.index())
-            || assignment.scores(instance).get(node.index()) < 0;
+            || (assignment.scores(instance).get(node.index()) < 0
+                && !mayBeReplaced(clone, instance, node));
     return full || unwanted || !assignment.available(node) ? null : node;
+  }
+
+  /**
+   * Whether dependents can outweigh an instance's negative score. An inactive instance would then
+   * get its node, and each plan would restart it under another number.
+   */
+  private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
+    return assignment.cluster.isForLivePlan()
+        && instance.anonymousInstance()
+        && assignment.scores(instance).get(node.index()) > -Score.INFINITY
+        && assignment.scores(clone).has(node.index())
+        && assignment.scores(clone).get(node.index()) >= 0;
   }
 
   private boolean isUntouchable(Resource part) {

@@ -208,6 +208,10 @@ public final class Duties {
     };
   }
 
+  private static boolean isStuck(Resource primitive) {
+    return !primitive.status().managed() && !primitive.status().running().isEmpty();
+  }
+
   private static boolean isPromoted(Resource primitive) {
     return primitive.status().role() == Role.PROMOTED;
   }
@@ -240,7 +244,7 @@ public final class Duties {
         free.remove(own.get());
         primitives(instance).forEach(one -> sendTo(one, own, outcome));
         sendTo(instance, own, outcome);
-      } else if (!instance.orphan()) {
+      } else if (!instance.orphan() && primitives(instance).noneMatch(Duties::isStuck)) {
         others.add(instance);
       }
     }

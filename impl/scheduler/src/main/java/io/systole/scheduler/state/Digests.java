@@ -71,7 +71,17 @@ public final class Digests {
       // Only the result shows whether a change needs a restart or a reload.
       return Change.SAME;
     }
-    Expected expected = expected(resource, node, entry.task(), entry.intervalMillis());
+    Change change = compare(resource, node, entry, entry.task());
+    // An executor records a probe with the parameters of the start, if it knows them.
+    return change != Change.SAME
+            && entry.isProbe()
+            && compare(resource, node, entry, "start") == Change.SAME
+        ? Change.SAME
+        : change;
+  }
+
+  private Change compare(Resource resource, Node node, HistoryEntry entry, String task) {
+    Expected expected = expected(resource, node, task, entry.intervalMillis());
     String restart = entry.restartDigest();
     if (!restart.isEmpty() && !digestOnce(strict(expected.parameters, entry)).equals(restart)) {
       return Change.RESTART;
@@ -83,7 +93,7 @@ public final class Digests {
       return Change.RESCHEDULED;
     }
     // A reload cannot apply parameters that belong to this operation alone.
-    boolean special = !own(resource, node, entry.task(), 0).isEmpty();
+    boolean special = !own(resource, node, task, 0).isEmpty();
     return restart.isEmpty() || special ? Change.RESTART : Change.RELOADABLE;
   }
 

@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.rules.RuleInput.Agent;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
@@ -40,5 +41,22 @@ public record RecordedHistory(
         ActiveSpan.of(entries),
         Values.leadingNumber(history.attribute("shutdown-lock", "0")).orElse(0),
         history.has("container"));
+  }
+
+  /** Whether it is the failure of a monitor that has been cancelled since. */
+  public boolean isCancelled(HistoryEntry entry) {
+    return entry.isLastFailure()
+        && xml.attribute(OperationRecord.CANCELLED_CALL, "")
+            .equals(Integer.toString(entry.callId()));
+  }
+
+  /** Whether it is a failure, and a later call shows with which parameters the resource runs. */
+  public boolean isSuperseded(HistoryEntry entry) {
+    return entry.isLastFailure()
+        && entries.stream()
+            .filter(
+                later -> later.callId() > entry.callId() && later.status() == OperationRecord.DONE)
+            .anyMatch(
+                later -> later.intervalMillis() == entry.intervalMillis() && !later.isProbe());
   }
 }

@@ -346,7 +346,7 @@ final class ResultReader {
     }
     worsen(outcome, configured);
     switch (entry.task()) {
-      case "stop" -> ban(resource, outcome.node, "a stop failed there");
+      case "stop" -> ban(namesakes(resource), outcome.node, "a stop failed there");
       case "migrate_to" -> migrations.notSent(outcome, entry);
       case "migrate_from" -> migrations.notReceived(outcome, entry);
       case "promote" -> outcome.role(Role.PROMOTED);
@@ -396,6 +396,15 @@ final class ResultReader {
 
   private void ban(Resource resource, @Nullable Node node, String reason) {
     cluster.bans.add(new Ban(resource, node, -Score.INFINITY, reason));
+  }
+
+  /** The next plan may give an anonymous instance another number, so a ban is for all of them. */
+  private Resource namesakes(Resource failed) {
+    return failed.anonymousInstance()
+            && failed.top().isClone()
+            && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        ? failed.top()
+        : failed;
   }
 
   /** Instances of an anonymous clone fail alike. Unique ones and members of a group do not. */

@@ -9,6 +9,7 @@ import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
@@ -68,6 +69,7 @@ final class Adoption {
     graph.all().stream()
         .filter(Adoption::leavesNoCopy)
         .forEach(one -> one.mark(LedgerMarks.REPLANS));
+    replanAfterFencings();
     markUrgent();
     DutyStatement.add(graph);
     return graph.build();
@@ -283,6 +285,29 @@ final class Adoption {
           .map(graph::await)
           .forEach(shutdown::waitFor);
     }
+  }
+
+  /**
+   * A resource that the plan cannot stop ends with the fencing of its node, and then holds up
+   * nothing more.
+   */
+  private void replanAfterFencings() {
+    for (Vertex fencing : graph.all().stream().filter(Adoption::isFencing).toList()) {
+      Node node = requireNonNull(fencing.node());
+      boolean abandons =
+          node.running().stream()
+              .anyMatch(one ->
+                  graph.of(one).stream().noneMatch(step -> step.is("stop") && step.node() == node));
+      if (abandons && NodeName.isValid(node.name())) {
+        graph.replan(new NodeName(node.name()), "node_fenced_0").waitFor(fencing);
+      }
+    }
+  }
+
+  private static boolean isFencing(Vertex vertex) {
+    return vertex.element.is("crm_event")
+        && vertex.is("stonith")
+        && !vertex.meta("stonith_action").equals("on");
   }
 
   /** Another site or partition may start these resources, so their stops can't wait for a place. */

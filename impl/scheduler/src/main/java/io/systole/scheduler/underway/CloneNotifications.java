@@ -293,7 +293,10 @@ final class CloneNotifications {
     return ImmutableList.copyOf(Iterables.concat(late, owed));
   }
 
-  /** Notifies the active instances, other than those that have it or should have stopped. */
+  /**
+   * Notifies the active instances, other than those that have it or should have stopped. An
+   * unmanaged one takes part only in a round that has reached it before.
+   */
   private List<Vertex> send(
       NotificationRound round, String type, Map<Place, String> subjects, Set<Place> notified) {
     Map<String, String> variables = round.variables(type, subjects, graph.plan().ordered());
@@ -302,8 +305,10 @@ final class CloneNotifications {
     List<Vertex> all = new ArrayList<>();
     for (Resource instance : Subjects.primitivesOf(clone).toList()) {
       for (Node node : instance.status().running()) {
+        Place place = new Place(instance.nameOnNodes(), node.name());
         if (graph.host(node).isPresent()
-            && !spared.contains(new Place(instance.nameOnNodes(), node.name()))) {
+            && !spared.contains(place)
+            && (instance.status().managed() || round.hasReached(place))) {
           Map<String, String> meta = graph.options(instance, "notify");
           meta.putAll(variables);
           String key = instance.id() + "_" + type + "_notify_" + round.task() + "_0";

@@ -53,7 +53,7 @@ final class DutyStatement {
     }
     // The duties may have kept a resource from a node that is better by now.
     if (!inherited.open().isEmpty()) {
-      last.forEach(graph.replan(inherited.open().getFirst().node())::waitFor);
+      last.forEach(graph.replan(inherited.open().getFirst().node(), "duties_done_0")::waitFor);
     }
   }
 

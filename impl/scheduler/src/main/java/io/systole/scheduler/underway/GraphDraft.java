@@ -239,11 +239,11 @@ final class GraphDraft {
   }
 
   /** Adds a point at which the DC plans anew. */
-  Vertex replan(NodeName node) {
+  Vertex replan(NodeName node, String key) {
     return add(
         Element.builder("crm_event")
             .attribute("operation", LedgerMarks.AWAIT)
-            .attribute("operation_key", "duties_done_0")
+            .attribute("operation_key", key)
             .attribute("on_node", node.value())
             .attribute(LedgerMarks.REPLANS, "true"));
   }

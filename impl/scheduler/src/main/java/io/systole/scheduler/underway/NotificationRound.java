@@ -82,6 +82,11 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
         .filter(Vertex::isFirstProbe);
   }
 
+  /** Whether an instance has received a call of this round. */
+  boolean hasReached(Place place) {
+    return entries.stream().anyMatch(one -> Place.of(one).equals(place));
+  }
+
   private boolean hasFailed(Place place) {
     return entries.stream()
         .anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));

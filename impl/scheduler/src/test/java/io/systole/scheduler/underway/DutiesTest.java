@@ -120,6 +120,21 @@ class DutiesTest {
     assertEquals(List.of(), cluster.log());
   }
 
+  @Test
+  void aStartIsOwedAlthoughTheStopHasTakenTheStickinessThatOutweighedAScore() {
+    cib.resources(primitive("db", "resource-stickiness=100"))
+        .constraints(at("db", "n1", "-INFINITY"), at("db", "n2", "-50"));
+    cib.ran("n1", "db", "monitor=7").ran("n2", "db", "start=0 monitor/10000=7!");
+    assertEquals("[db stop n2, db start n2]", finished(after("db stop n2").replanned()));
+  }
+
+  @Test
+  void noInstanceStartsBesideOneWhoseStopHasFailed() {
+    cib.resources(cloned("dbs", primitive("db")));
+    cib.ran("n1", "db", "start=0 stop=1!").ran("n2", "db", "monitor=7");
+    assertEquals("[db start n2]", finished(new PlayedCluster(cib.build())));
+  }
+
   /** The cluster when this call has ended, and no other with an effect has begun. */
   private PlayedCluster after(String call) {
     PlayedCluster cluster = new PlayedCluster(cib.build());

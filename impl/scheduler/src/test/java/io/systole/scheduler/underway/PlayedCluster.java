@@ -188,7 +188,8 @@ final class PlayedCluster {
       status.event(synapse.action());
       boolean erases =
           synapse.action().attribute("operation", "").matches("clear_failcount|lrm_delete");
-      if (erases && !before.equals(status.cib())) {
+      boolean leaves = synapse.action().attribute("operation", "").equals("do_shutdown");
+      if (leaves || (erases && !before.equals(status.cib()))) {
         plan();
       } else {
         confirm(synapse);

@@ -52,15 +52,25 @@ final class Recorder {
     switch (call.operation()) {
       case "notify" -> {}
       case "delete" -> forget(call.node().value(), call.resource());
-      case "cancel" ->
-          history(
-              order,
-              old -> old.withoutChildren(one -> recursLike(one, order.meta("operation"), call)));
+      case "cancel" -> history(order, old -> cancelled(old, order));
       default -> history(order, old -> recorded(old, order));
     }
     if (call.agent().isConnection()) {
       connection(call);
     }
+  }
+
+  private static Element cancelled(Element history, Ordered order) {
+    Element.Builder left =
+        history
+            .withoutChildren(one -> recursLike(one, order.meta("operation"), order.intent().call()))
+            .toBuilder();
+    OperationRecord.in(history).stream()
+        .filter(one ->
+            isFailure(one.element())
+                && one.intervalMillis() == order.intent().call().intervalMillis())
+        .forEach(one -> left.attribute(OperationRecord.CANCELLED_CALL, one.callId()));
+    return left.build();
   }
 
   private void connection(Intent.Call call) {
