@@ -13,7 +13,7 @@ final class Connections {
   private Connections() {}
 
   /**
-   * Only the claims and the running calls stay. A running call keeps the next one of its resource
+   * Only the claims, with their parameters, and the running calls stay. A running call keeps the next one of its resource
    * waiting, and its result changes nothing but the claim.
    *
    * <p>Spec: ExecutorNode!Joined.
@@ -29,10 +29,9 @@ final class Connections {
       running
           .filter(call -> call.operation().isProbe() && !left.unwanted())
           .ifPresent(call -> draft.act(new Kill(call.id())));
-      draft.put(
-          running
-              .map(call -> left.onlyClaim().awaiting(call.under(event.epoch())))
-              .orElse(left.onlyClaim()));
+      ManagedResource claim =
+          left.onlyClaim().withStarted(left.started().filter(_ -> left.claim() != LocalClaim.NONE));
+      draft.put(running.map(call -> claim.awaiting(call.under(event.epoch()))).orElse(claim));
     }
     return draft.step();
   }
