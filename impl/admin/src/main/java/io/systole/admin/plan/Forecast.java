@@ -24,12 +24,12 @@ public final class Forecast {
 
   /** The steps that follow the running operations. */
   public static Plan plan(Element cib, long nowEpochSeconds, Origin origin) {
-    return Plan.of(forDc(cib, nowEpochSeconds, origin), nowEpochSeconds, origin);
+    return LivePlan.atRest(projected(cib, nowEpochSeconds, origin), one -> Plan.of(one, nowEpochSeconds, origin));
   }
 
   /** The same plan, with the reasons for its scores. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
-    return Plan.explained(forDc(cib, nowEpochSeconds, origin), nowEpochSeconds, origin);
+    return LivePlan.atRest(projected(cib, nowEpochSeconds, origin), one -> Plan.explained(one, nowEpochSeconds, origin));
   }
 
   /** The CIB of a running cluster after the running operations. */
@@ -56,10 +56,6 @@ public final class Forecast {
             RunningOperations.in(cib).stream().map(one -> one.call().resource()), planned)
         .map(Running::configuredId)
         .collect(toImmutableSet());
-  }
-
-  private static Element forDc(Element cib, long now, Origin origin) {
-    return projected(cib, now, origin).with(ClusterState.FOR_LIVE_PLAN, "true");
   }
 
   /**

@@ -21,6 +21,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import com.google.common.base.Splitter;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers what is read while it is read; {@link ClusterState} is its result. */
@@ -104,10 +106,23 @@ final class ClusterReader {
     new StatusReader(this).read();
     new ShutdownLocks(this).apply();
     new TicketReader(this, heedsTickets).read();
+    holdGuests();
     topLevel.sort(Collections.reverseOrder(java.util.Comparator.comparingInt(Resource::priority)));
     nodes.forEach(Node::freeze);
     resources.forEach(Resource::freeze);
     return new ClusterState(this);
+  }
+
+  private void holdGuests() {
+    for (String name : Splitter.on(' ').omitEmptyStrings().split(cib.attribute(ClusterState.HELD_GUESTS, ""))) {
+      Node guest = node(name);
+      Resource connection = guest == null ? null : guest.connection;
+      if (connection != null) {
+        Stream.concat(Stream.of(connection), Stream.ofNullable(connection.container))
+            .filter(one -> !one.status.running.isEmpty())
+            .forEach(one -> one.status.holdFor(name));
+      }
+    }
   }
 
   private void readQuorum() {

@@ -28,6 +28,12 @@ public final class ClusterState {
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 
+  /**
+   * An attribute of a CIB: the names of the guests whose machines may not be stopped, separated by
+   * spaces.
+   */
+  public static final String HELD_GUESTS = "held-guests";
+
   final Element cib;
   final long now;
   final Origin origin;

@@ -31,6 +31,7 @@ public final class ResourceStatus {
   /** Whether it is to be stopped wherever it turns out to be. */
   boolean mustStop;
 
+  private String heldFor = "";
   String historyName = "";
   String pendingTask = "";
   @Nullable Node pendingNode;
@@ -142,6 +143,22 @@ public final class ResourceStatus {
 
   public boolean managed() {
     return managed;
+  }
+
+  void holdFor(String guest) {
+    managed = false;
+    blocked = true;
+    heldFor = guest;
+  }
+
+  /** The guest whose unmanaged resources block this machine or connection, or the empty string. */
+  public String heldFor() {
+    return heldFor;
+  }
+
+  /** Whether the plan has to stop the resource, because the result of an operation is lost. */
+  public boolean doubted() {
+    return doubted;
   }
 
   /** Whether a failure that may not be touched keeps the cluster's hands off. */

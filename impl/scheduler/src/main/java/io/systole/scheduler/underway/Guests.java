@@ -12,6 +12,9 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Set;
+import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.state.Options;
+import io.systole.cib.history.LedgerSection;
 import java.util.stream.Stream;
 
 /** The rules about guest nodes in which a live plan differs from Pacemaker's. */
@@ -34,6 +37,45 @@ final class Guests {
                       || Subjects.isPlanned(plan, machine, "migrate_to")
                       || restartsInPlace(plan, machine)));
         });
+  }
+
+  /** The guests whose machines the plan would stop around a resource that it may not stop. */
+  static List<String> toHold(Plan plan) {
+    return plan.cluster().nodes().stream()
+        .filter(node -> node.isGuest() && Subjects.isReachable(node))
+        .filter(guest -> guest.running().stream().anyMatch(one -> !one.status().managed()))
+        .filter(guest -> {
+          Resource connection = guest.connection();
+          Resource machine = connection == null ? null : connection.container();
+          return machine != null && stopsByChoice(plan, machine);
+        })
+        .map(Node::name)
+        .toList();
+  }
+
+  /** The other stops recover the machine, or keep it from running twice. */
+  private static boolean stopsByChoice(Plan plan, Resource machine) {
+    ResourceStatus status = machine.status();
+    Node host = status.onlyRunning();
+    return Subjects.isPlanned(plan, machine, "stop")
+        && !Subjects.isPlanned(plan, machine, "migrate_to")
+        && !Subjects.isPlanned(plan, machine, "migrate_from")
+        && !migrates(plan, machine)
+        && host != null
+        && Subjects.isReachable(host)
+        && !host.shutdown()
+        && !machine.orphan()
+        && !status.failed()
+        && !status.doubted()
+        && !status.lacksTicket()
+        && (plan.cluster().quorate() || plan.cluster().noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE);
+  }
+
+  /** The rest of a migration would not be run for a machine that is held. */
+  private static boolean migrates(Plan plan, Resource machine) {
+    return plan.cluster().cib().child("status").stream()
+        .flatMap(status -> LedgerSection.read(status).stream())
+        .anyMatch(one -> one.call().migrates() && one.call().resource().equals(machine.nameOnNodes()));
   }
 
   /** Whether a machine that works is disabled, or moves without a migration. */

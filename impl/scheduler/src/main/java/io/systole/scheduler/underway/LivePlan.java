@@ -6,6 +6,8 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -23,7 +25,26 @@ public record LivePlan(Plan plan, GraphDocument graph) {
    * @param reader reads a CIB at the time of the plan
    */
   public static LivePlan of(Element given, Function<Element, ClusterState> reader) {
-    Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true");
+    return byRulesOfDc(given, cib -> sparing(cib, reader), LivePlan::plan);
+  }
+
+  /** Plans by the rules of a DC for a CIB without running operations. */
+  public static Plan atRest(Element given, Function<Element, Plan> planner) {
+    return byRulesOfDc(given, planner, plan -> plan);
+  }
+
+  /** Only a plan shows which machines would be stopped, so held guests cost a further one. */
+  private static <T> T byRulesOfDc(Element given, Function<Element, T> planner, Function<T, Plan> plan) {
+    Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
+    Set<String> held = new TreeSet<>();
+    T result = planner.apply(cib);
+    while (held.addAll(Guests.toHold(plan.apply(result)))) {
+      result = planner.apply(cib.with(ClusterState.HELD_GUESTS, String.join(" ", held)));
+    }
+    return result;
+  }
+
+  private static LivePlan sparing(Element cib, Function<Element, ClusterState> reader) {
     LivePlan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"), reader);
     return Guests.areReconnected(sparing.plan)
         ? sparing

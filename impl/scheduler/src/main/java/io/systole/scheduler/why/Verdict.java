@@ -96,6 +96,11 @@ final class Verdict {
 
   private String whyUnmanaged() {
     ResourceStatus status = resource.status();
+    if (!status.heldFor().isEmpty()) {
+      return "Its stop would end an unmanaged resource on "
+          + status.heldFor()
+          + ": let the cluster manage that resource, or stop it by hand and refresh it.";
+    }
     if (status.blocked() && !status.failed() && status.lacksTicket()) {
       return "Its ticket was lost, and the loss-policy freezes it.";
     }
