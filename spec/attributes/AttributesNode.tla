@@ -184,12 +184,13 @@ ReceiveChange(self, s, from, m) ==
        IF IsSynchronised(s) THEN Taken(after, Reports(s, after))
        ELSE Taken([s EXCEPT !.waiting = Append(@, [from |-> from, change |-> m])], <<>>))
 
-(* An incarnation is a time. If the clock was set back, the peers have a greater one of an earlier *)
-(* process, and refuse all changes. So the process takes the next one, and sends its changes anew. *)
+(* An incarnation is random. If the peers have a greater one of an earlier process, they refuse    *)
+(* all changes. So the process takes a greater one, and sends its changes anew. The step depends   *)
+(* on its own, since an absent node may know a process that has overtaken the same incarnation.    *)
 Overtaking(self, s) ==
   LET last == Mark(s.table, self)[1]
       old == Sorted(DOMAIN s.pending)
-      next == [s EXCEPT !.inc = last + 1, !.sequence = Len(old),
+      next == [s EXCEPT !.inc = last + 1 + (s.inc % 16777216), !.sequence = Len(old),
                         !.pending = [q \in 1..Len(old) |-> s.pending[old[q]]]]
   IN IF last > s.inc THEN Taken(next, SendPending(next)) ELSE Taken(s, <<>>)
 

@@ -11,6 +11,6 @@ NobodyCountsToTwo == ~\A n \in Node : TextAt(n) = 2
 NobodyForgets == ~\A n \in Node : node[n].table.forgotten > 0
 
 (* A process whose clock was set back has a change applied by its peer. *)
-NobodyOvertakes == N!Mark(node[2].table, Key) # <<FirstIncarnation + 1, 1>>
+NobodyOvertakes == \A inc \in Clocks : N!Mark(node[2].table, Key) # <<FirstIncarnation + 1 + inc, 1>>
 
 =============================================================================

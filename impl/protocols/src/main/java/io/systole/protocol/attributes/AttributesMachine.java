@@ -36,6 +36,8 @@ import java.util.Optional;
 public final class AttributesMachine
     implements Machine<AttributesState, AttributesEvent, AttributesEffect> {
 
+  private static final long OVERTAKING_STEPS = 1 << 24;
+
   @Override
   public Step<AttributesState, AttributesEffect> step(
       AttributesState state, AttributesEvent event) {
@@ -163,7 +165,8 @@ public final class AttributesMachine
 
   /**
    * An incarnation is random. If the peers have a greater one of an earlier process, they refuse
-   * all changes. So this process takes the next one. Spec: Attributes!Overtaking.
+   * all changes. So this process takes a greater one. The step is random too, since an absent node
+   * may know a process that has overtaken the same incarnation. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -173,7 +176,9 @@ public final class AttributesMachine
     }
     return new AttributesState(
         state.self(),
-        state.table().mark(state.self()).incarnation() + 1,
+        state.table().mark(state.self()).incarnation()
+            + 1
+            + Math.floorMod(state.incarnation(), OVERTAKING_STEPS),
         state.gathering(),
         state.table(),
         pending.buildOrThrow(),

@@ -2,6 +2,7 @@ package io.systole.protocol.attributes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,7 +70,7 @@ class AttributesMachineTest {
   @Test
   void aProcessWhoseClockWasSetBackOvertakesTheEarlierOne() {
     AddToValue edit = new AddToValue(KEY, 1);
-    Change first = new Change(new ChangeMark(9, 1), edit);
+    Change first = new Change(new ChangeMark(14, 1), edit);
     join(N1, N2);
     step(new ChangeRequested(7, edit));
     step(deliver(N1, new Snapshot(VIEW, state.table())));
@@ -83,6 +84,19 @@ class AttributesMachineTest {
         new AttributesEffect.ReplyToClient(7, Optional.empty()),
         step(deliver(N1, first)).effects().getLast());
     assertEquals(Optional.of("1"), state.table().text(KEY));
+  }
+
+  @Test
+  void twoProcessesThatOvertakeTheSameOneDiffer() {
+    assertNotEquals(overtaking(5), overtaking(6));
+  }
+
+  private long overtaking(long incarnation) {
+    state = AttributesState.initial(N1, incarnation, "first");
+    join(N1, N2);
+    step(deliver(N1, new Snapshot(VIEW, state.table())));
+    step(deliver(N2, new Snapshot(VIEW, AttributeTable.EMPTY.marked(N1, new ChangeMark(8, 3)))));
+    return state.incarnation();
   }
 
   @Test
