@@ -24,12 +24,15 @@ public final class Forecast {
 
   /** The steps that follow the running operations. */
   public static Plan plan(Element cib, long nowEpochSeconds, Origin origin) {
-    return LivePlan.atRest(projected(cib, nowEpochSeconds, origin), one -> Plan.of(one, nowEpochSeconds, origin));
+    return LivePlan.atRest(
+        projected(cib, nowEpochSeconds, origin), one -> Plan.of(one, nowEpochSeconds, origin));
   }
 
   /** The same plan, with the reasons for its scores. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
-    return LivePlan.atRest(projected(cib, nowEpochSeconds, origin), one -> Plan.explained(one, nowEpochSeconds, origin));
+    return LivePlan.atRest(
+        projected(cib, nowEpochSeconds, origin),
+        one -> Plan.explained(one, nowEpochSeconds, origin));
   }
 
   /** The CIB of a running cluster after the running operations. */

@@ -13,8 +13,8 @@ final class Connections {
   private Connections() {}
 
   /**
-   * Only the claims, with their parameters, and the running calls stay. A running call keeps the next one of its resource
-   * waiting, and its result changes nothing but the claim.
+   * Only the claims, with their parameters, and the running calls stay. A running call keeps the
+   * next one of its resource waiting, and its result changes nothing but the claim.
    *
    * <p>Spec: ExecutorNode!Joined.
    */

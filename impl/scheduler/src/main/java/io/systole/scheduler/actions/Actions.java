@@ -52,6 +52,7 @@ public final class Actions {
     new MigrationOrders(actions).add();
     if (cluster.isForLivePlan()) {
       histories.markOutdatedDemotions();
+      RoleOrders.addForMembers(actions);
     }
     return new Actions(actions);
   }

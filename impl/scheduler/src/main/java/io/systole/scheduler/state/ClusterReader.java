@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
@@ -21,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import com.google.common.base.Splitter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +114,8 @@ final class ClusterReader {
   }
 
   private void holdGuests() {
-    for (String name : Splitter.on(' ').omitEmptyStrings().split(cib.attribute(ClusterState.HELD_GUESTS, ""))) {
+    for (String name :
+        Splitter.on(' ').omitEmptyStrings().split(cib.attribute(ClusterState.HELD_GUESTS, ""))) {
       Node guest = node(name);
       Resource connection = guest == null ? null : guest.connection;
       if (connection != null) {

@@ -292,7 +292,10 @@ final class Adoption {
    * nothing more.
    */
   private void replanAfterFencings() {
-    for (Vertex fencing : graph.all().stream().filter(Adoption::isFencing).toList()) {
+    for (Vertex fencing :
+        graph.all().stream()
+            .filter(one -> one.element.is("crm_event") && one.isFencing())
+            .toList()) {
       Node node = requireNonNull(fencing.node());
       boolean abandons =
           node.running().stream()
@@ -302,12 +305,6 @@ final class Adoption {
         graph.replan(new NodeName(node.name()), "node_fenced_0").waitFor(fencing);
       }
     }
-  }
-
-  private static boolean isFencing(Vertex vertex) {
-    return vertex.element.is("crm_event")
-        && vertex.is("stonith")
-        && !vertex.meta("stonith_action").equals("on");
   }
 
   /** Another site or partition may start these resources, so their stops can't wait for a place. */

@@ -5,16 +5,16 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Iterables;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
 import java.util.List;
 import java.util.Set;
-import io.systole.scheduler.state.ResourceStatus;
-import io.systole.scheduler.state.Options;
-import io.systole.cib.history.LedgerSection;
 import java.util.stream.Stream;
 
 /** The rules about guest nodes in which a live plan differs from Pacemaker's. */
@@ -68,14 +68,16 @@ final class Guests {
         && !status.failed()
         && !status.doubted()
         && !status.lacksTicket()
-        && (plan.cluster().quorate() || plan.cluster().noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE);
+        && (plan.cluster().quorate()
+            || plan.cluster().noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE);
   }
 
   /** The rest of a migration would not be run for a machine that is held. */
   private static boolean migrates(Plan plan, Resource machine) {
     return plan.cluster().cib().child("status").stream()
         .flatMap(status -> LedgerSection.read(status).stream())
-        .anyMatch(one -> one.call().migrates() && one.call().resource().equals(machine.nameOnNodes()));
+        .anyMatch(
+            one -> one.call().migrates() && one.call().resource().equals(machine.nameOnNodes()));
   }
 
   /** Whether a machine that works is disabled, or moves without a migration. */

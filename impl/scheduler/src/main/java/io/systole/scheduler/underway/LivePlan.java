@@ -34,7 +34,8 @@ public record LivePlan(Plan plan, GraphDocument graph) {
   }
 
   /** Only a plan shows which machines would be stopped, so held guests cost a further one. */
-  private static <T> T byRulesOfDc(Element given, Function<Element, T> planner, Function<T, Plan> plan) {
+  private static <T> T byRulesOfDc(
+      Element given, Function<Element, T> planner, Function<T, Plan> plan) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
     Set<String> held = new TreeSet<>();
     T result = planner.apply(cib);

@@ -135,6 +135,18 @@ class DutiesTest {
     assertEquals("[db start n2]", finished(new PlayedCluster(cib.build())));
   }
 
+  @Test
+  void noMemberIsPromotedWhileTheDemotionOfAHalfPromotedGroupIsBlocked() {
+    cib.resources(
+        cloned("c", group("g", primitive("a"), primitive("b")), "promotable=true"),
+        primitive("far", "target-role=Stopped"));
+    cib.constraints(
+        "<rsc_order id='o' first='far' then='b' then-action='demote' symmetrical='false'/>");
+    cib.status("n1", "master-a", "10").ran("n1", "a", "promote=0").ran("n1", "b", "start=0");
+    cib.ran("n2", "a", "monitor=7").ran("n2", "b", "promote=0").status("n2", "standby", "true");
+    assertFalse(finished(new PlayedCluster(cib.build())).contains("b promote n1"));
+  }
+
   /** The cluster when this call has ended, and no other with an effect has begun. */
   private PlayedCluster after(String call) {
     PlayedCluster cluster = new PlayedCluster(cib.build());

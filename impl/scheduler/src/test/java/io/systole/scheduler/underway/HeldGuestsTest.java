@@ -19,7 +19,12 @@ class HeldGuestsTest {
       CibBuilder.nodes("n1", "n2")
           .fencing()
           .resources(primitive("fs"), primitive("vm", "remote-node=g"), primitive("app"))
-          .constraints(order("fs", "vm"), at("app", "g"), at("vm", "n1", "10"), at("fs", "n2"), at("dev", "n1"))
+          .constraints(
+              order("fs", "vm"),
+              at("app", "g"),
+              at("vm", "n1", "10"),
+              at("fs", "n2"),
+              at("dev", "n1"))
           .to(Plans::running)
           .to(Plans::running)
           .set("app", "is-managed=false");
