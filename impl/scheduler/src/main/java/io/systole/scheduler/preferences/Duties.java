@@ -163,7 +163,7 @@ public final class Duties {
   }
 
   private static Stream<HistoryEntry> calls(Resource primitive, Node node) {
-    return Stream.ofNullable(primitive.status().histories().get(node))
+    return Optional.ofNullable(primitive.status().histories().get(node)).stream()
         .flatMap(history -> history.entries().stream())
         .filter(entry -> entry.intervalMillis() == 0);
   }

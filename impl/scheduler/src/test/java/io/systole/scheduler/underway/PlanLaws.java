@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
@@ -167,7 +169,7 @@ final class PlanLaws {
       Set<Integer> seen = new HashSet<>();
       Deque<Integer> open = new ArrayDeque<>(effect(then).isPresent() ? then.inputs() : List.of());
       while (!open.isEmpty()) {
-        Synapse first = byId.get(open.pop());
+        Synapse first = requireNonNull(byId.get(open.pop()));
         if (seen.add(first.actionId())) {
           effect(first).ifPresent(name -> order.put(effect(then).orElseThrow(), name));
           if (passesOn(first.action())) {
