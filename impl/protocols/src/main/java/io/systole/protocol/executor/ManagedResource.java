@@ -18,8 +18,9 @@ import java.util.stream.Stream;
  * @param running the one call that runs
  * @param unwanted whether the running call's result is of no interest any more
  * @param recurring the calls that recur, whether they run, wait, or rest until their time
- * @param started the order that started what runs now. A stop has to use its agent and parameters,
- *     whatever the configuration has by then: only they name the address or mount that is up.
+ * @param started the order that started what runs now, or that found it. A stop has to use its
+ *     agent and parameters, whatever the configuration has by then: only they name the address or
+ *     mount that is up.
  */
 public record ManagedResource(
     String id,
@@ -242,6 +243,9 @@ public record ManagedResource(
     boolean foundStopped = operation.isProbe() && entry.outcome().rcCode() == OcfResult.NOT_RUNNING;
     if (foundStopped || (operation.isStop() && !entry.isFailure())) {
       return ended.withStarted(Optional.empty());
+    }
+    if (operation.isProbe() && entry.outcome().findsActive() && started.isEmpty()) {
+      return ended.withStarted(Optional.of(entry.order()));
     }
     if (entry.isFailure()) {
       return ended;

@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
 
@@ -123,7 +124,7 @@ final class HistoryChecks {
     }
   }
 
-  /** The entry of a failure stays until a clean-up, but may no longer show what runs. */
+  /** Whether an entry no longer shows what runs. */
   private boolean isPast(ResourceStatus.History history, HistoryEntry entry) {
     return history.recorded().isCancelled(entry)
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
@@ -201,11 +202,23 @@ final class HistoryChecks {
                 ? isGone(resource, entry)
                     || digests.compare(resource, node, entry) != Digests.Change.SAME
                 : checkDefinition(resource, node, entry);
-        if (changed && actions.cluster.failCounts().effective(resource, node) != 0) {
+        if (changed
+            && actions.cluster.failCounts().effective(resource, node) != 0
+            && !failsAsDefined(resource, node, history)) {
           clearFailCount(resource, node, "action definition changed");
         }
       }
     }
+  }
+
+  /** Such a monitor would report its failure again at once, and each plan would clear it. */
+  private boolean failsAsDefined(Resource resource, Node node, ResourceStatus.History history) {
+    return actions.cluster.isForLivePlan()
+        && history.entries().stream()
+            .filter(entry -> entry.isLastFailure() && entry.intervalMillis() > 0)
+            .anyMatch(entry ->
+                !isGone(resource, entry)
+                    && digests.compare(resource, node, entry) == Digests.Change.SAME);
   }
 
   private boolean defines(String task) {
@@ -222,6 +235,14 @@ final class HistoryChecks {
     cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.addMeta("call_id", Integer.toString(entry.callId()));
     actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), ORDERED);
+    if (actions.cluster.isForLivePlan()) {
+      // That would erase the entries from which a new plan knows of the monitor.
+      actions.order(
+          Order.End.only(cancel),
+          Order.End.of(resource, "clear_failcount", 0),
+          ORDERED,
+          IF_ON_SAME_NODE);
+    }
   }
 
   private static boolean isGone(Resource resource, HistoryEntry entry) {
@@ -280,7 +301,13 @@ final class HistoryChecks {
     Action reload = actions.action(resource, "reload-agent", node, false);
     reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
     Order.End first = Order.End.only(reload);
-    actions.order(first, Order.End.of(resource, "stop_0"), ORDERED, THEN_CANCELS_FIRST);
+    if (actions.cluster.isForLivePlan() && new MigrationActions(actions).possible(resource, node)) {
+      // A migration takes the old parameters along.
+      actions.order(first, Order.End.of(resource, "migrate_to", 0), ORDERED);
+      actions.order(first, Order.End.of(resource, "stop_0"), ORDERED);
+    } else {
+      actions.order(first, Order.End.of(resource, "stop_0"), ORDERED, THEN_CANCELS_FIRST);
+    }
     if (actions.cluster.isForLivePlan()) {
       // The entry of a change of the role would hide that the reload is still due.
       actions.order(first, Order.End.of(resource, "demote_0"), ORDERED);

@@ -35,6 +35,8 @@ final class MigrationActions {
         && actions.conditions.available(next)
         && actions.assignment.managed(resource)
         && !status.failed()
+        // The target would record the new parameters, although the service has the old ones.
+        && !(actions.cluster.isForLivePlan() && actions.outdated.containsKey(resource))
         && !actions.startPending[resource.index()]
         && actions.conditions.clean(current)
         && actions.nextRole(resource) == Role.STARTED;

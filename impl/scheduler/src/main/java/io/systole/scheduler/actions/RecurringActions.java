@@ -23,7 +23,7 @@ final class RecurringActions {
   }
 
   void add(Resource resource) {
-    if (resource.status().blocked() || resource.status().maintenance()) {
+    if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
     Node node = actions.assignment.node(resource);

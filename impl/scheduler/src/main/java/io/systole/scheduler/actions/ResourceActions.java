@@ -176,7 +176,7 @@ final class ResourceActions {
       if (status.failed()) {
         stops |= status.stopFirst();
         promotes = !status.stopFirst() && actions.nextRole(resource) == Role.PROMOTED;
-      } else if (status.blocked()) {
+      } else if (status.isAbandoned()) {
         stops = true;
       } else if (actions.role(resource).compareTo(Role.STARTED) > 0
           && current != null
@@ -254,7 +254,7 @@ final class ResourceActions {
     }
     Role goal = actions.role(resource);
     boolean returns =
-        goal.compareTo(actions.nextRole(resource)) <= 0 && !resource.status().blocked();
+        goal.compareTo(actions.nextRole(resource)) <= 0 && !resource.status().isAbandoned();
     while (returns && role != goal) {
       Role higher = higher(role, goal);
       boolean required = way.stops || (higher == Role.PROMOTED && way.promotes);

@@ -120,7 +120,7 @@ final class ClusterReader {
       Resource connection = guest == null ? null : guest.connection;
       if (connection != null) {
         Stream.concat(Stream.of(connection), Stream.ofNullable(connection.container))
-            .filter(one -> !one.status.running.isEmpty())
+            .filter(one -> one.status.managed && !one.status.running.isEmpty())
             .forEach(one -> one.status.holdFor(name));
       }
     }

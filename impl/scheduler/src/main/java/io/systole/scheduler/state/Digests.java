@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Compares digests to find whether parameters have changed since an operation ran. */
 public final class Digests {
@@ -75,7 +76,8 @@ public final class Digests {
     // An executor records a probe with the parameters of the start, if it knows them.
     return change != Change.SAME
             && entry.isProbe()
-            && compare(resource, node, entry, "start") == Change.SAME
+            && Stream.of("start", "migrate_from")
+                .anyMatch(task -> compare(resource, node, entry, task) == Change.SAME)
         ? Change.SAME
         : change;
   }

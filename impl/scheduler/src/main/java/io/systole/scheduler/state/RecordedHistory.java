@@ -7,6 +7,7 @@ import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The history of one resource on one node ({@code lrm_resource}). It depends on nothing else in the
@@ -50,13 +51,18 @@ public record RecordedHistory(
             .equals(Integer.toString(entry.callId()));
   }
 
-  /** Whether it is a failure, and a later call shows with which parameters the resource runs. */
+  /**
+   * Whether a later call shows what runs. A failure stays beside later results, and the last good
+   * result of a monitor stays beside later failures.
+   */
   public boolean isSuperseded(HistoryEntry entry) {
-    return entry.isLastFailure()
-        && entries.stream()
+    Stream<HistoryEntry> later =
+        entries.stream()
             .filter(
-                later -> later.callId() > entry.callId() && later.status() == OperationRecord.DONE)
-            .anyMatch(
-                later -> later.intervalMillis() == entry.intervalMillis() && !later.isProbe());
+                one -> one.callId() > entry.callId() && one.status() != OperationRecord.PENDING);
+    return entry.intervalMillis() > 0
+        ? later.anyMatch(one -> one.key().equals(entry.key()))
+        : entry.isLastFailure()
+            && later.anyMatch(one -> one.intervalMillis() == 0 && !one.isProbe());
   }
 }

@@ -156,6 +156,16 @@ public final class ResourceStatus {
     return heldFor;
   }
 
+  /** Whether only the resources of its guest keep the cluster from managing it. */
+  public boolean isHeld() {
+    return !heldFor.isEmpty();
+  }
+
+  /** Whether it is blocked, and nothing may rely on it. A held machine works. */
+  public boolean isAbandoned() {
+    return blocked && !isHeld();
+  }
+
   /** Whether the plan has to stop the resource, because the result of an operation is lost. */
   public boolean doubted() {
     return doubted;

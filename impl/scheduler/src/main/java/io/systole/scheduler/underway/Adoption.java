@@ -43,6 +43,7 @@ final class Adoption {
   GraphDocument graph() {
     Guests.narrowFencings(graph);
     Guests.probeBeforeRestarts(graph);
+    HeldGuests.replanAfterProbes(graph);
     DistantProbes.passOver(underWay, graph);
     for (Resource clone : graph.plan().cluster().resources()) {
       if (clone.notifies()) {

@@ -5,14 +5,11 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Iterables;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
-import io.systole.cib.history.LedgerSection;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.ResourceStatus;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,47 +34,6 @@ final class Guests {
                       || Subjects.isPlanned(plan, machine, "migrate_to")
                       || restartsInPlace(plan, machine)));
         });
-  }
-
-  /** The guests whose machines the plan would stop around a resource that it may not stop. */
-  static List<String> toHold(Plan plan) {
-    return plan.cluster().nodes().stream()
-        .filter(node -> node.isGuest() && Subjects.isReachable(node))
-        .filter(guest -> guest.running().stream().anyMatch(one -> !one.status().managed()))
-        .filter(guest -> {
-          Resource connection = guest.connection();
-          Resource machine = connection == null ? null : connection.container();
-          return machine != null && stopsByChoice(plan, machine);
-        })
-        .map(Node::name)
-        .toList();
-  }
-
-  /** The other stops recover the machine, or keep it from running twice. */
-  private static boolean stopsByChoice(Plan plan, Resource machine) {
-    ResourceStatus status = machine.status();
-    Node host = status.onlyRunning();
-    return Subjects.isPlanned(plan, machine, "stop")
-        && !Subjects.isPlanned(plan, machine, "migrate_to")
-        && !Subjects.isPlanned(plan, machine, "migrate_from")
-        && !migrates(plan, machine)
-        && host != null
-        && Subjects.isReachable(host)
-        && !host.shutdown()
-        && !machine.orphan()
-        && !status.failed()
-        && !status.doubted()
-        && !status.lacksTicket()
-        && (plan.cluster().quorate()
-            || plan.cluster().noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE);
-  }
-
-  /** The rest of a migration would not be run for a machine that is held. */
-  private static boolean migrates(Plan plan, Resource machine) {
-    return plan.cluster().cib().child("status").stream()
-        .flatMap(status -> LedgerSection.read(status).stream())
-        .anyMatch(
-            one -> one.call().migrates() && one.call().resource().equals(machine.nameOnNodes()));
   }
 
   /** Whether a machine that works is disabled, or moves without a migration. */

@@ -39,7 +39,7 @@ public record LivePlan(Plan plan, GraphDocument graph) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
     Set<String> held = new TreeSet<>();
     T result = planner.apply(cib);
-    while (held.addAll(Guests.toHold(plan.apply(result)))) {
+    while (held.addAll(HeldGuests.in(plan.apply(result)))) {
       result = planner.apply(cib.with(ClusterState.HELD_GUESTS, String.join(" ", held)));
     }
     return result;

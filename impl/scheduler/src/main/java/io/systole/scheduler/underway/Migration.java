@@ -93,7 +93,9 @@ record Migration(
     boolean refreshed =
         underWay.isReachable(source)
             && last.filter(one -> one.task().equals("migrate_to")).isEmpty();
-    boolean managed = subjects.named(resource).stream().allMatch(one -> one.status().managed());
+    boolean managed =
+        subjects.named(resource).stream()
+            .allMatch(one -> one.status().managed() || one.status().isHeld());
     return managed ? failed && canGoOn(underWay) : failed || refreshed;
   }
 
@@ -111,6 +113,8 @@ record Migration(
     Subjects subjects = new Subjects(plan.cluster());
     Node node = subjects.node(target);
     Resource moved = subjects.on(resource, node).orElseThrow();
-    return Subjects.isPlanned(plan, moved, "stop") && !Subjects.isPlanned(plan, moved, "start");
+    return Subjects.isPlanned(plan, moved, "stop")
+        && !Subjects.isPlanned(plan, moved, "start")
+        && !HeldGuests.isOccupied(plan.cluster(), moved);
   }
 }

@@ -117,7 +117,7 @@ final class MigrationRests {
         return running;
       }
       complete &=
-          graph.plan().assignment().managed(resource)
+          (graph.plan().assignment().managed(resource) || resource.status().isHeld())
               && !node.maintenance()
               && graph.host(node).isPresent();
       if (!complete) {

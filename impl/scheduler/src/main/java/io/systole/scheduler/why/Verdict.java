@@ -96,7 +96,7 @@ final class Verdict {
 
   private String whyUnmanaged() {
     ResourceStatus status = resource.status();
-    if (!status.heldFor().isEmpty()) {
+    if (status.isHeld()) {
       return "Its stop would end an unmanaged resource on "
           + status.heldFor()
           + ": let the cluster manage that resource, or stop it by hand and refresh it.";

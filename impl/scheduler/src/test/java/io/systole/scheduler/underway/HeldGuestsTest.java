@@ -54,6 +54,18 @@ class HeldGuestsTest {
   }
 
   @Test
+  void isStoppedWhenAResourceThatItNeedsLosesItsTicket() {
+    cib.constraints("<rsc_ticket id='t' rsc='fs' ticket='site' loss-policy='stop'/>");
+    assertEquals(List.of("g stop n1", "vm stop n1", "fs stop n2"), calls());
+  }
+
+  @Test
+  void letsOtherResourcesStartInTheGuest() {
+    cib.set("vm", "target-role=Stopped").resources(primitive("web")).constraints(at("web", "g"));
+    assertEquals(List.of("web start g"), calls());
+  }
+
+  @Test
   void isRecovered() {
     cib.ran("n1", "vm", "monitor/10000=7!");
     assertTrue(calls().contains("vm stop n1"));
