@@ -35,6 +35,12 @@ final class GuestFencing {
     if (stop != null) {
       // The stop and not the start that may follow: from then on nothing runs there.
       follow(fencedWith(stop), fencing);
+      if (container != null && actions.cluster.isForLivePlan()) {
+        // The guest may be in any copy of a machine that is active on several nodes.
+        actions.table.of(container, "stop", 0).stream()
+            .filter(other -> other != stop && container.status().running().contains(other.node))
+            .forEach(other -> follow(fencedWith(other), fencing));
+      }
     } else {
       Action close = connection == null ? null : actions.table.first(connection, "stop", 0, null);
       if (close != null) {

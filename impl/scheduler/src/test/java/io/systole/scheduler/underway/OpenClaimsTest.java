@@ -265,6 +265,19 @@ class OpenClaimsTest {
     assertEquals("[web start n1 -> [web stop n2], web stop n2]", plan("web"));
   }
 
+  @Test
+  void aClaimInALostGuestWaitsForEachCopyOfItsMachine() {
+    web().resources(primitive("vm", "remote-node=g"));
+    for (String node : List.of("n1", "n2")) {
+      cib.ran(node, "vm", "start=0").ran(node, "web", "monitor=7");
+    }
+    cib.connected("n1", "g", "start=0 monitor/30000=1!").connected("n2", "g", "monitor=7");
+    cib.ran("g", "web", "start=0");
+    claim("web", "g", Role.STARTED);
+    String start = plan("web");
+    assertTrue(start.contains("vm stop n1") && start.contains("vm stop n2"), start);
+  }
+
   private CibBuilder machine() {
     return cib.resources(primitive("vm", "allow-migrate=true"));
   }
