@@ -66,6 +66,12 @@ class HeldGuestsTest {
   }
 
   @Test
+  void isRestartedWhenItsConnectionFails() {
+    cib.connected("n1", "g", "monitor/30000=1!");
+    assertTrue(calls().contains("vm stop n1"));
+  }
+
+  @Test
   void isRecovered() {
     cib.ran("n1", "vm", "monitor/10000=7!");
     assertTrue(calls().contains("vm stop n1"));

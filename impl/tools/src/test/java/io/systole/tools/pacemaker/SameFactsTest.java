@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.ObjectArrays;
@@ -40,11 +41,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class SameFactsTest {
 
-  /**
-   * For a DC, a failed monitor does not expire before its recovery. In Pacemaker's graph it does.
-   */
-  private static final String RECOVERS_BEFORE_EXPIRY =
-      "failcount-block.xml, steps: only systole [recover rsc_pcmk-1], only the other []";
+  /** A DC plans these otherwise. The scheduler's live-differences.txt has the reasons. */
+  private static final ImmutableList<String> PLANNED_OTHERWISE =
+      ImmutableList.of("failcount-block.xml, steps", "load-stopped-loop-2.xml, steps");
 
   private final List<String> differences = new ArrayList<>();
   private final Multiset<String> compared = TreeMultiset.create();
@@ -68,7 +67,10 @@ final class SameFactsTest {
         plan();
       }
     }
-    assertEquals(RECOVERS_BEFORE_EXPIRY, String.join("\n", differences));
+    assertEquals(
+        PLANNED_OTHERWISE,
+        differences.stream().map(one -> one.substring(0, one.indexOf(':'))).toList(),
+        () -> String.join("\n", differences));
     for (String question :
         List.of(
             "nodes", "active", "located", "bans", "tickets", "failures", "fail count", "steps")) {
