@@ -67,8 +67,11 @@ class HeldGuestsTest {
 
   @Test
   void isRestartedWhenItsConnectionFails() {
-    cib.connected("n1", "g", "monitor/30000=1!");
-    assertTrue(calls().contains("vm stop n1"));
+    cib.ran("n1", "g", "monitor/30000=1!");
+    PlayedCluster cluster = new PlayedCluster(cib.build());
+    cluster.runThrough("g stop n1");
+    cluster.runThrough("vm stop n1");
+    assertEquals("vm stop n1", cluster.log().getLast().order().name());
   }
 
   @Test
