@@ -111,7 +111,7 @@ class ManagedResourceTest {
   }
 
   @Test
-  void theHoldingOrderIsTheStartThenTheRunningCallThenTheLast() {
+  void theHoldingOrderIsTheStartOrProbeThenTheRunningCall() {
     Call start = call(1, "start");
     Call promote = call(3, "promote");
     ManagedResource found = NEW.ended(entry(2, "monitor", 0));
@@ -119,7 +119,8 @@ class ManagedResourceTest {
 
     assertEquals(Optional.empty(), NEW.holdingOrder());
     assertEquals(Optional.of(call(2, "monitor").order()), found.holdingOrder());
-    assertEquals(Optional.of(promote.order()), promoting.holdingOrder());
+    assertEquals(found.holdingOrder(), promoting.holdingOrder());
+    assertEquals(Optional.of(promote.order()), NEW.queue(promote).run().holdingOrder());
     assertEquals(
         Optional.of(start.order()),
         promoting.withStarted(Optional.of(start.order())).holdingOrder());
