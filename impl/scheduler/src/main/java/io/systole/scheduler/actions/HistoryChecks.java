@@ -124,7 +124,7 @@ final class HistoryChecks {
     }
   }
 
-  /** Whether an entry no longer shows what runs. */
+  /** Whether the call of an entry is cancelled, or replaced by a later one. */
   private boolean isPast(ResourceStatus.History history, HistoryEntry entry) {
     return history.recorded().isCancelled(entry)
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
