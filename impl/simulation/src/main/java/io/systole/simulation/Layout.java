@@ -165,7 +165,7 @@ record Layout(ImmutableSet<Feature> features, List<String> nodes, List<Service> 
   }
 
   static String guestOf(Service machine) {
-    return machine.is(Trait.CONTAINER) ? BUNDLE_NODE : machine.id().replace(machineOf(""), "");
+    return machine.guest().orElseThrow();
   }
 
   int cloneMax(Service clone) {
@@ -222,7 +222,7 @@ record Layout(ImmutableSet<Feature> features, List<String> nodes, List<Service> 
   private List<Service> family() {
     List<Service> family = new ArrayList<>();
     if (has(Feature.FROM_BUNDLE)) {
-      family.add(ticketed(member(CONTAINER)).withIf(true, Trait.CONTAINER));
+      family.add(ticketed(member(CONTAINER)).withIf(true, Trait.CONTAINER).running(BUNDLE_NODE));
     }
     for (int i = 0; i < (has(Feature.UNIQUE) ? instancesOfApp() : 1); i++) {
       String number = has(Feature.UNIQUE) ? ":" + i : "";
@@ -286,6 +286,7 @@ record Layout(ImmutableSet<Feature> features, List<String> nodes, List<Service> 
         .filter(GUESTS::contains)
         .map(guest ->
             Service.of(machineOf(guest), APP, Trait.GUEST)
+                .running(guest)
                 .withIf(guest.equals(source()) && has(Feature.LIVE_MACHINE), Trait.MIGRATES))
         .toList();
   }

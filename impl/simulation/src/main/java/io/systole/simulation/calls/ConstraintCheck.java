@@ -4,6 +4,7 @@ import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service.Trait;
 import io.systole.simulation.calls.Stays.Stay;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks mandatory orders in both directions, and the capacity of nodes. */
@@ -138,10 +139,7 @@ record ConstraintCheck(Chronicle run) {
                     heldAt(inner, stop.begin())
                         .filter(stay ->
                             stop.span().contains(stay.span().until())
-                                && !stay.node().equals(stop.node())
-                                && run.calls(inner)
-                                    .anyMatch(
-                                        call -> call.isRemote() && call.node().equals(stay.node()))
+                                && machine.guest().equals(Optional.of(stay.node()))
                                 && run.nextDown(stay.node(), stay.span().from())
                                     == stay.span().until()
                                 && !hasFailed(machine, stay.span().cutAt(stop.begin())))

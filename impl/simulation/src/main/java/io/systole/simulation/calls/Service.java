@@ -8,9 +8,14 @@ import java.util.Optional;
  *
  * @param family resources of one family may wait for each other; all others are unrelated
  * @param first the resource after whose start this one starts; if promotable, after its promotion
+ * @param guest the node that it runs, if it is a machine or a container
  */
 public record Service(
-    String id, String family, ImmutableSet<Trait> traits, Optional<String> first) {
+    String id,
+    String family,
+    ImmutableSet<Trait> traits,
+    Optional<String> first,
+    Optional<String> guest) {
 
   /** The interval of the monitors. */
   public static final long MONITOR_MILLIS = 10_000;
@@ -68,7 +73,7 @@ public record Service(
   }
 
   public static Service of(String id, String family, Trait... traits) {
-    return new Service(id, family, ImmutableSet.copyOf(traits), Optional.empty());
+    return new Service(id, family, ImmutableSet.copyOf(traits), Optional.empty(), Optional.empty());
   }
 
   /** The name under which the promoted role of a resource counts as a resource of its own. */
@@ -82,13 +87,21 @@ public record Service(
   }
 
   public Service after(String other) {
-    return new Service(id, family, traits, Optional.of(other));
+    return new Service(id, family, traits, Optional.of(other), guest);
+  }
+
+  public Service running(String node) {
+    return new Service(id, family, traits, first, Optional.of(node));
   }
 
   public Service withIf(boolean wanted, Trait trait) {
     return wanted
         ? new Service(
-            id, family, ImmutableSet.<Trait>builder().addAll(traits).add(trait).build(), first)
+            id,
+            family,
+            ImmutableSet.<Trait>builder().addAll(traits).add(trait).build(),
+            first,
+            guest)
         : this;
   }
 

@@ -48,7 +48,7 @@ class RuleTest {
   @Test
   void aHealthyGuestIsEmptiedBeforeItStops() {
     Run run =
-        run(Service.of("a", "a", Trait.GUEST), Service.of("b", "a", Trait.REMOTE))
+        run(Service.of("a", "a", Trait.GUEST).running("g1"), Service.of("b", "a", Trait.REMOTE))
             .call("start a n1", 0, 1)
             .call("start b g1 n1", 2, 3)
             .call("stop a n1", 60, 61)
@@ -56,6 +56,16 @@ class RuleTest {
     run.breaks(Rule.STOP_ORDER);
     run.call("stop b g1 n1", 50, 51).keeps(Rule.STOP_ORDER);
     run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
+  }
+
+  @Test
+  void anotherNodeMayGoDownWhileAMachineStops() {
+    run(Service.of("a", "a", Trait.GUEST).running("g1"), Service.of("b", "a", Trait.REMOTE))
+        .call("start a n1", 0, 1)
+        .call("start b r1 n1", 2, 3)
+        .call("stop a n1", 60, 62)
+        .incident(Kind.DOWN, "r1", 61, 70)
+        .keeps(Rule.STOP_ORDER);
   }
 
   @Test
