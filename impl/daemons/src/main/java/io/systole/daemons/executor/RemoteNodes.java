@@ -163,7 +163,11 @@ final class RemoteNodes {
     if (handedOver.containsKey(order.resource())) {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
-    return node == null || (probe && node.connection().isLost())
+    if (node != null && probe && node.connection().isLost()) {
+      // No stop follows such a probe. The failed monitors would go on reporting beside a new host.
+      return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
+    }
+    return node == null
         ? done(OcfExitCode.NOT_RUNNING, "")
         : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
