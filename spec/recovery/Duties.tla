@@ -15,7 +15,7 @@ VARIABLES
   write,     \* the duties that the DC has proposed, in a sequence of at most one
   stored,    \* the duties in the CIB
   promised,  \* the plan of which a step has run first under the present grounds
-  resting    \* whether the last plan has ended
+  resting    \* whether the last plan was empty
 
 vars == <<active, calls, allowed, plan, write, stored, promised, resting>>
 
@@ -47,6 +47,9 @@ Owed ==
 
 Stated(steps) == {[step |-> step, grounds |-> allowed, lastCall |-> LastCall(step.resource)] : step \in steps}
 
+(* After the last step, a fresh plan has to check the result. *)
+Review == [step |-> Step("base", "review", 0), grounds |-> {}, lastCall |-> 0]
+
 Init ==
   /\ active = {<<"dependent", 1>>} /\ calls = <<>> /\ allowed = Node /\ plan = {}
   /\ write = <<>> /\ stored = {} /\ promised = {} /\ resting = FALSE
@@ -55,7 +58,7 @@ Planned ==
   IF Binding # {} THEN plan' = Owed /\ write' = <<>>
   ELSE plan' \in Fresh /\ write' = <<Stated(plan')>>
 
-Plans == Planned /\ resting' = FALSE /\ UNCHANGED <<active, calls, allowed, stored, promised>>
+Plans == Planned /\ resting' = (plan' = {}) /\ UNCHANGED <<active, calls, allowed, stored, promised>>
 
 Writes ==
   /\ write # <<>> /\ stored' = write[1] /\ write' = <<>>
@@ -71,8 +74,9 @@ Calls(step) ==
   /\ UNCHANGED <<allowed, write, stored, resting>>
 
 Finishes ==
-  /\ plan = {} /\ write = <<>> /\ calls # <<>> /\ ~resting /\ write' = <<{}>> /\ resting' = TRUE
-  /\ UNCHANGED <<active, calls, allowed, plan, stored, promised>>
+  /\ plan = {} /\ write = <<>> /\ calls # <<>> /\ ~resting /\ Review \notin stored
+  /\ write' = <<{Review}>>
+  /\ UNCHANGED <<active, calls, allowed, plan, stored, promised, resting>>
 
 (* A cause: an administrator bans a node. The plan for it is not part of this step. *)
 Bans(n) ==

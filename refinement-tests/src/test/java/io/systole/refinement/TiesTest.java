@@ -75,7 +75,8 @@ class TiesTest {
   private static List<Source> sources() throws IOException {
     Map<Path, Source> sources = new LinkedHashMap<>();
     for (Row row : rows()) {
-      String module = row.within().startsWith("protocol.") ? "protocols" : "daemons";
+      String module =
+          row.within().substring(0, row.within().indexOf('.')).replace("protocol", "protocols");
       Path folder =
           TOP.resolve(
               "impl/" + module + "/src/main/java/io/systole/" + row.within().replace('.', '/'));

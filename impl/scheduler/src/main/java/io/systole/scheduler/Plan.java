@@ -12,6 +12,7 @@ import io.systole.xml.Element;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * One run of the scheduler with the value of every phase, for those who ask how it came to its
@@ -23,6 +24,12 @@ public record Plan(
     Assignment assignment,
     OrderedActions ordered,
     GraphDocument graph) {
+
+  /** The phases that can be made in several ways. */
+  record Phases(
+      Function<ClusterState, Preferences> prefer,
+      BiFunction<ClusterState, Preferences, Assignment> assign,
+      Function<Actions, OrderedActions> order) {}
 
   /**
    * Reads a whole CIB, status section included, and plans the transition to what it asks for.
@@ -36,7 +43,7 @@ public record Plan(
 
   /** Plans from a state that has been read already. */
   public static Plan of(ClusterState cluster) {
-    return of(cluster, Assignment::of);
+    return of(cluster, new Phases(Preferences::of, Assignment::of, OrderedActions::of));
   }
 
   /** The same plan, whose assignment also keeps what it did to scores and why. */
@@ -46,25 +53,23 @@ public record Plan(
 
   /** The same from a state that has been read already. */
   public static Plan explained(ClusterState cluster) {
-    return of(cluster, Assignment::explained);
+    return of(cluster, new Phases(Preferences::of, Assignment::explained, OrderedActions::of));
   }
 
   /** A resource whose migration would never begin is stopped and started instead. */
-  private static Plan of(
-      ClusterState cluster, BiFunction<ClusterState, Preferences, Assignment> assign) {
-    Plan plan = once(cluster, assign);
+  static Plan of(ClusterState cluster, Phases phases) {
+    Plan plan = once(cluster, phases);
     Set<String> restarting = new TreeSet<>();
     while (restarting.addAll(MigrationCycles.in(plan.graph))) {
-      plan = once(cluster.withoutMigration(restarting), assign);
+      plan = once(cluster.withoutMigration(restarting), phases);
     }
     return plan;
   }
 
-  private static Plan once(
-      ClusterState cluster, BiFunction<ClusterState, Preferences, Assignment> assign) {
-    Preferences preferences = Preferences.of(cluster);
-    Assignment assignment = assign.apply(cluster, preferences);
-    OrderedActions ordered = OrderedActions.of(Actions.of(cluster, preferences, assignment));
+  private static Plan once(ClusterState cluster, Phases phases) {
+    Preferences preferences = phases.prefer.apply(cluster);
+    Assignment assignment = phases.assign.apply(cluster, preferences);
+    OrderedActions ordered = phases.order.apply(Actions.of(cluster, preferences, assignment));
     return new Plan(cluster, preferences, assignment, ordered, GraphBuilder.build(ordered));
   }
 }

@@ -3,7 +3,6 @@ package io.systole.scheduler;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureAges;
 import io.systole.scheduler.state.Recollection;
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 import java.time.Duration;
 
@@ -32,7 +31,7 @@ public final class Planner {
    *
    * @param elapsed the time by a clock that never jumps, by which failures expire
    */
-  public LivePlan planLive(Element cib, long nowEpochSeconds, Duration elapsed) {
+  public Plan planLive(Element cib, long nowEpochSeconds, Duration elapsed) {
     ages = ages.updated(cib, nowEpochSeconds, elapsed);
     Recollection aged = earlier.with(ages);
     return LivePlan.of(cib, read -> ClusterState.read(read, nowEpochSeconds, aged));

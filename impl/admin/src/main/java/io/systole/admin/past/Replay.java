@@ -3,6 +3,7 @@ package io.systole.admin.past;
 import io.systole.admin.plan.Forecast;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.node.snapshots.Snapshot;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
@@ -11,7 +12,6 @@ import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureAges;
 import io.systole.scheduler.state.Recollection;
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 
 /**
@@ -28,15 +28,17 @@ public record Replay(Plan explained, boolean faithful) {
       return new Replay(
           Forecast.explained(snapshot.cib(), snapshot.summary().nowSeconds(), Origin.LIVE), true);
     }
-    LivePlan live = live(snapshot);
-    return new Replay(
-        Plan.explained(read(snapshot, live.plan().cluster().cib())),
-        live.graph().toXml().digest().toString().equals(graph));
+    Plan plan = planner(snapshot).explaining().plan(EffectiveCib.of(snapshot.cib()));
+    return new Replay(plan, plan.graph().toXml().digest().toString().equals(graph));
   }
 
   /** Plans as the DC did: at its time, with its ages of failures, and beside its operations. */
-  public static LivePlan live(Snapshot snapshot) {
-    return LivePlan.of(EffectiveCib.of(snapshot.cib()), cib -> read(snapshot, cib));
+  public static Plan live(Snapshot snapshot) {
+    return planner(snapshot).plan(EffectiveCib.of(snapshot.cib()));
+  }
+
+  private static LivePlan planner(Snapshot snapshot) {
+    return LivePlan.reading(cib -> read(snapshot, cib));
   }
 
   /** Whether a plan has the steps that the DC has recorded. */

@@ -3,6 +3,7 @@ package io.systole.admin.plan;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.cib.history.RunningOperations;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Playthrough;
@@ -28,7 +29,7 @@ public record Course(ImmutableList<Plan> plans, ClusterState rest) {
     List<Plan> plans = new ArrayList<>(List.of(plan));
     Set<Step> known = new HashSet<>(Step.of(plan));
     while (PlanPreview.operations(plan) > 0 && plans.size() < MAX_TRANSITIONS) {
-      plan = Plan.of(Playthrough.after(plan));
+      plan = LivePlan.ofHistories(Playthrough.after(plan));
       if (!known.addAll(Step.of(plan).stream().filter(step -> !step.blocked()).toList())) {
         break;
       }

@@ -9,6 +9,8 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.RunningOperation;
+import io.systole.cib.graph.GraphDocument;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
@@ -114,7 +116,10 @@ public record PlanPreview(
   }
 
   static long operations(Plan plan) {
-    return plan.graph().synapses().stream().filter(s -> !s.action().is("pseudo_event")).count();
+    return plan.graph().synapses().stream()
+        .map(GraphDocument.Synapse::action)
+        .filter(LedgerMarks::isWork)
+        .count();
   }
 
   private static ImmutableList<Placement> placements(Plan before, Plan after) {

@@ -9,6 +9,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.ServiceStates;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -69,7 +70,7 @@ public record WhatIf(
     return new WhatIf(
         ServiceStates.atRest(before),
         ServiceStates.atRest(trial.cluster()),
-        Plan.of(trial.struck()),
+        LivePlan.ofHistories(trial.struck()),
         result.stopped().asList(),
         result.outages(),
         result.causes());

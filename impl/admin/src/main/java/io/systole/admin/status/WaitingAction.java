@@ -146,7 +146,7 @@ public record WaitingAction(
             .collect(toImmutableList()));
   }
 
-  private static String noun(String operation) {
+  static String noun(String operation) {
     return switch (operation) {
       case "promote" -> "promotion";
       case "demote" -> "demotion";

@@ -14,7 +14,7 @@ import io.systole.admin.status.WaitingAction.Kind;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.values.Values;
-import io.systole.scheduler.underway.LivePlan;
+import io.systole.scheduler.Plan;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,7 +38,7 @@ final class Waits {
           "reload",
           "reload-agent");
 
-  private final LivePlan live;
+  private final Plan live;
   private final Admission admission;
 
   /** The running operations, by their key and node. */
@@ -47,7 +47,7 @@ final class Waits {
   private final ListMultimap<Integer, Integer> followers = ArrayListMultimap.create();
   private final SetMultimap<Integer, Cause> causes = LinkedHashMultimap.create();
 
-  Waits(LivePlan live, List<RunningOperation> operations, Admission admission) {
+  Waits(Plan live, List<RunningOperation> operations, Admission admission) {
     this.live = live;
     this.admission = admission;
     for (RunningOperation one : operations) {
@@ -109,7 +109,7 @@ final class Waits {
   private boolean isOrder(Element action) {
     return action.is("rsc_op")
         && Values.integer(meta(action, "interval"), 0) == 0
-        && Running.configured(live.plan().cluster(), resource(action)).isPresent();
+        && Running.configured(live.cluster(), resource(action)).isPresent();
   }
 
   /** Gives a cause to all that follows an action. The followers of a full action are full too. */

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.HealthReport;
+import io.systole.admin.status.OwedStep;
 import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.RunningOperation;
@@ -105,6 +106,10 @@ public record StatusFilter(Visibility visibility) {
                     one.operation(),
                     visibility.name(one.node()),
                     one.waitsFor().stream().map(this::cause).distinct().collect(toImmutableList())))
+            .collect(toImmutableList()),
+        whole.duties().stream()
+            .filter(one -> visibility.showsState(one.resource()))
+            .map(one -> new OwedStep(one.resource(), one.operation(), visibility.name(one.node())))
             .collect(toImmutableList()));
   }
 

@@ -71,9 +71,9 @@ public record Reasons(
         Optional.ofNullable(resource).map(Resource::id),
         resource == null ? Optional.of(name) : Optional.ofNullable(on).map(Node::name),
         Stream.of(
-                new Progress(own.running(), ImmutableList.of()).sentences(),
+                new Progress(own.running(), ImmutableList.of(), ImmutableList.of()).sentences(),
                 explanation.answer(),
-                new Progress(ImmutableList.of(), own.waiting()).sentences())
+                new Progress(ImmutableList.of(), own.waiting(), own.duties()).sentences())
             .flatMap(List::stream)
             .collect(toImmutableList()),
         own,

@@ -49,8 +49,8 @@ final class MaskedInputLawTest {
       Element real = RunningOperations.inLedger(generator.draw(seed));
       Element masked = masked(real, _ -> false);
       assertEquals(
-          Step.of(Forecast.live(real, CibGenerator.NOW, Origin.LIVE).plan()),
-          Step.of(Forecast.live(masked, SavedCib.now(masked), Origin.SAVED).plan()));
+          Step.of(Forecast.live(real, CibGenerator.NOW, Origin.LIVE)),
+          Step.of(Forecast.live(masked, SavedCib.now(masked), Origin.SAVED)));
       String text = Xml.write(masked);
       for (String password : List.of(CibGenerator.PASSWORD, CibGenerator.OLD_PASSWORD)) {
         String pair = "password=" + password;

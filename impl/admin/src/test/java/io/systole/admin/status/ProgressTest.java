@@ -6,9 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import io.systole.admin.BusyCib;
+import io.systole.admin.plan.Forecast;
+import io.systole.cib.graph.GraphDocument;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.DutySection;
+import io.systole.cib.history.StatusHistories;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.List;
@@ -133,6 +139,23 @@ final class ProgressTest {
     assertEquals(
         List.of("The start of db on n2 waits for the controller of n3."),
         Progress.of(cib.build(), Origin.LIVE, List.of("n3")).sentences());
+  }
+
+  @Test
+  void aDutyIsListedAlthoughNothingRuns() throws XmlException {
+    Element before = cib.build();
+    Element owe =
+        Forecast.live(before, 0, Origin.LIVE).graph().synapses().stream()
+            .map(GraphDocument.Synapse::action)
+            .filter(one -> one.attribute("operation", "").equals(LedgerMarks.OWE))
+            .findFirst()
+            .orElseThrow();
+    Element owing =
+        StatusHistories.changed(
+            before, "status", status -> DutySection.with(status, DutySection.among(owe)));
+    assertEquals(
+        List.of("A recovery still owes the start of db on n2."),
+        Progress.of(owing, Origin.LIVE, List.of()).sentences());
   }
 
   @Test

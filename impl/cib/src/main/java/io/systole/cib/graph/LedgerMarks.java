@@ -1,5 +1,7 @@
 package io.systole.cib.graph;
 
+import io.systole.xml.Element;
+
 /** The additions to Pacemaker's graph by which a plan for a live cluster refers to the ledger. */
 public final class LedgerMarks {
   /**
@@ -42,4 +44,9 @@ public final class LedgerMarks {
   public static final String AS_STARTED = "as_started";
 
   private LedgerMarks() {}
+
+  /** Whether an action of a graph orders, fences or cleans up anything. */
+  public static boolean isWork(Element action) {
+    return !action.is("pseudo_event") && !action.attribute("operation", "").equals(AWAIT);
+  }
 }

@@ -8,11 +8,12 @@ import io.systole.kernel.NodeName;
  *
  * @param resource the id under which nodes know it; for a notification, the id of the instance
  * @param node in lower case
- * @param lastCall of a stop or demotion: the id of the instance's last call when it was planned
+ * @param lastCall of a stop or demotion: the transition key of the instance's last call when it was
+ *     planned. That call may still run
  * @param grounds the digest of the facts that the recovery was planned for; empty for a
- *     notification, which is owed whatever happens
+ *     notification, a fencing or a review, which are owed whatever happens
  */
-public record Duty(String resource, NodeName node, Task task, int lastCall, String grounds) {
+public record Duty(String resource, NodeName node, Task task, String lastCall, String grounds) {
 
   /** The kind of step. */
   public enum Task {
@@ -20,10 +21,16 @@ public record Duty(String resource, NodeName node, Task task, int lastCall, Stri
     STOP,
     START,
     PROMOTE,
+    /** The start on this node is a live migration. */
+    MIGRATE,
     /** The other instances have to learn that a fencing has ended this one's promoted role. */
     NOTIFY_DEMOTE,
     /** They have to learn that a fencing has ended this instance. */
-    NOTIFY_STOP;
+    NOTIFY_STOP,
+    /** A guest has to be fenced by the stop of this machine. */
+    FENCE,
+    /** All steps are done, and a fresh plan has to check the result. */
+    REVIEW;
 
     /** Such as {@code stop} or {@code notify-stop}. */
     public String word() {
@@ -41,7 +48,11 @@ public record Duty(String resource, NodeName node, Task task, int lastCall, Stri
 
   /** Names the step. */
   public String id() {
-    return resource + "_" + task.word() + "_" + node;
+    return id(resource, task.word(), node.value());
+  }
+
+  public static String id(String resource, String task, String node) {
+    return resource + "_" + task + "_" + NodeName.key(node);
   }
 
   public Duty on(String otherGrounds) {

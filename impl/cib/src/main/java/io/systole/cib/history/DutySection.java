@@ -4,7 +4,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
-import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Collection;
@@ -88,7 +87,7 @@ public final class DutySection {
                 element.attribute("resource", ""),
                 new NodeName(node),
                 task,
-                Values.integer(element.attribute("last-call", ""), 0),
+                element.attribute("last-call", ""),
                 element.attribute("grounds", "")));
   }
 }

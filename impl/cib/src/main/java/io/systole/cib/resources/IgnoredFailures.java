@@ -40,11 +40,6 @@ public final class IgnoredFailures {
         .element()
         .child("op_defaults")
         .ifPresent(all -> configuration.sets().read(all, SetKind.OPTIONS, input, options));
-    if (operation.equals("demote")) {
-      operations.reversed().stream()
-          .filter(op -> recurs(op) && op.attribute("role", "").matches("(?i)promoted|master"))
-          .forEach(op -> op.attribute(ON_FAIL).ifPresent(is -> options.putIfAbsent(ON_FAIL, is)));
-    }
     return options.getOrDefault(ON_FAIL, "").matches("(?i)ignore|nothing");
   }
 

@@ -151,7 +151,7 @@ final class AllowancesTest {
           <op name='stop' interval='0' on-fail='block'/>                       | stop    | false
           <op name='monitor' interval='5s' on-fail='ignore'/>                  | monitor | false
           <op name='monitor' interval='0' on-fail='Ignore'/>                   | monitor | true
-          <op name='monitor' interval='5s' role='Promoted' on-fail='ignore'/>  | demote  | true
+          <op name='monitor' interval='5s' role='Promoted' on-fail='ignore'/>  | demote  | false
           <op name='monitor' interval='5s' role='Promoted' on-fail='ignore'/>  | stop    | false
           """)
   void anIgnoredFailureIsReadFromItsOperation(String op, String operation, boolean ignored) {

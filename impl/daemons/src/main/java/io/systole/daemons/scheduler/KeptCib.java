@@ -5,8 +5,8 @@ import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 import java.time.Duration;
 
@@ -46,10 +46,10 @@ final class KeptCib {
   }
 
   /** Plans for a DC, or else as {@code crm_simulate} does. */
-  LivePlan plan(long nowSeconds, Duration elapsed, boolean forDc) {
+  Plan plan(long nowSeconds, Duration elapsed, boolean forDc) {
     Element effective = EffectiveCib.of(cib.root());
     return forDc
         ? planner.planLive(effective, nowSeconds, elapsed)
-        : LivePlan.plain(planner.plan(effective, nowSeconds));
+        : planner.plan(effective, nowSeconds);
   }
 }

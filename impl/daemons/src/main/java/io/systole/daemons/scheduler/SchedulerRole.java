@@ -24,7 +24,6 @@ import io.systole.node.journal.EventJournal;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -151,7 +150,7 @@ public final class SchedulerRole implements Role {
     if (stopped) {
       return;
     }
-    LivePlan live;
+    Plan live;
     Element graph;
     try {
       if (given.is(PatchCodec.DIFF) && !patch(request, given)) {
@@ -177,13 +176,13 @@ public final class SchedulerRole implements Role {
     request.reply(graph);
     if (request.peer().role().equals("controller")) {
       keepInput(request, live, graph);
-      reportDecisions(live.plan());
+      reportDecisions(live);
     }
-    reportOptions(live.plan().cluster().cib());
+    reportOptions(live.cluster().cib());
   }
 
   /** Any user may ask for a plan and call itself a controller, but only a daemon is the DC. */
-  private void keepInput(IpcRequest request, LivePlan live, Element graph) {
+  private void keepInput(IpcRequest request, Plan live, Element graph) {
     if (Values.isTrue(request.body().attribute("ledger", ""))
         && Access.ownerAndRoot().allows(request.peer().credentials())
         && (request.body().child("cib").isEmpty()
@@ -198,10 +197,10 @@ public final class SchedulerRole implements Role {
         && kept.get().patch(diff, request.body().attribute("digest", ""));
   }
 
-  private LivePlan plan(IpcRequest request, Element given, long now) throws CibException {
+  private Plan plan(IpcRequest request, Element given, long now) throws CibException {
     if (given.is("cib")) {
       if (!Values.isTrue(request.body().attribute("keep", ""))) {
-        return LivePlan.plain(Plan.of(EffectiveCib.of(given), now, Origin.LIVE));
+        return Plan.of(EffectiveCib.of(given), now, Origin.LIVE);
       }
       kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
     }

@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
-import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.snapshots.Series;
@@ -17,7 +16,6 @@ import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.List;
@@ -43,13 +41,13 @@ public final class PlanKeeper implements AutoCloseable {
    *
    * @param graph as it was sent
    */
-  public void planned(Cib input, LivePlan live, Element graph) {
-    if (live.graph().synapses().stream().noneMatch(PlanKeeper::acts)) {
+  public void planned(Cib input, Plan live, Element graph) {
+    if (live.graph().synapses().stream().noneMatch(one -> LedgerMarks.isWork(one.action()))) {
       return;
     }
-    ClusterState cluster = live.plan().cluster();
+    ClusterState cluster = live.cluster();
     long now = cluster.now();
-    ImmutableList<Snapshot.Decision> decisions = decisions(live.plan());
+    ImmutableList<Snapshot.Decision> decisions = decisions(live);
     ImmutableList<Snapshot.FailureAge> ages =
         cluster.failureAges().all().stream()
             .map(one -> new Snapshot.FailureAge(one.nodeId(), one.dateSeconds(), one.ageSeconds()))
@@ -71,13 +69,6 @@ public final class PlanKeeper implements AutoCloseable {
   @Override
   public void close() {
     writer.close();
-  }
-
-  /** A plan that only waits for running operations has no actions of its own. */
-  private static boolean acts(GraphDocument.Synapse synapse) {
-    Element action = synapse.action();
-    return !action.is("pseudo_event")
-        && !action.attribute("operation", "").equals(LedgerMarks.AWAIT);
   }
 
   private static Series series(ClusterState cluster) {

@@ -26,8 +26,7 @@ final class KeptCibTest {
                 crmd='online' join='member' expected='member'/></status></cib>
                 """));
 
-    String graph =
-        Xml.write(new KeptCib(1, cib).plan(0, Duration.ZERO, false).plan().graph().toXml());
+    String graph = Xml.write(new KeptCib(1, cib).plan(0, Duration.ZERO, false).graph().toXml());
 
     assertTrue(graph.contains("CRM_meta_timeout=\"240000\""), graph);
     assertFalse(graph.contains("web_start_0"), graph);

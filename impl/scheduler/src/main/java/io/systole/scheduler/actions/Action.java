@@ -24,6 +24,7 @@ public final class Action {
   boolean optional = true;
   boolean runnable = true;
   boolean pseudo;
+  boolean cancelled;
   boolean shownAlways;
   boolean onCoordinator;
   boolean reschedule;
@@ -63,11 +64,11 @@ public final class Action {
       return new Name(null, task, 0, key);
     }
 
-    @Nullable Resource resource() {
+    public @Nullable Resource resource() {
       return resource;
     }
 
-    String task() {
+    public String task() {
       return task;
     }
 
@@ -131,6 +132,31 @@ public final class Action {
     return task.equals(otherTask);
   }
 
+  public boolean isProbe() {
+    return is("monitor") && interval == 0;
+  }
+
+  public boolean activates() {
+    return is("start") || is("promote");
+  }
+
+  public boolean takesDown() {
+    return is("stop") || is("demote");
+  }
+
+  /** Whether it fences a node. An unfencing does not. */
+  public boolean isFencing() {
+    return is("stonith") && !"on".equals(meta.get("stonith_action"));
+  }
+
+  /** Whether a controller or the fencer does it, and no executor. */
+  public boolean isClusterEvent() {
+    return switch (task) {
+      case "stonith", "do_shutdown", "clear_failcount", "probe_complete", "lrm_delete" -> true;
+      default -> false;
+    };
+  }
+
   public long interval() {
     return interval;
   }
@@ -152,6 +178,11 @@ public final class Action {
   /** Whether it is a point in time and no work for anybody. */
   public boolean pseudo() {
     return pseudo;
+  }
+
+  /** Whether no ordering can make it needed. */
+  public boolean cancelled() {
+    return cancelled;
   }
 
   /** Whether it is in the graph even if nothing asks for it. */

@@ -45,6 +45,8 @@ public final class Actions {
     histories.add();
     ResourceActions resources = new ResourceActions(actions);
     new Probes(actions).add();
+    OwedActions owed = new OwedActions(actions);
+    owed.addUnshown();
     cluster.topLevel().forEach(resources::add);
     // Resources on an unreachable remote node can require more fencing, so these orders come first.
     new RemoteOrders(actions).add();
@@ -53,6 +55,7 @@ public final class Actions {
     if (cluster.isForLivePlan()) {
       histories.markOutdatedDemotions();
       RoleOrders.addForMembers(actions);
+      owed.cancelRestarts();
     }
     return new Actions(actions);
   }

@@ -14,15 +14,20 @@ import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST_GRAPHED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.Duty;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The orderings that follow from what resources are and how they are nested. */
@@ -283,6 +288,8 @@ final class BuiltInOrders {
     if (clone.ordered()) {
       instances.sort(Comparator.comparingInt(Resource::instance));
     }
+    List<Resource> starting = asOwed(instances, Duty.Task.START);
+    List<Resource> stopping = asOwed(instances, Duty.Task.STOP);
     for (int i = 0; i < instances.size(); i++) {
       Resource instance = instances.get(i);
       add(instance);
@@ -291,13 +298,33 @@ final class BuiltInOrders {
       actions.order(clone, "stop", instance, "stop", SHOWS_FIRST);
       actions.order(instance, "stop", clone, "stopped", SHOWS_THEN);
       for (int j = i + 1; clone.ordered() && j < instances.size(); j++) {
-        actions.order(instance, "start", instances.get(j), "start", ORDER);
-        actions.order(instances.get(j), "stop", instance, "stop", ORDER);
+        actions.order(starting.get(i), "start", starting.get(j), "start", ORDER);
+        actions.order(stopping.get(j), "stop", stopping.get(i), "stop", ORDER);
       }
     }
     if (promotable) {
       addPromotable(clone, instances);
     }
+  }
+
+  /** Anonymous instances get other numbers during a recovery, but keep their order. */
+  private List<Resource> asOwed(List<Resource> instances, Duty.Task task) {
+    Duties duties = actions.preferences.duties();
+    if (duties.open().isEmpty() || instances.isEmpty() || !instances.getFirst().top().ordered()) {
+      return instances;
+    }
+    ToIntFunction<Resource> place =
+        instance ->
+            instance
+                .primitives()
+                .flatMapToInt(one ->
+                    (task == Duty.Task.START
+                            ? Stream.ofNullable(actions.assignment.node(one))
+                            : one.status().running().stream())
+                        .mapToInt(node -> duties.place(one, task, node)))
+                .max()
+                .orElse(-1);
+    return ImmutableList.sortedCopyOf(Comparator.comparingInt(place), instances);
   }
 
   private void addPromotable(Resource clone, List<Resource> instances) {

@@ -5,8 +5,11 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
+import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.stream.Stream;
 
 /** Orders the starts and stops of resources relative to the fencing of a node. */
 final class FencingOrders {
@@ -48,6 +51,9 @@ final class FencingOrders {
         continue; // It follows the first half, which waits.
       }
       for (Action action : actions.table.of(resource, task, 0)) {
+        if (action.node != node && isApart(resource, node)) {
+          continue;
+        }
         switch (action.needs) {
           case NOTHING -> {
             // It may go on beside the fencing.
@@ -65,6 +71,26 @@ final class FencingOrders {
         }
       }
     }
+  }
+
+  /**
+   * The fencing of a guest is the stop of its machine, which may take minutes. In a live plan, only
+   * resources wait for it that may be active in the guest, or that will be.
+   */
+  private boolean isApart(Resource resource, Node guest) {
+    if (!guest.isGuest() || guest.machine().isEmpty() || !actions.cluster.isForLivePlan()) {
+      return false;
+    }
+    boolean known =
+        guest.isReplica()
+            || resource.top().status().knownOn(guest)
+            || actions.preferences.discovery().mode(resource, guest) == Preferences.Discovery.NEVER;
+    return known
+        && Streams.concat(
+                Stream.ofNullable(guest.connection()),
+                guest.machine().stream(),
+                guest.running().stream())
+            .noneMatch(there -> there.isWithin(resource.outermost()));
   }
 
   /** Whether it is known what it does there; of instances that are alike one is enough. */

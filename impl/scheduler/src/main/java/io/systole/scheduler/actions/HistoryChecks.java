@@ -99,7 +99,8 @@ final class HistoryChecks {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        actions.action(resource, "stop", node, false);
+        // The failure of a resource in a container asks for this until that resource has started.
+        actions.action(resource, "stop", node, actions.preferences.duties().hasStarted(resource));
       }
       for (Node node : status.mayStopOn()) {
         actions.action(resource, "stop", node, true);

@@ -1,11 +1,11 @@
 package io.systole.scheduler.actions;
 
 import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
+import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.history.Duty;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
-import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
@@ -155,7 +155,11 @@ final class ResourceActions {
             && next != null
             && current != next
             && actions.nextRole(resource).atLeast(Role.STARTED);
-    boolean migrates = moving && current != null && migration.possible(resource, current);
+    boolean migrates =
+        moving
+            && current != null
+            && migration.possible(resource, current)
+            && !actions.preferences.duties().rulesOutMigration(resource, requireNonNull(next));
     boolean stops = moving;
     boolean spares = false;
     if (migration.continues(resource, current, next, migrates)) {
@@ -184,20 +188,9 @@ final class ResourceActions {
         stops |= !actions.action(resource, "start", next, true).optional;
       }
     }
-    Duties duties = actions.preferences.duties();
-    boolean stays =
-        next != null && status.running().contains(next) && actions.assignment.managed(resource);
-    boolean owesStop =
-        stays
-            && !stops
-            && !status.failed()
-            && duties.owes(resource, Duty.Task.STOP)
-            && status.running().size() == 1;
+    boolean owesStop = !stops && status.running().size() == 1 && owes(resource, Duty.Task.STOP);
     boolean owesDemotion =
-        stays
-            && !status.failed()
-            && duties.owes(resource, Duty.Task.DEMOTE)
-            && actions.nextRole(resource) == Role.PROMOTED;
+        actions.nextRole(resource) == Role.PROMOTED && owes(resource, Duty.Task.DEMOTE);
     if (owesDemotion) {
       actions.action(resource, "demote", next, false);
     }
@@ -211,6 +204,16 @@ final class ResourceActions {
     if (migrates && current != null) {
       migration.add(resource, current);
     }
+  }
+
+  /** Whether only a duty asks for a task of a resource that stays where it is. */
+  private boolean owes(Resource resource, Duty.Task task) {
+    Node next = actions.assignment.node(resource);
+    return actions.preferences.duties().owes(resource, task)
+        && next != null
+        && resource.status().running().contains(next)
+        && actions.assignment.managed(resource)
+        && !resource.status().failed();
   }
 
   private void noteOwed(Resource resource) {

@@ -64,7 +64,7 @@ final class Unfencing {
     StringBuilder open = new StringBuilder();
     for (Resource device : devices()) {
       Map<String, String> parameters = digests.parameters(device, node, "stonith-on", 0);
-      String head = device.id() + ":" + device.agent().type() + ":";
+      String head = head(device);
       String allOfIt = head + ParameterDigest.of(parameters);
       String openOfIt =
           head
@@ -112,9 +112,28 @@ final class Unfencing {
 
   /** A device was changed: what it cut off or let in before no longer holds. */
   void deviceChanged(Resource device, Node node, String reason) {
-    if (counts() && device.isFenceDevice()) {
+    if (counts()
+        && device.isFenceDevice()
+        && !(actions.cluster.isForLivePlan() && isUpToDate(device, node))) {
       trigger(node, reason);
     }
+  }
+
+  /**
+   * The history of a device shows its change until its restart, which follows the unfencing. So a
+   * live plan asks whether the node was unfenced with the present definition, if the device can.
+   */
+  private boolean isUpToDate(Resource device, Node node) {
+    if (!actions.cluster.unfencingDevices().contains(device.id())) {
+      return true;
+    }
+    String digest = ParameterDigest.of(digests.parameters(device, node, "stonith-on", 0));
+    return unfenced(node)
+        && node.attribute("#digests-all").orElse("").contains(head(device) + digest);
+  }
+
+  private static String head(Resource device) {
+    return device.id() + ":" + device.agent().type() + ":";
   }
 
   /** A device was changed that goes on without a restart, on whatever node it may be. */

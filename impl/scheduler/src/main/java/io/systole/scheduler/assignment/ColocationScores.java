@@ -85,7 +85,9 @@ final class ColocationScores {
       // A container that works is not moved for the sake of its connection.
       return false;
     }
-    return colocation.influence() || colocation.primary().status().running().isEmpty();
+    return colocation.influence()
+        || (primary.running().isEmpty()
+            && assignment.preferences.duties().goal(colocation.primary()).isEmpty());
   }
 
   /** The table with the wishes of {@code source}; the table itself is not touched. */

@@ -49,7 +49,15 @@ final class Spreading {
       if (given >= total) {
         break;
       }
-      Node current = stayingPlace(clone, instance, share);
+      // An instance that stops as a whole loses its number to one that cannot be stopped.
+      boolean yields =
+          assignment.cluster.isForLivePlan()
+              && given + untouchable.size() >= total
+              && !untouchable.contains(instance)
+              && instance
+                  .primitives()
+                  .allMatch(one -> one.status().running().isEmpty() || failed(one));
+      Node current = yields ? null : stayingPlace(clone, instance, share);
       if (assignment.provisional(instance)
           && current != null
           && stay(clone, instance, current, new Limit(perNode, total - given))) {

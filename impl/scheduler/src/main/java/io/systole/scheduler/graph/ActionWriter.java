@@ -18,7 +18,7 @@ final class ActionWriter {
 
   ActionWriter(OrderedActions ordered) {
 
-    this.routing = new RemoteRouting(ordered.actions().assignment());
+    this.routing = new RemoteRouting(ordered);
     this.downed = new ExpectedDown(ordered);
     this.attributes = new ActionAttributes(ordered, routing);
     this.primitives = new Element[ordered.actions().cluster().resources().size()];
@@ -69,11 +69,7 @@ final class ActionWriter {
     if (pseudo) {
       return "pseudo_event";
     }
-    return switch (action.task()) {
-      case "stonith", "do_shutdown", "clear_failcount", "probe_complete", "lrm_delete" ->
-          "crm_event";
-      default -> "rsc_op";
-    };
+    return action.isClusterEvent() ? "crm_event" : "rsc_op";
   }
 
   /** The key by which the node knows the operation. */

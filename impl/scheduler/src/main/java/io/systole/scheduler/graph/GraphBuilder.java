@@ -3,8 +3,10 @@ package io.systole.scheduler.graph;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.GraphDocument;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.ordering.Inputs;
 import io.systole.scheduler.ordering.Link;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Options;
@@ -22,17 +24,12 @@ public final class GraphBuilder {
 
   private GraphBuilder(OrderedActions ordered) {
     this.ordered = ordered;
-    this.inputs = new Inputs(ordered);
+    this.inputs = ordered.inputs();
     this.writer = new ActionWriter(ordered);
   }
 
   public static GraphDocument build(OrderedActions ordered) {
     return new GraphBuilder(ordered).build();
-  }
-
-  /** The {@code <rsc_op>} of an action that is not among the ordered ones. */
-  public static Element order(OrderedActions ordered, Action action, int id) {
-    return new ActionWriter(ordered).write(action, id, false);
   }
 
   private GraphDocument build() {
@@ -54,13 +51,28 @@ public final class GraphBuilder {
           waits.add(number(link.first()));
         }
       }
-      Element element = writer.write(action, number(action), ordered.pseudo(action));
-      synapses.add(new GraphDocument.Synapse(priority(action), element, waits.build()));
+      synapses.add(new GraphDocument.Synapse(priority(action), element(action), waits.build()));
     }
     return new GraphDocument(attributes(), synapses.build());
   }
 
-  private static int number(Action action) {
+  private Element element(Action action) {
+    Element element =
+        ordered
+            .ledgerStep(action)
+            .map(step -> LedgerWriter.write(action, step))
+            .orElseGet(() -> writer.write(action, number(action), ordered.pseudo(action)));
+    for (String mark : ordered.marks(action)) {
+      element = element.with(mark, "true");
+    }
+    return ordered.actions().cluster().isForLivePlan()
+            && ordered.isOrder(action)
+            && priority(action) != 0
+        ? element.with(LedgerMarks.PRIORITY, Integer.toString(priority(action)))
+        : element;
+  }
+
+  static int number(Action action) {
     return action.index() + 1;
   }
 

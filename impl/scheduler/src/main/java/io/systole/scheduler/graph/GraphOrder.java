@@ -8,11 +8,13 @@ import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The order of the actions in a graph. It binds nobody, but whoever can run several at once begins
  * with the first, so it is Pacemaker's: resource by resource, of each the latest thought of first;
- * what belongs to no resource, or to a bundle as a whole, last.
+ * what belongs to no resource, or to a bundle as a whole, last. The additions of a live plan
+ * follow.
  */
 final class GraphOrder {
 
@@ -33,7 +35,11 @@ final class GraphOrder {
 
   /** Sorts some of the actions, which come by their indices. */
   static List<Action> of(OrderedActions actions, List<Action> some) {
-    return new GraphOrder(actions).order(some);
+    Predicate<Action> ofLedger = one -> actions.isOwed(one) || actions.ledgerStep(one).isPresent();
+    List<Action> sorted =
+        new GraphOrder(actions).order(some.stream().filter(ofLedger.negate()).toList());
+    some.stream().filter(ofLedger).forEach(sorted::add);
+    return sorted;
   }
 
   private List<Action> order(List<Action> all) {

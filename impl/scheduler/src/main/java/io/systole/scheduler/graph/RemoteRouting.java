@@ -2,6 +2,7 @@ package io.systole.scheduler.graph;
 
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
+import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -10,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** By which cluster node an action on a remote or guest node is done, and where a guest lives. */
 final class RemoteRouting {
 
+  private final OrderedActions ordered;
   private final Assignment assignment;
 
-  RemoteRouting(Assignment assignment) {
-    this.assignment = assignment;
+  RemoteRouting(OrderedActions ordered) {
+    this.ordered = ordered;
+    this.assignment = ordered.actions().assignment();
   }
 
   /** The cluster node that has the connection when the action is done; null if none is needed. */
@@ -28,7 +31,7 @@ final class RemoteRouting {
     if (before == null || after == null) {
       return before == null ? after : before;
     }
-    return goesBeforeMove(action, connection) ? before : after;
+    return ordered.isOwed(action) || goesBeforeMove(action, connection) ? before : after;
   }
 
   /**

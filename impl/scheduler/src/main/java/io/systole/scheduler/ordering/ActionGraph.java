@@ -1,6 +1,8 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
@@ -8,11 +10,14 @@ import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import io.systole.scheduler.underway.UnderWay;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,16 @@ final class ActionGraph {
   final Flags flags = new Flags();
   final ActionReasons reasons = new ActionReasons(flags);
   final Set<Resource> withdrawn = new LinkedHashSet<>();
+
+  /** The notification variables of actions. */
+  final Map<Action, Map<String, String>> told = new LinkedHashMap<>();
+
+  /** Empty unless the plan is a live one. */
+  final Optional<Rounds> rounds;
+
+  final Map<Action, LedgerStep> ledgerSteps = new LinkedHashMap<>();
+  final SetMultimap<Action, String> marks = LinkedHashMultimap.create();
+
   private final ActionTable table;
   private final List<Action> all = new ArrayList<>();
   private final List<List<Link>> before = new ArrayList<>();
@@ -39,13 +54,14 @@ final class ActionGraph {
   /** By the resource's index: actions that were made so that there is something to order. */
   private final List<List<Action>> placeholders;
 
-  ActionGraph(Actions actions, List<Order> orders) {
+  ActionGraph(Actions actions, List<Order> orders, Optional<UnderWay> underWay) {
     this.actions = actions;
     this.orders = orders;
     this.table = actions.table();
     this.placeholders =
         new ArrayList<>(Collections.nCopies(actions.cluster().resources().size(), List.of()));
     table.all().forEach(this::include);
+    this.rounds = underWay.map(entries -> new Rounds(this, entries));
   }
 
   private void include(Action action) {
@@ -108,6 +124,12 @@ final class ActionGraph {
     Action action = new Action(all.size(), Action.Name.of(resource, task, interval), null);
     include(action);
     flags.clear(action, Flags.RUNNABLE);
+    if (actions.cluster().isForLivePlan()
+        && action.activates()
+        && resource.isPrimitive()
+        && !actions.assignment().managed(resource)) {
+      flags.cancel(action);
+    }
     List<Action> others = placeholders.get(resource.index());
     if (others.isEmpty()) {
       others = new ArrayList<>(2);
@@ -118,10 +140,14 @@ final class ActionGraph {
   }
 
   /** Adds an action of which no phase before this one could know. */
-  Action add(Action.Name name, Node node, Map<String, String> meta, int priority) {
+  Action add(Action.Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     Action action = new Action(all.size(), name, node, meta, priority);
     include(action);
     return action;
+  }
+
+  void tell(Action action, Map<String, String> variables) {
+    told.computeIfAbsent(action, _ -> new LinkedHashMap<>()).putAll(variables);
   }
 
   void countFollowed() {

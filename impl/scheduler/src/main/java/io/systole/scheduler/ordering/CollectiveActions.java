@@ -98,7 +98,9 @@ final class CollectiveActions {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
     }
-    if (!instances.anyPossible()) {
+    // The stops that a recovery has made count as possible ones.
+    if (!instances.anyPossible()
+        && !(action.is("stopped") && graph.actions.preferences().duties().stops(clone))) {
       flags &= ~Flags.RUNNABLE;
       if (node == null) {
         graph.flags.clear(action, Flags.RUNNABLE);
@@ -198,7 +200,8 @@ final class CollectiveActions {
         : action.key().substring(at + "_notify_".length(), action.key().lastIndexOf('_'));
   }
 
-  private static String completion(String task) {
+  /** The point that follows a task of a collective, such as {@code running} for {@code start}. */
+  static String completion(String task) {
     return switch (task) {
       case "start" -> "running";
       case "stop" -> "stopped";

@@ -21,6 +21,9 @@ public final class Flags {
   /** Something made it pointless, so that nothing can ask for it any more. */
   public static final int CANCELLED = 32;
 
+  /** An earlier plan owes it, so it is in the graph whatever this plan would decide. */
+  static final int OWED = 64;
+
   private int[] bits = new int[64];
 
   /** By the action's index: the tallies that count it. */
@@ -33,6 +36,7 @@ public final class Flags {
     bits[action.index()] =
         (action.optional() ? OPTIONAL : 0)
             | (action.runnable() ? RUNNABLE : 0)
+            | (action.cancelled() ? CANCELLED : 0)
             | (action.pseudo() ? PSEUDO : 0)
             | (action.shownAlways() ? SHOWN : 0)
             | (action.migratable() ? MIGRATABLE : 0);

@@ -45,6 +45,22 @@ final class Interleaving {
     return mayPair(first, then) && then.interleave();
   }
 
+  /**
+   * Whether the links between instances replace the one between two clones, if both ends have this
+   * task. Notifications tie all instances together.
+   */
+  static boolean standsAlone(Resource first, Resource then, String task) {
+    return first != then
+        && isOnePerNode(first)
+        && isOnePerNode(then)
+        && !first.notifies()
+        && (task.equals("start") ? then.interleave() : task.equals("stop") && first.interleave());
+  }
+
+  private static boolean isOnePerNode(Resource resource) {
+    return resource.isClone() && resource.parent() == null && resource.cloneNodeMax() == 1;
+  }
+
   private static boolean collective(Resource resource) {
     return resource.isClone() || resource.isBundle();
   }

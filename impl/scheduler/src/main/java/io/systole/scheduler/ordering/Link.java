@@ -22,6 +22,10 @@ public final class Link {
     this.flags = flags;
   }
 
+  void drop() {
+    flags = 0;
+  }
+
   public Action first() {
     return first;
   }

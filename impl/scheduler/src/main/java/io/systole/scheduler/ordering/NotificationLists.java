@@ -1,6 +1,8 @@
 package io.systole.scheduler.ordering;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -18,7 +20,7 @@ final class NotificationLists {
   private final Resource clone;
   private final Map<String, List<Entry>> lists = new LinkedHashMap<>();
 
-  private record Entry(Resource resource, @Nullable Node node) {
+  private record Entry(String id, @Nullable Node node) {
     String nodeId() {
       return node == null ? "" : node.id();
     }
@@ -30,6 +32,28 @@ final class NotificationLists {
     for (Resource instance : clone.children()) {
       collect(instance);
     }
+    graph.rounds.ifPresent(this::addFenced);
+  }
+
+  /** The lists are those of the plan that has fenced these instances. */
+  private void addFenced(Rounds rounds) {
+    Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, "demote");
+    // A round of stops does not go on after new demotions.
+    Map<Place, String> stopped =
+        any("demote") || !promoted.isEmpty()
+            ? rounds.fenced(clone, "stop")
+            : rounds.fencedOrAnnounced(clone, "stop");
+    promoted.forEach(
+        (place, id) -> note("demote", new Entry(id, graph.actions.cluster().node(place.node()))));
+    stopped.forEach((place, id) -> {
+      Entry entry = new Entry(id, graph.actions.cluster().node(place.node()));
+      note("stop", entry);
+      note("active", entry);
+      lists.getOrDefault("inactive", new ArrayList<>()).remove(new Entry(id, null));
+      if (clone.promotable()) {
+        note(promoted.containsKey(place) ? "promoted" : "unpromoted", entry);
+      }
+    });
   }
 
   /** Whether any instance will have that task done. */
@@ -81,15 +105,14 @@ final class NotificationLists {
     List<String> resources = new ArrayList<>();
     List<String> nodes = new ArrayList<>();
     List<Entry> entries = new ArrayList<>(lists.getOrDefault(list, List.of()));
-    entries.sort(
-        Comparator.<Entry, String>comparing(e -> e.resource.id()).thenComparing(Entry::nodeId));
-    String last = "";
-    for (Entry entry : entries) {
-      if (entry.resource.id().equals(last)) {
+    entries.sort(Comparator.comparing(Entry::id).thenComparing(Entry::nodeId));
+    // Pacemaker lists only one of the nodes of an instance that is active on several.
+    boolean live = graph.actions.cluster().isForLivePlan();
+    for (Entry entry : ImmutableSet.copyOf(entries)) {
+      if (!live && !resources.isEmpty() && entry.id.equals(resources.getLast())) {
         continue;
       }
-      last = entry.resource.id();
-      resources.add(last);
+      resources.add(entry.id);
       Node node = entry.node;
       if (node != null) {
         nodes.add(node.name());
@@ -109,7 +132,7 @@ final class NotificationLists {
       return;
     }
     List<Node> running = resource.status().running();
-    Entry entry = new Entry(resource, running.isEmpty() ? null : running.get(0));
+    Entry entry = new Entry(resource.id(), running.isEmpty() ? null : running.get(0));
     Role role = graph.actions.assignment().role(resource);
     switch (role) {
       case STOPPED -> note("inactive", entry);
@@ -131,12 +154,17 @@ final class NotificationLists {
       if (node == null || graph.flags.has(action, Flags.OPTIONAL)) {
         continue;
       }
-      boolean fenced = action.is("stop") && graph.actions.conditions().unclean(node);
+      // Pacemaker also reports the stop on a node that cannot be fenced, in each of its plans.
+      boolean fenced =
+          action.is("stop")
+              && graph.actions.conditions().unclean(node)
+              && !graph.actions.cluster().isForLivePlan();
       if (!fenced && !graph.flags.has(action, Flags.RUNNABLE)) {
         continue;
       }
       switch (action.task()) {
-        case "start", "stop", "promote", "demote" -> note(action.task(), new Entry(resource, node));
+        case "start", "stop", "promote", "demote" ->
+            note(action.task(), new Entry(resource.id(), node));
         default -> {
           // Other tasks change nothing that others would have to know.
         }

@@ -24,18 +24,24 @@ final class Notifications {
   private final ActionGraph graph;
   private final Flags flags;
   private final OperationMeta metas;
-  private final Map<Action, Map<String, String>> told = new LinkedHashMap<>();
+
+  /**
+   * In Pacemaker's graph, a cloned group with a member that cannot run is not notified after its
+   * operations. In a live plan each operation stands between the notifications of its task.
+   */
+  private final boolean live;
+
   private final Table<String, Node, Action> notifications =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
   Notifications(ActionGraph graph) {
     this.graph = graph;
     this.flags = graph.flags;
+    this.live = graph.actions.cluster().isForLivePlan();
     this.metas = new OperationMeta(graph.actions.cluster());
   }
 
-  /** Adds the notifications. Returns the extra meta-attributes of each action. */
-  Map<Action, Map<String, String>> add() {
+  void add() {
     for (Resource resource : graph.actions.cluster().resources()) {
       if (!resource.notifies()) {
         continue;
@@ -48,7 +54,6 @@ final class Notifications {
       }
       resource.children().forEach(instance -> addFenced(resource, instance));
     }
-    return told;
   }
 
   /** One task of one clone: its pseudo-actions and its notification variables. */
@@ -75,7 +80,11 @@ final class Notifications {
           new Action[] {round.before, round.beforeKnown, round.after, round.afterKnown}) {
         if (point != null) {
           flags.clear(point, Flags.OPTIONAL);
+          flags.set(point, live ? Flags.RUNNABLE : 0);
         }
+      }
+      for (String end : live ? List.of(task, done) : List.<String>of()) {
+        graph.find(clone, end, 0).forEach(point -> flags.set(point, Flags.RUNNABLE | Flags.SHOWN));
       }
     }
     boolean some = lists.any(task);
@@ -110,7 +119,11 @@ final class Notifications {
             default -> false;
           };
       if (changes && action.node() != null && !flags.has(action, Flags.OPTIONAL)) {
-        told.computeIfAbsent(action, a -> new LinkedHashMap<>()).putAll(round.keys);
+        graph.tell(action, round.keys);
+        if (live && action.is(round.task) && round.beforeKnown != null && round.after != null) {
+          graph.link(round.beforeKnown, action, ORDERED);
+          graph.link(action, round.after, ORDERED);
+        }
       }
     }
     if (!some) {
@@ -127,7 +140,10 @@ final class Notifications {
       return;
     }
     Action stop = graph.first(resource, "stop", null);
-    boolean stays = stop == null || flags.has(stop, Flags.OPTIONAL);
+    boolean stays =
+        stop == null
+            || flags.has(stop, Flags.OPTIONAL)
+            || (live && !flags.has(stop, Flags.RUNNABLE));
     for (Node node : resource.status().running()) {
       boolean stoppedByFencing =
           node.remoteRequiresReset() && stop != null && flags.has(stop, Flags.PSEUDO);
@@ -204,7 +220,7 @@ final class Notifications {
     Action earlier = notifications.get(key, node);
     if (earlier != null) {
       // If a notification is added twice, the later values win.
-      told.computeIfAbsent(earlier, a -> new LinkedHashMap<>()).putAll(meta);
+      graph.tell(earlier, meta);
       return earlier;
     }
     Action notification =

@@ -1,14 +1,20 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.OpenClaims;
+import io.systole.scheduler.underway.UnderWay;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The actions with what is needed, possible and in which order. The fifth phase's value. */
 public final class OrderedActions {
@@ -17,43 +23,94 @@ public final class OrderedActions {
   private static final int MAX_PASSES = 5;
 
   private final ActionGraph graph;
-  private final ImmutableMap<Action, Map<String, String>> told;
+  private final Inputs inputs;
+  private List<OpenClaims.Open> unsettled = List.of();
 
-  private OrderedActions(ActionGraph graph, Map<Action, Map<String, String>> told) {
-    this.graph = graph;
-    this.told = ImmutableMap.copyOf(told);
-  }
-
-  /** Resources to which nothing happens may have no links. */
-  public static OrderedActions of(Actions actions) {
-    return of(actions, UnchangedResources.ordersThatMatter(actions));
-  }
-
-  /** The same actions and flags, with the links that have no effect, too. */
-  public static OrderedActions withAllLinks(Actions actions) {
-    return of(actions, actions.orders());
-  }
-
-  private static OrderedActions of(Actions actions, List<Order> asked) {
+  private OrderedActions(Actions actions, List<Order> asked, Optional<UnderWay> underWay) {
     List<Order> orders = asked;
-    ActionGraph graph = propagate(actions, orders);
+    ActionGraph last = propagate(new ActionGraph(actions, orders, underWay));
     for (int pass = 1; pass < MAX_PASSES; pass++) {
-      BlockedCloneStarts vain = new BlockedCloneStarts(graph);
+      BlockedCloneStarts vain = new BlockedCloneStarts(last);
       if (!vain.restartBy(orders)) {
         break;
       }
       orders = vain.weaken(orders);
-      graph = propagate(actions, orders);
+      last = propagate(new ActionGraph(actions, orders, underWay));
     }
-    return new OrderedActions(graph, new Notifications(graph).add());
+    new Notifications(last).add();
+    this.graph = last;
+    this.inputs = new Inputs(this);
   }
 
-  private static ActionGraph propagate(Actions actions, List<Order> orders) {
-    ActionGraph graph = new ActionGraph(actions, orders);
+  /** Resources to which nothing happens may have no links. */
+  public static OrderedActions of(Actions actions) {
+    return new OrderedActions(
+        actions, UnchangedResources.ordersThatMatter(actions), Optional.empty());
+  }
+
+  /** The same actions and flags, with the links that have no effect, too. */
+  public static OrderedActions withAllLinks(Actions actions) {
+    return new OrderedActions(actions, actions.orders(), Optional.empty());
+  }
+
+  /** The actions of a live plan, with the operations that have begun and those that are owed. */
+  public static OrderedActions beside(OpenClaims claims, Actions actions) {
+    OrderedActions ordered =
+        new OrderedActions(
+            actions, UnchangedResources.ordersThatMatter(actions), Optional.of(claims.underWay()));
+    Agenda agenda = new Agenda(ordered, ordered.graph, claims.underWay());
+    ClaimLinks links = new ClaimLinks(agenda, claims);
+    ordered.unsettled = links.beyondReach();
+    new LiveRules(agenda, links, ordered.graph.rounds.orElseThrow()).apply();
+    return ordered;
+  }
+
+  private static ActionGraph propagate(ActionGraph graph) {
     new Resolver(graph).resolve();
     new GuestLinks(graph).drop();
     new Propagation(graph).run();
     return graph;
+  }
+
+  public Inputs inputs() {
+    return inputs;
+  }
+
+  /** The claims that no action ends or confirms. A further plan has to count them as active. */
+  public List<OpenClaims.Open> unsettledClaims() {
+    return unsettled;
+  }
+
+  /** Whether each guest is connected again whose stopped connection has not led to its fencing. */
+  public boolean reconnectsGuests() {
+    return Reconnections.areComplete(this);
+  }
+
+  /** Whether a task of a resource is needed and possible on any node. */
+  public boolean isPlanned(Resource resource, String task) {
+    return actions().table().of(resource, task, 0).stream()
+        .anyMatch(action -> !optional(action) && runnable(action));
+  }
+
+  /** Whether an executor receives an order for an action, if that is in the graph. */
+  public boolean isOrder(Action action) {
+    return !pseudo(action) && !action.isClusterEvent();
+  }
+
+  /** Whether an earlier plan owes this operation. */
+  public boolean isOwed(Action action) {
+    return graph.flags.has(action, Flags.OWED);
+  }
+
+  public Optional<LedgerStep> ledgerStep(Action action) {
+    return Optional.ofNullable(graph.ledgerSteps.get(action));
+  }
+
+  /** The action's flags among the {@link LedgerMarks}. */
+  public Set<String> marks(Action action) {
+    return graph.marks.containsKey(action)
+        ? ImmutableSet.copyOf(graph.marks.get(action))
+        : ImmutableSet.of();
   }
 
   public Actions actions() {
@@ -78,7 +135,7 @@ public final class OrderedActions {
    * Returns the notification variables of an action, which describe its clone's other instances.
    */
   public Map<String, String> told(Action action) {
-    return told.getOrDefault(action, ImmutableMap.of());
+    return graph.told.getOrDefault(action, ImmutableMap.of());
   }
 
   /** The variables that a notification of a clone has in this plan. */

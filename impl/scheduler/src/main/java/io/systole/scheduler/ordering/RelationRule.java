@@ -98,7 +98,8 @@ public final class RelationRule {
           GUEST_ALLOWED,
           THEN_CANCELS_FIRST,
           MIN_RUNNABLE,
-          SERIALIZE -> {
+          SERIALIZE,
+          AWAITED -> {
         // These are conditions of an ordering, or are handled where links are followed.
       }
     }

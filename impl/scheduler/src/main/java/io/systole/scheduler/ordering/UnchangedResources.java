@@ -62,7 +62,8 @@ final class UnchangedResources {
     for (Colocation colocation : actions.preferences().dependents(resource)) {
       tie(colocation.dependent().index(), resource.index());
     }
-    if (!startsAndStops(resource)) {
+    // A live plan may notify of an earlier fencing, for which there is no action.
+    if (!startsAndStops(resource) || (resource.notifies() && actions.cluster().isForLivePlan())) {
       tie(resource.index(), unrest);
     }
   }

@@ -39,10 +39,20 @@ public final class Duties {
   private final Map<Resource, Outcome> outcomes = new LinkedHashMap<>();
   private final SetMultimap<Resource, Duty.Task> undoing = LinkedHashMultimap.create();
 
+  private final Set<String> lost = new LinkedHashSet<>();
+
+  private final List<Step> unshown = new ArrayList<>();
+  private final Map<Resource, Resource> families = new LinkedHashMap<>();
+  private final Set<String> openIds = new LinkedHashSet<>();
+  private final Map<String, Integer> places = new LinkedHashMap<>();
+
+  /** An open duty with its subjects. */
+  public record Step(Resource resource, Duty.Task task, Node node) {}
+
   private Duties() {}
 
   static Duties of(ClusterState cluster, Preferences preferences) {
-    List<Duty> stored = stored(cluster).stream().filter(one -> !one.task().notifies()).toList();
+    List<Duty> stored = stored(cluster).stream().filter(one -> !one.grounds().isEmpty()).toList();
     if (stored.isEmpty()) {
       return NONE;
     }
@@ -55,6 +65,13 @@ public final class Duties {
         duties.take(cluster, family, outcome);
       }
     }
+    return duties;
+  }
+
+  /** No open duties, but goals as if there were some. */
+  static Duties towards(ClusterState cluster, Outcome outcome) {
+    Duties duties = new Duties();
+    duties.aim(cluster, cluster.resources(), outcome);
     return duties;
   }
 
@@ -105,25 +122,74 @@ public final class Duties {
     return open;
   }
 
+  /** Whether a task of a primitive on a node is among the {@link #open} duties. */
+  public boolean isOpen(Resource primitive, String task, @Nullable Node node) {
+    return node != null && openIds.contains(Duty.id(primitive.nameOnNodes(), task, node.name()));
+  }
+
+  /** The open stops and demotions of resources that do not have the role on that node. */
+  public List<Step> unshown() {
+    return unshown;
+  }
+
+  /** One member that stands for the family of a resource. */
+  public Resource family(Resource resource) {
+    return families.getOrDefault(resource, resource);
+  }
+
+  /** Whether the recovery has started a primitive where it runs, and goes on with others. */
+  public boolean hasStarted(Resource primitive) {
+    Node node = primitive.status().onlyRunning();
+    return node != null
+        && place(primitive, Duty.Task.START, node) >= 0
+        && !isOpen(primitive, "stop", node);
+  }
+
+  /** Whether the recovery has begun to move a primitive by a stop and a start. */
+  public boolean rulesOutMigration(Resource primitive, Node target) {
+    return place(primitive, Duty.Task.START, target) >= 0
+        && place(primitive, Duty.Task.MIGRATE, target) < 0;
+  }
+
+  /** Whether the recovery has a stop of a resource or of a part of it. */
+  public boolean stops(Resource resource) {
+    return resource
+        .primitives()
+        .flatMap(one -> binding.get(one.nameOnNodes()).stream())
+        .anyMatch(one -> one.task() == Duty.Task.STOP);
+  }
+
+  /**
+   * The place of a duty among the binding ones, or -1. Those of a clone are in the order of the
+   * numbers that its instances had in the first plan.
+   */
+  public int place(Resource primitive, Duty.Task task, Node node) {
+    return places.isEmpty()
+        ? -1
+        : places.getOrDefault(Duty.id(primitive.nameOnNodes(), task.word(), node.name()), -1);
+  }
+
   /** The node to which a primitive, or an instance that is a group, has been sent. */
   public Optional<Node> goal(Resource resource) {
     return goals.getOrDefault(resource, Optional.empty());
   }
 
-  /** Whether an inactive primitive is owed a start on a node. */
+  /** Whether a primitive is sent to a node on which it does not run. */
   public boolean startsOn(Resource primitive, @Nullable Node node) {
     return node != null
-        && primitive.status().running().isEmpty()
+        && !primitive.status().running().contains(node)
         && goal(primitive).equals(Optional.of(node));
   }
 
   /** Whether a primitive or instance is owed a start or a promotion. */
   public boolean isOwedMore(Resource resource) {
-    return goal(resource)
-        .filter(node ->
-            running(resource).findAny().isEmpty()
-                || (promotes(resource, node) && !primitives(resource).allMatch(Duties::isPromoted)))
-        .isPresent();
+    return !open.isEmpty()
+        && goal(resource)
+            .filter(node ->
+                running(resource).findAny().isEmpty()
+                    || (promotes(resource, node)
+                        && !resource.primitives().allMatch(Duties::isPromoted)))
+            .isPresent();
   }
 
   /** Whether a stop or demotion was owed, and is the last call on its node by now. */
@@ -132,13 +198,14 @@ public final class Duties {
         .filter(duty -> duty.task().word().equals(task))
         .filter(duty -> NodeName.same(duty.node().value(), node.name()))
         .anyMatch(duty ->
-            calls(primitive, node)
-                .max(Comparator.comparingInt(HistoryEntry::callId))
-                .filter(last ->
-                    last.callId() > duty.lastCall()
-                        && last.task().equals(task)
-                        && last.rc() == OcfResult.OK)
+            since(duty, primitive, node)
+                .filter(last -> last.task().equals(task) && last.rc() == OcfResult.OK)
                 .isPresent());
+  }
+
+  /** Whether a fencing has taken the place of an owed stop of a resource or of a part of it. */
+  public boolean wasLost(Resource resource) {
+    return resource.primitives().map(Resource::nameOnNodes).anyMatch(lost::contains);
   }
 
   /** Whether a stop is owed, and no start. */
@@ -148,7 +215,8 @@ public final class Duties {
 
   /** Whether an instance has been chosen for the promoted role on a node. */
   public boolean promotes(Resource instance, Node node) {
-    return primitives(instance)
+    return instance
+        .primitives()
         .anyMatch(one -> outcomes.containsKey(one) && outcomes.get(one).isPromoted(one, node));
   }
 
@@ -157,15 +225,14 @@ public final class Duties {
     return undoing.containsEntry(primitive, task);
   }
 
-  /** The id of the last call on a node that was not a recurring one. */
-  public static int lastCall(Resource primitive, Node node) {
-    return calls(primitive, node).mapToInt(HistoryEntry::callId).reduce(0, Math::max);
+  /** Names the last call on a node that was not a recurring one; empty if there is none. */
+  public static String lastCall(Resource primitive, Node node) {
+    return primitive.status().lastCall(node).map(HistoryEntry::call).orElse("");
   }
 
-  private static Stream<HistoryEntry> calls(Resource primitive, Node node) {
-    return Optional.ofNullable(primitive.status().histories().get(node)).stream()
-        .flatMap(history -> history.entries().stream())
-        .filter(entry -> entry.intervalMillis() == 0);
+  /** The last call, if it came after a duty was planned. */
+  private static Optional<HistoryEntry> since(Duty duty, Resource primitive, Node node) {
+    return primitive.status().lastCall(node).filter(call -> !call.call().equals(duty.lastCall()));
   }
 
   private void take(ClusterState cluster, Families.Family family, Outcome outcome) {
@@ -180,31 +247,56 @@ public final class Duties {
           byName.get(duty.resource()).stream()
               .filter(one -> one.status().running().contains(node))
               .findFirst();
-      if (node != null && isOpen(duty, there, node)) {
+      if (node != null && duty.task() == Duty.Task.STOP && !node.online() && there.isEmpty()) {
+        lost.add(duty.resource());
+      }
+      Optional<Resource> owner =
+          there.or(() ->
+              byName.get(duty.resource()).stream()
+                  .filter(one -> one.status().histories().containsKey(node))
+                  .findFirst());
+      if (node != null && isOpen(duty, owner, node)) {
         open.add(duty);
+        openIds.add(duty.id());
         there.ifPresent(one -> undoing.put(one, duty.task()));
+        if (duty.task() == Duty.Task.STOP
+            ? there.filter(one -> one.status().role() != Role.STOPPED).isEmpty()
+            : duty.task() == Duty.Task.DEMOTE && !isPromoted(there.orElseThrow())) {
+          unshown.add(new Step(owner.orElseThrow(), duty.task(), node));
+        }
       }
     }
     if (open.size() > before) {
-      family.duties().forEach(one -> binding.put(one.resource(), one));
-      byName.values().forEach(one -> outcomes.put(one, outcome));
-      family.members().forEach(one -> send(cluster, one, outcome));
+      for (Duty duty : family.duties()) {
+        binding.put(duty.resource(), duty);
+        places.put(duty.id(), places.size());
+      }
+      family.members().forEach(one -> families.put(one, family.members().getFirst()));
+      aim(cluster, family.members(), outcome);
     }
   }
 
-  /** A call after the planned one shows that the instance has been restarted or promoted again. */
-  private static boolean isOpen(Duty duty, Optional<Resource> there, Node node) {
-    Optional<Resource> unchanged =
-        there.filter(one ->
-            calls(one, node)
-                .noneMatch(
-                    call -> call.callId() > duty.lastCall() && !call.task().equals("demote")));
+  private void aim(ClusterState cluster, List<Resource> members, Outcome outcome) {
+    members.stream().filter(Resource::isPrimitive).forEach(one -> outcomes.put(one, outcome));
+    members.forEach(one -> send(cluster, one, outcome));
+  }
+
+  /**
+   * A call after the planned one shows that the instance has been restarted or promoted again.
+   *
+   * @param owner the instance that has the history on the duty's node
+   */
+  private static boolean isOpen(Duty duty, Optional<Resource> owner, Node node) {
+    Optional<Resource> there = owner.filter(one -> one.status().running().contains(node));
+    Optional<String> since = owner.flatMap(one -> since(duty, one, node)).map(HistoryEntry::task);
     return switch (duty.task()) {
-      case STOP -> unchanged.isPresent();
-      case DEMOTE -> unchanged.filter(Duties::isPromoted).isPresent();
+      case STOP ->
+          (there.isPresent() || (owner.isPresent() && node.isMember() && node.online()))
+              && since.stream().allMatch("demote"::equals);
+      case DEMOTE -> there.isPresent() && since.isEmpty();
       case START -> there.isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isEmpty();
-      case NOTIFY_DEMOTE, NOTIFY_STOP -> false;
+      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> false;
     };
   }
 
@@ -242,16 +334,16 @@ public final class Duties {
       Optional<Node> own = running(instance).filter(free::contains).findFirst();
       if (own.isPresent() && !instance.orphan()) {
         free.remove(own.get());
-        primitives(instance).forEach(one -> sendTo(one, own, outcome));
+        instance.primitives().forEach(one -> sendTo(one, own, outcome));
         sendTo(instance, own, outcome);
-      } else if (!instance.orphan() && primitives(instance).noneMatch(Duties::isStuck)) {
+      } else if (!instance.orphan() && instance.primitives().noneMatch(Duties::isStuck)) {
         others.add(instance);
       }
     }
     others.sort(Comparator.comparing(one -> running(one).findAny().isEmpty()));
     for (Resource instance : others) {
       Optional<Node> next = free.isEmpty() ? Optional.empty() : Optional.of(free.removeFirst());
-      primitives(instance).forEach(one -> sendTo(one, next, outcome));
+      instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
     }
   }
@@ -259,7 +351,7 @@ public final class Duties {
   /** A resource that is neither active nor owed a start is left to the assignment. */
   private void sendTo(Resource resource, Optional<Node> node, Outcome outcome) {
     Optional<Node> goal =
-        node.filter(one -> primitives(resource).anyMatch(part -> outcome.isActive(part, one)));
+        node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
     if (goal.isPresent() || running(resource).findAny().isPresent()) {
       goals.put(resource, goal);
     }
@@ -267,7 +359,7 @@ public final class Duties {
 
   /** The starts of an ordered clone keep their order, since their nodes come in that order. */
   private List<Node> nodes(ClusterState cluster, Resource resource, Outcome outcome) {
-    List<String> names = primitives(resource).map(Resource::nameOnNodes).distinct().toList();
+    List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(
             names.stream()
                 .flatMap(name -> binding.get(name).stream())
@@ -280,12 +372,6 @@ public final class Duties {
   }
 
   private static Stream<Node> running(Resource resource) {
-    return primitives(resource).flatMap(one -> one.status().running().stream());
-  }
-
-  private static Stream<Resource> primitives(Resource resource) {
-    return resource.isPrimitive()
-        ? Stream.of(resource)
-        : resource.children().stream().flatMap(Duties::primitives);
+    return resource.primitives().flatMap(one -> one.status().running().stream());
   }
 }

@@ -10,6 +10,7 @@ import com.google.common.collect.TreeMultiset;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.history.Duty;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Score;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -63,9 +64,11 @@ final class Grounds {
         .forEach(one -> stops.add(one.resource()));
     for (Resource member : family.members()) {
       Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
-      if (!member.orphan()) {
+      if (!member.top().orphan()) {
         configuration(member, fact);
         failures(member, fact);
+      }
+      if (!member.orphan()) {
         // A resource that is active twice is banned everywhere until the first of its stops.
         if (member.multipleActive() != Resource.MultipleActive.STOP_ONLY
             || stops.count(member.nameOnNodes()) < 2) {
@@ -90,8 +93,14 @@ final class Grounds {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    fact.accept(
-        List.of(member.status().managed(), member.stickiness(), member.meta("target-role")));
+    // Which instance is the surplus one depends on those that run.
+    if (!member.status().managed()) {
+      fact.accept("unmanaged");
+    }
+    if (member.orphan()) {
+      return;
+    }
+    fact.accept(List.of(member.stickiness(), member.meta("target-role")));
     for (Colocation one : preferences.dependsOn(member)) {
       fact.accept(
           List.of(
@@ -101,8 +110,9 @@ final class Grounds {
   }
 
   private void scores(Resource member, Consumer<Object> fact) {
-    scores
-        .get(member)
+    // An unmanaged instance is tied to its node only while it is not a surplus one.
+    scores.get(member).stream()
+        .filter(one -> member.status().managed() || one.score() < Score.INFINITY)
         .forEach(one -> fact.accept(List.of(one.node().name(), one.score(), one.element())));
     for (Node node : member.top().promotable() ? usable : List.<Node>of()) {
       for (Preferences.LocationForRole location : preferences.locationsForRole(member)) {

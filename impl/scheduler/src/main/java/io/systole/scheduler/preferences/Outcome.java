@@ -12,15 +12,19 @@ import io.systole.scheduler.state.Role;
  * The state of a family after all its duties. It is the same at each step of the recovery. Both
  * tables have the nodes in lower case, by the names of the primitives.
  */
-record Outcome(SetMultimap<String, String> active, SetMultimap<String, String> promoted) {
+public record Outcome(SetMultimap<String, String> active, SetMultimap<String, String> promoted) {
+
+  public static Outcome empty() {
+    return new Outcome(table(), table());
+  }
 
   static Outcome of(Families.Family family) {
-    Outcome outcome = new Outcome(table(), table());
+    Outcome outcome = empty();
     for (Resource member : family.members()) {
       if (member.isPrimitive()) {
         member.status().running().stream()
             .filter(Grounds::isUsable)
-            .forEach(node -> outcome.add(member, node));
+            .forEach(node -> outcome.add(member, node, member.status().role() == Role.PROMOTED));
       }
     }
     for (Duty.Task task : Duty.Task.values()) {
@@ -37,9 +41,9 @@ record Outcome(SetMultimap<String, String> active, SetMultimap<String, String> p
     return promoted.containsEntry(primitive.nameOnNodes(), NodeName.key(node.name()));
   }
 
-  private void add(Resource primitive, Node node) {
+  public void add(Resource primitive, Node node, boolean isPromoted) {
     active.put(primitive.nameOnNodes(), NodeName.key(node.name()));
-    if (primitive.status().role() == Role.PROMOTED) {
+    if (isPromoted) {
       promoted.put(primitive.nameOnNodes(), NodeName.key(node.name()));
     }
   }
@@ -54,7 +58,7 @@ record Outcome(SetMultimap<String, String> active, SetMultimap<String, String> p
       }
       case START -> active.put(duty.resource(), node);
       case PROMOTE -> promoted.put(duty.resource(), node);
-      case NOTIFY_DEMOTE, NOTIFY_STOP -> {}
+      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> {}
     }
   }
 

@@ -10,6 +10,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Gathers preferences while they are read; {@link Preferences} is its result. */
 final class PreferenceBuilder {
@@ -39,7 +40,7 @@ final class PreferenceBuilder {
     return MultimapBuilder.linkedHashKeys().arrayListValues().build();
   }
 
-  Preferences build() {
+  Preferences build(Optional<Outcome> aim) {
     boolean symmetric = cluster.options().symmetric();
     Scores nowhere = new Scores(cluster.nodes().size());
     Scores anywhere = nowhere.copy();
@@ -78,7 +79,7 @@ final class PreferenceBuilder {
     new ContainerRule(this).apply();
     new DiscoveryRule(this).apply();
     recheck.noteSets();
-    return new Preferences(this);
+    return new Preferences(this, aim);
   }
 
   private static void begin(Scores table, Resource resource, Node replica) {

@@ -9,6 +9,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +40,7 @@ public final class Preferences {
   /** A location constraint that counts only for one role. */
   public record LocationForRole(String id, Role role, Scores scores) {}
 
-  Preferences(PreferenceBuilder b) {
+  Preferences(PreferenceBuilder b, Optional<Outcome> aim) {
     this.scores = ImmutableList.copyOf(b.scores);
     this.roleLocations = ImmutableListMultimap.copyOf(b.roleLocations);
     this.groupLocations = ImmutableListMultimap.copyOf(b.groupLocations);
@@ -51,11 +52,19 @@ public final class Preferences {
     this.recheckBy = b.recheck.epochSeconds();
     this.sticky = b.sticky;
     ClusterState cluster = b.cluster;
-    this.duties = Suppliers.memoize(() -> Duties.of(cluster, this));
+    this.duties =
+        Suppliers.memoize(() ->
+            aim.map(outcome -> Duties.towards(cluster, outcome))
+                .orElseGet(() -> Duties.of(cluster, this)));
   }
 
   public static Preferences of(ClusterState cluster) {
-    return new PreferenceBuilder(cluster).build();
+    return new PreferenceBuilder(cluster).build(Optional.empty());
+  }
+
+  /** The same, but resources go to the nodes of an outcome wherever they may run there. */
+  public static Preferences towards(ClusterState cluster, Outcome aim) {
+    return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
 
   /** A resource's own scores, of which the caller gets a copy. */

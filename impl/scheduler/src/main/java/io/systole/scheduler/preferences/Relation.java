@@ -46,7 +46,9 @@ public enum Relation {
   /** One at a time, in any order. */
   SERIALIZE(19),
   /** The constraint has no inverse for the way down. */
-  ASYMMETRIC(20);
+  ASYMMETRIC(20),
+  /** Then waits for first on any condition. Both are in the graph. */
+  AWAITED(21);
 
   private final int bit;
 

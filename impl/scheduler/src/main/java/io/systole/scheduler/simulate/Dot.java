@@ -2,7 +2,7 @@ package io.systole.scheduler.simulate;
 
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.graph.Inputs;
+import io.systole.scheduler.ordering.Inputs;
 import io.systole.scheduler.ordering.Link;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
@@ -21,7 +21,7 @@ final class Dot {
 
   private Dot(Plan plan, boolean all) {
     this.ordered = all ? OrderedActions.withAllLinks(plan.ordered().actions()) : plan.ordered();
-    this.inputs = new Inputs(ordered);
+    this.inputs = ordered.inputs();
     this.all = all;
   }
 

@@ -2,6 +2,7 @@ package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -52,7 +53,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     List<Timed> steps = new ArrayList<>();
     for (int count = 0; count < MAX_TRANSITIONS; count++) {
       int before = steps.size();
-      Execution.Result result = execute(Plan.of(cluster), conditions, steps);
+      Execution.Result result = execute(LivePlan.ofHistories(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
       // A stop that is blocked sends its notifications in each transition.
       if (steps.stream().skip(before).allMatch(step -> step.task().equals("notify"))) {

@@ -32,6 +32,7 @@ final class Expiry {
       expired = failures.age(node, entry.changed()) >= timeout && !awaitsFencing(resource, entry);
       if (expired && cluster.cib.has(ClusterState.FOR_LIVE_PLAN) && unrecovered.getAsBoolean()) {
         expired = false;
+        resource.status.expiresAfterRecovery = true;
         cluster.recheckAt(cluster.now + timeout);
       }
       counting = failures.effective(resource, node, entry);

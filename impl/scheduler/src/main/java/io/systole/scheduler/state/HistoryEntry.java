@@ -29,6 +29,9 @@ public record HistoryEntry(
   /** The value of {@link #PROJECTED} if the resource may be in any state. */
   public static final String DOUBT = "doubt";
 
+  /** An attribute of a projected entry: the transition key that the real one will have. */
+  public static final String AWAITED = "awaited";
+
   /** The transition of an entry without a readable key. A key itself may have the number -1. */
   private static final long NO_TRANSITION = -2;
 
@@ -175,5 +178,10 @@ public record HistoryEntry(
       return b.transition() == -1 ? -1 : 1;
     }
     return Long.compare(a.transition(), b.transition());
+  }
+
+  /** Names the call, also while the entry is a projected one. */
+  public String call() {
+    return xml().attribute(AWAITED, xml().attribute("transition-key", Integer.toString(callId())));
   }
 }

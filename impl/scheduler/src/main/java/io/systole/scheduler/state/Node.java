@@ -101,6 +101,11 @@ public final class Node {
     return kind == NodeKind.GUEST;
   }
 
+  /** The resource that runs a guest; empty for other nodes. */
+  public Optional<Resource> machine() {
+    return Optional.ofNullable(connection()).map(Resource::container);
+  }
+
   public boolean isRemote() {
     return kind == NodeKind.REMOTE;
   }

@@ -102,13 +102,16 @@ public final class OperationMeta {
     return meta;
   }
 
-  /** Source: Pacemaker Explained, "Operation Properties", the default of {@code on-fail}. */
+  /**
+   * Source: Pacemaker Explained, "Operation Properties", the default of {@code on-fail}. But only a
+   * demotion's own {@code ignore} lets another instance be promoted after it has failed.
+   */
   private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
     return resource.operations.stream()
         .filter(op -> op.enabled() && op.name().equals("monitor") && op.intervalMillis() > 0)
         .filter(op -> isPromoted(op.xml().attribute("role", "")))
         .flatMap(op -> op.xml().attribute("on-fail").stream())
-        .filter(value -> !value.equalsIgnoreCase("demote"))
+        .filter(value -> !value.matches("(?i)demote|ignore|nothing"))
         .reduce((_, later) -> later);
   }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -380,6 +381,11 @@ public final class Resource {
 
   public boolean promotable() {
     return promotable;
+  }
+
+  /** The resource itself if it is a primitive, or else those among its parts. */
+  public Stream<Resource> primitives() {
+    return isPrimitive() ? Stream.of(this) : children().stream().flatMap(Resource::primitives);
   }
 
   public boolean ordered() {

@@ -5,11 +5,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The current state of a resource, according to the nodes' histories. */
@@ -23,6 +26,7 @@ public final class ResourceStatus {
   boolean failed;
   boolean stopFirst;
   boolean startPending;
+  boolean expiresAfterRecovery;
   boolean doubted;
   boolean lacksTicket;
   boolean ignoresFailure;
@@ -174,6 +178,19 @@ public final class ResourceStatus {
   /** Whether a failure that may not be touched keeps the cluster's hands off. */
   public boolean blocked() {
     return blocked;
+  }
+
+  /** Whether a failure is old enough to expire, and counts only until its recovery has begun. */
+  public boolean expiresAfterRecovery() {
+    return expiresAfterRecovery;
+  }
+
+  /** The last call on a node that was not a recurring one. */
+  public Optional<HistoryEntry> lastCall(Node node) {
+    return Stream.ofNullable(histories.get(node))
+        .flatMap(history -> history.entries().stream())
+        .filter(entry -> entry.intervalMillis() == 0)
+        .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
   public boolean maintenance() {

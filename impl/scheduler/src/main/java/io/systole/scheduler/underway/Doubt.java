@@ -12,8 +12,8 @@ import java.util.List;
  * @param entries the operations whose effect is not known, and the demotions and stops that were
  *     ordered since
  */
-record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
-  Intent.Call call() {
+public record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
+  public Intent.Call call() {
     return entries.getFirst().call();
   }
 
@@ -23,7 +23,7 @@ record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
   }
 
   /** The nodes that are not down, and where no stop has a result or is sure to get one. */
-  List<NodeName> openNodes(UnderWay underWay) {
+  public List<NodeName> openNodes(UnderWay underWay) {
     return nodes.stream()
         .filter(node -> !underWay.isDown(node))
         .filter(node ->

@@ -5,11 +5,8 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
-import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +18,7 @@ import java.util.Optional;
  * @param entries those of its operations that have been ordered
  * @param change how the resource's parameters have changed since it began
  */
-record Migration(
+public record Migration(
     String resource,
     NodeName source,
     NodeName target,
@@ -58,7 +55,7 @@ record Migration(
     return new Migration(first.call().resource(), source, target, entries, change);
   }
 
-  Optional<Intent> entry(String operation) {
+  public Optional<Intent> entry(String operation) {
     return entries.stream().filter(one -> one.call().is(operation)).findFirst();
   }
 
@@ -103,18 +100,5 @@ record Migration(
     return !last.isProbe()
         && entries.stream()
             .noneMatch(one -> one.call().node().equals(source) && one.call().is(last.task()));
-  }
-
-  /** Whether the plan would stop the resource as soon as it has arrived. */
-  boolean isPointless(Plan plan) {
-    if (entry("migrate_from").isPresent()) {
-      return false;
-    }
-    Subjects subjects = new Subjects(plan.cluster());
-    Node node = subjects.node(target);
-    Resource moved = subjects.on(resource, node).orElseThrow();
-    return Subjects.isPlanned(plan, moved, "stop")
-        && !Subjects.isPlanned(plan, moved, "start")
-        && !HeldGuests.isOccupied(plan.cluster(), moved);
   }
 }

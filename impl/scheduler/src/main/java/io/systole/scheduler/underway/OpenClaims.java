@@ -1,13 +1,7 @@
 package io.systole.scheduler.underway;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Claim;
-import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
@@ -26,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,21 +30,24 @@ import java.util.stream.Stream;
  * @param doubted those that count as active, so that they are stopped or their node is fenced
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
-record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
+public record OpenClaims(
+    UnderWay underWay, List<Open> probed, List<Open> doubted, List<Node> unheard) {
 
   /**
    * A claim with its subjects.
    *
    * @param refuted whether the history has results, which the plan then leaves out
    */
-  record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
+  public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
-  static OpenClaims of(UnderWay underWay) {
-    List<Claim> claims =
-        Stream.concat(ForgottenMigrations.unproven(underWay), claims(underWay.present()).stream())
+  public static OpenClaims of(UnderWay underWay) {
+    List<Claim> claims = Stream.concat(unproven(underWay), underWay.claims().stream()).toList();
+    List<Node> unheard =
+        claims.stream()
+            .filter(claim -> claim.resource().equals(Claim.ANY))
+            .flatMap(claim -> Stream.ofNullable(underWay.present().node(claim.node().value())))
             .toList();
-    OpenClaims all =
-        new OpenClaims(new ArrayList<>(), new ArrayList<>(), new UnheardNodes(underWay, claims));
+    OpenClaims all = new OpenClaims(underWay, new ArrayList<>(), new ArrayList<>(), unheard);
     Set<List<String>> planned = claims.isEmpty() ? ImmutableSet.of() : planned(underWay);
     Map<List<String>, Claim> open = new LinkedHashMap<>();
     Set<List<String>> senders = new LinkedHashSet<>();
@@ -70,94 +66,24 @@ record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
           });
     }
     open.keySet().removeAll(planned);
-    open.forEach((place, claim) -> all.add(underWay, claim, senders.contains(place)));
+    open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
     return all;
   }
 
-  /** The same claims, where those count as active whose probe this plan could not make. */
-  Optional<OpenClaims> beyondProbes(GraphDraft graph) {
-    Map<Boolean, List<Open>> unprobed =
-        probed.stream().collect(Collectors.partitioningBy(one -> cannotBeProbed(one, graph)));
-    List<Open> more = new ArrayList<>(requireNonNull(unprobed.get(true)));
-    more.addAll(unheard.beyondReach(graph));
-    return more.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new OpenClaims(
-                requireNonNull(unprobed.get(false)),
-                Stream.concat(doubted.stream(), more.stream()).toList(),
-                unheard));
+  /** The same claims, where these count as active. */
+  public OpenClaims doubting(List<Open> more) {
+    return new OpenClaims(
+        underWay,
+        probed.stream().filter(one -> !more.contains(one)).toList(),
+        Stream.concat(doubted.stream(), more.stream()).toList(),
+        unheard);
   }
 
-  /** Lets the activations wait until the claims in their way are known. */
-  void order(UnderWay underWay, GraphDraft graph) {
-    for (Open one : probed) {
-      Node node = graph.subjects().node(one.claim.node());
-      List<Vertex> probes =
-          graph.of(one.claim.resource(), node).stream().filter(Vertex::isProbe).toList();
-      if (one.refuted) {
-        probes.forEach(probe -> probe.mark(LedgerMarks.REPLANS));
-      }
-      hold(
-          graph.subjects().named(one.claim.resource()).stream()
-              .flatMap(resource -> graph.of(resource).stream()),
-          probes.isEmpty() ? probesOfAccess(node, graph) : probes);
-    }
-    claims(underWay.present()).forEach(claim -> awaitMachine(claim, underWay, graph));
-    claims(underWay.present()).forEach(claim -> awaitNeedlessStart(claim, underWay, graph));
-    unheard.order(graph);
-    new ForgottenMigrations(underWay, graph).order(unheard);
-  }
-
-  private static List<Claim> claims(ClusterState present) {
-    return present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
-  }
-
-  /** A start does not end the promoted role, so the next plan has to probe that instance. */
-  private static void awaitNeedlessStart(Claim claim, UnderWay underWay, GraphDraft graph) {
-    for (Intent start : underWay.entriesOf(claim.resource())) {
-      if (claim.role() == Claim.Role.PROMOTED
-          && start.call().is("start")
-          && Claim.spelling(start.call().node()).equals(claim.node())
-          && underWay.runs(start)) {
-        Vertex end = graph.await(start);
-        end.mark(LedgerMarks.REPLANS);
-        Vertex.hold(
-            graph.subjects().named(claim.resource()).stream()
-                .flatMap(one -> graph.of(one).stream())
-                .filter(one -> one.is("promote"))
-                .toList(),
-            List.of(end));
-      }
-    }
-  }
-
-  /** A claim in a guest that no planned stop ends lasts until the guest's machine has stopped. */
-  private static void awaitMachine(Claim claim, UnderWay underWay, GraphDraft graph) {
-    Node guest = graph.plan().cluster().node(claim.node().value());
-    Resource connection = guest == null ? null : guest.connection();
-    Resource machine = connection == null ? null : connection.container();
-    if (guest == null
-        || machine == null
-        || graph.of(claim.resource(), guest).stream().anyMatch(one -> one.is("stop"))) {
-      return;
-    }
-    List<Vertex> stops = stopsOf(machine, underWay, graph);
-    if (!stops.isEmpty()) {
-      hold(
-          graph.subjects().named(claim.resource()).stream().flatMap(one -> graph.of(one).stream()),
-          stops);
-    }
-  }
-
-  /** The planned and the running stops of a primitive. */
-  static List<Vertex> stopsOf(Resource primitive, UnderWay underWay, GraphDraft graph) {
-    return Stream.concat(
-            graph.of(primitive).stream().filter(one -> one.is("stop")),
-            underWay.entriesOf(primitive.nameOnNodes()).stream()
-                .filter(one -> one.call().is("stop") && underWay.runs(one))
-                .map(graph::await))
-        .toList();
+  /** The early probes that have found nothing, and are still to be repeated. */
+  private static Stream<Claim> unproven(UnderWay underWay) {
+    return underWay.earlyProbes().stream()
+        .filter(probe -> !probe.isOpen() && underWay.canFence())
+        .map(probe -> Claim.of(probe.call().resource(), probe.call().node(), Claim.Role.LEFT, ""));
   }
 
   /** The places that the rest of a migration, a doubt or a running operation takes care of. */
@@ -181,7 +107,7 @@ record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
     return List.of(resource, NodeName.key(node.value()));
   }
 
-  private void add(UnderWay underWay, Claim claim, boolean sends) {
+  private void add(Claim claim, boolean sends) {
     Node node = underWay.present().node(claim.node().value());
     if (node == null || claim.resource().equals(Claim.ANY)) {
       return;
@@ -212,13 +138,13 @@ record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
       if (sends || asksForProbe(underWay, open, history)) {
         probed.add(open);
       } else {
-        addFailed(underWay, open, history);
+        addFailed(open, history);
       }
     }
   }
 
   /** A failure has left the claim. The plan ends it only if it recovers from that failure. */
-  private void addFailed(UnderWay underWay, Open open, Element history) {
+  private void addFailed(Open open, Element history) {
     OperationRecord last = Sighting.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
@@ -262,41 +188,5 @@ record OpenClaims(List<Open> probed, List<Open> doubted, UnheardNodes unheard) {
               .isPresent();
       default -> true;
     };
-  }
-
-  /** A guest is probed after the migration of its machine. */
-  private static boolean cannotBeProbed(Open open, GraphDraft graph) {
-    Node node = graph.subjects().node(open.claim.node());
-    Resource connection = node.connection();
-    Resource machine = connection == null ? null : connection.container();
-    boolean later =
-        machine != null
-            && (machine.status().running().isEmpty()
-                || Subjects.isPlanned(graph.plan(), machine, "migrate_to"));
-    return graph.of(open.claim.resource(), node).stream().noneMatch(Vertex::isProbe)
-        && probesOfAccess(node, graph).isEmpty()
-        && !later
-        && !node.pending()
-        && (open.resource.needsFencing() || Subjects.isReachable(node));
-  }
-
-  /** The probes that show whether a remote node is connected. */
-  private static List<Vertex> probesOfAccess(Node node, GraphDraft graph) {
-    Resource connection = node.connection();
-    return connection == null || node.online()
-        ? List.of()
-        : Stream.concat(Stream.of(connection), Stream.ofNullable(connection.container()))
-            .flatMap(one -> graph.of(one).stream())
-            .filter(Vertex::isProbe)
-            .toList();
-  }
-
-  /** Lets the activations among these actions wait. */
-  static void hold(Stream<Vertex> actions, List<Vertex> first) {
-    Vertex.hold(
-        actions
-            .filter(one -> one.isOrder() && Intent.Call.ACTIVATING.contains(one.task()))
-            .toList(),
-        first);
   }
 }

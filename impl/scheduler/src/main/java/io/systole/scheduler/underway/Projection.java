@@ -8,11 +8,12 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
-import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -27,8 +28,9 @@ import java.util.function.UnaryOperator;
 /**
  * Writes into a copy of the status what the running operations will leave there if they succeed.
  */
-final class Projection {
+public final class Projection {
   private final UnderWay underWay;
+  private final Parameters parameters;
 
   /** By node and resource, the changes of a history in their order. */
   private final Table<String, String, Change> changes =
@@ -39,19 +41,43 @@ final class Projection {
 
   private record Change(Intent.Call call, Function<Element, Element> ofHistory) {}
 
-  private Projection(UnderWay underWay) {
+  /** The parameters that a running start or promotion is assumed to have. */
+  public enum Parameters {
+    AS_CONFIGURED,
+    AS_ORDERED
+  }
+
+  private Projection(UnderWay underWay, Parameters parameters) {
+    this.parameters = parameters;
     this.underWay = underWay;
   }
 
   /** The CIB to plan for; empty if it is the present one. */
-  static Optional<Element> of(UnderWay underWay, OpenClaims claims) {
-    Projection projection = new Projection(underWay);
+  public static Optional<Element> of(OpenClaims claims, Parameters parameters) {
+    UnderWay underWay = claims.underWay();
+    Projection projection = new Projection(underWay, parameters);
     underWay.single().forEach(projection::add);
     underWay.migrations().forEach(projection::add);
     underWay.doubts().forEach(projection::add);
     claims.probed().forEach(projection::forget);
     claims.doubted().forEach(projection::doubt);
     return projection.changes.isEmpty() ? Optional.empty() : Optional.of(projection.cib());
+  }
+
+  /** A planned change of a role. */
+  public record Step(Resource resource, String task, Node node) {}
+
+  /** The CIB of a cluster after these steps. */
+  public static Element after(ClusterState cluster, List<Step> steps) {
+    Projection projection = new Projection(UnderWay.in(cluster), Parameters.AS_CONFIGURED);
+    for (Step step : steps) {
+      NodeName node = new NodeName(step.node.name());
+      projection.change(
+          call(step.resource.nameOnNodes(), step.resource, node),
+          node,
+          history -> projection.after(history, step.task, node));
+    }
+    return projection.cib();
   }
 
   private void add(Intent intent) {
@@ -76,6 +102,23 @@ final class Projection {
               operation,
               call.node());
         });
+    stamp(call, call.node(), HistoryEntry.AWAITED, intent.key().toString());
+    String digest = intent.details().digest();
+    if (parameters == Parameters.AS_ORDERED
+        && !digest.isEmpty()
+        && (call.is("start") || call.is("promote"))) {
+      stamp(call, call.node(), "op-digest", digest);
+    }
+  }
+
+  /** Gives the last projected entry an attribute that the real one will have. */
+  private void stamp(Intent.Call call, NodeName node, String name, String value) {
+    change(
+        call,
+        node,
+        history ->
+            history.withChild(
+                history.children().size() - 1, history.children().getLast().with(name, value)));
   }
 
   /** The start may follow a change of the agent. */
@@ -92,6 +135,10 @@ final class Projection {
     }
     if (migration.entry("migrate_from").filter(from -> !from.isOpen()).isEmpty()) {
       change(call, migration.target(), history -> after(history, "start", migration.target()));
+      migration
+          .entry("migrate_from")
+          .ifPresent(
+              from -> stamp(call, migration.target(), HistoryEntry.AWAITED, from.key().toString()));
     }
   }
 
@@ -126,9 +173,11 @@ final class Projection {
   }
 
   private static Intent.Call call(OpenClaims.Open open) {
-    Claim claim = open.claim();
-    AgentName agent = StatusHistories.agentOf(open.resource().xml());
-    return new Intent.Call(claim.resource(), agent, "start", 0, claim.node(), claim.node());
+    return call(open.claim().resource(), open.resource(), open.claim().node());
+  }
+
+  private static Intent.Call call(String name, Resource resource, NodeName node) {
+    return new Intent.Call(name, StatusHistories.agentOf(resource.xml()), "start", 0, node, node);
   }
 
   private static boolean isMigrated(OperationRecord entry) {

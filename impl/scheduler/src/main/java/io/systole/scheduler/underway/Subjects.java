@@ -5,50 +5,35 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.kernel.NodeName;
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the resources and nodes that entries of the ledger name. */
-final class Subjects {
+public final class Subjects {
   private final ClusterState cluster;
   private final ListMultimap<String, Resource> byName =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
-  Subjects(ClusterState cluster) {
+  public Subjects(ClusterState cluster) {
     this.cluster = cluster;
   }
 
-  static String withoutNumber(String instance) {
+  public static String withoutNumber(String instance) {
     return instance.replaceFirst(":\\d+$", "");
   }
 
-  static boolean isPlanned(Plan plan, Resource resource, String task) {
-    OrderedActions ordered = plan.ordered();
-    return ordered.actions().table().of(resource, task, 0).stream()
-        .anyMatch(action -> !ordered.optional(action) && ordered.runnable(action));
-  }
-
   /** Whether a node runs orders and reports their results. */
-  static boolean isReachable(@Nullable Node node) {
+  public static boolean isReachable(@Nullable Node node) {
     return node != null && node.online() && !node.unclean() && !node.remoteRequiresReset();
   }
 
-  static Stream<Resource> primitivesOf(Resource resource) {
-    return resource.isPrimitive()
-        ? Stream.of(resource)
-        : resource.children().stream().flatMap(Subjects::primitivesOf);
-  }
-
   /** The primitives that have this {@link Resource#nameOnNodes}. */
-  List<Resource> named(String name) {
+  public List<Resource> named(String name) {
     if (byName.isEmpty()) {
       cluster.resources().stream()
           .filter(Resource::isPrimitive)
@@ -59,7 +44,7 @@ final class Subjects {
   }
 
   /** The primitive that has the history of that name on a node, or else any of that name. */
-  Optional<Resource> on(String name, Node node) {
+  public Optional<Resource> on(String name, Node node) {
     List<Resource> all = named(name);
     return all.stream()
         .filter(one -> one.status().histories().containsKey(node))
@@ -67,12 +52,12 @@ final class Subjects {
         .or(() -> all.stream().findFirst());
   }
 
-  boolean runs(String name, @Nullable Node node) {
+  public boolean runs(String name, @Nullable Node node) {
     return named(name).stream().anyMatch(one -> one.status().running().contains(node));
   }
 
   /** A node that is known to exist. */
-  Node node(NodeName name) {
+  public Node node(NodeName name) {
     return requireNonNull(cluster.node(name.value()));
   }
 

@@ -5,15 +5,21 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -24,10 +30,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The entries of the ledger, sorted by what a plan may assume of them. */
-final class UnderWay {
+public final class UnderWay {
   private final ClusterState present;
   private final Subjects subjects;
   private final ImmutableList<Intent> entries;
+  private final ImmutableList<Claim> claims;
   private final ImmutableListMultimap<String, Intent> byResource;
   private final List<Migration> migrations = new ArrayList<>();
   private final List<Doubt> doubts = new ArrayList<>();
@@ -37,17 +44,18 @@ final class UnderWay {
     this.present = present;
     this.subjects = new Subjects(present);
     this.entries = entries;
+    this.claims = present.cib().child("status").map(ClaimSection::read).orElse(ImmutableList.of());
     this.byResource = Multimaps.index(entries, one -> one.call().resource());
   }
 
-  static UnderWay in(ClusterState present) {
+  public static UnderWay in(ClusterState present) {
     ImmutableList<Intent> entries =
         present.cib().child("status").map(LedgerSection::read).orElse(ImmutableList.of());
     return new UnderWay(present, entries).sorted(List.of());
   }
 
   /** The same entries if these migrations are not completed. */
-  UnderWay abandoning(List<Migration> abandoned) {
+  public UnderWay abandoning(List<Migration> abandoned) {
     return new UnderWay(present, entries).sorted(abandoned);
   }
 
@@ -90,7 +98,7 @@ final class UnderWay {
   }
 
   /** The cluster as its histories show it. */
-  ClusterState present() {
+  public ClusterState present() {
     return present;
   }
 
@@ -98,30 +106,59 @@ final class UnderWay {
     return subjects;
   }
 
-  ImmutableList<Intent> entries() {
+  public ImmutableList<Intent> entries() {
     return entries;
   }
 
-  ImmutableList<Intent> entriesOf(String resource) {
+  public ImmutableList<Intent> entriesOf(String resource) {
     return byResource.get(resource);
   }
 
+  public ImmutableList<Claim> claims() {
+    return claims;
+  }
+
+  /** The probes that have run or run while a forgotten migration could not be ruled out. */
+  public List<Intent> earlyProbes() {
+    return entries.stream()
+        .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
+        .filter(one -> one.isOpen() ? runs(one) : isLastAndEmpty(one))
+        .toList();
+  }
+
+  private boolean isLastAndEmpty(Intent probe) {
+    Intent.Call call = probe.call();
+    return Sighting.last(StatusHistories.of(present.cib(), call.resource(), call.node()))
+        .filter(last -> last.isOf(probe.key()) && last.rc() == OcfResult.NOT_RUNNING)
+        .isPresent();
+  }
+
+  public boolean canFence() {
+    return present.quorate() || present.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE;
+  }
+
+  /** Whether a resource runs now, and can have no further instance. */
+  public boolean runsOnce(Resource resource) {
+    Resource known = present.resource(resource.id());
+    return known != null && !known.top().isClone() && !known.top().status().running().isEmpty();
+  }
+
   /** The migrations that go on. */
-  List<Migration> migrations() {
+  public List<Migration> migrations() {
     return migrations;
   }
 
-  List<Doubt> doubts() {
+  public List<Doubt> doubts() {
     return doubts;
   }
 
   /** The running operations that are not part of {@link #migrations}. */
-  List<Intent> single() {
+  public List<Intent> single() {
     return entries.stream().filter(one -> runs(one) && !ofMigrations.contains(one)).toList();
   }
 
   /** Whether an operation is open, and its result can arrive. */
-  boolean runs(Intent intent) {
+  public boolean runs(Intent intent) {
     Intent.Call call = intent.call();
     return intent.isOpen()
         && isReachable(call.performer())
@@ -129,12 +166,12 @@ final class UnderWay {
   }
 
   /** Whether the plan can assume the state that a running operation will leave. */
-  boolean isForeseen(Intent intent) {
+  public boolean isForeseen(Intent intent) {
     return isReachable(intent.call().node()) && !intent.call().migrates();
   }
 
   /** Whether an operation has succeeded, or the plan assumes that it will. */
-  boolean succeeds(Intent intent) {
+  public boolean succeeds(Intent intent) {
     return intent.stage() == Intent.Stage.DONE || runs(intent);
   }
 
@@ -155,7 +192,7 @@ final class UnderWay {
             one -> one != null && one.status().running().isEmpty() && !one.status().knownOn(host));
   }
 
-  boolean isReachable(NodeName node) {
+  public boolean isReachable(NodeName node) {
     return Subjects.isReachable(present.node(node.value()));
   }
 
@@ -167,7 +204,7 @@ final class UnderWay {
   }
 
   /** How the parameters of an operation differ from those that it would receive now. */
-  Digests.Change changeSince(Intent intent) {
+  public Digests.Change changeSince(Intent intent) {
     Intent.Call call = intent.call();
     Node node = present.node(call.node().value());
     Optional<Resource> resource =

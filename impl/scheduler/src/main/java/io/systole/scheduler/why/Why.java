@@ -192,6 +192,15 @@ public final class Why {
       return chosen.node() + " is the only node that can run " + table.resource() + held + ".";
     }
     Explanation.Row next = others.getFirst();
+    if (next.total() > chosen.total()) {
+      return chosen.node()
+          + " has a lower score than "
+          + next.node()
+          + ", but "
+          + (plan.preferences().duties().open().isEmpty()
+              ? table.resource() + " would move there in the next plan."
+              : "a recovery that has begun sends " + table.resource() + " there.");
+    }
     if (next.total() == chosen.total()) {
       return chosen.node()
           + " is as good as any other node ("

@@ -10,6 +10,7 @@ import io.systole.testing.cibs.CibBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class ActionGraphTest {
     String[] resources =
         IntStream.range(0, 12).mapToObj(i -> primitive("r" + i)).toArray(String[]::new);
     Plan plan = Plan.of(CibBuilder.nodes("n").resources(resources).build(), 0, Origin.LIVE);
-    ActionGraph graph = new ActionGraph(plan.ordered().actions(), List.of());
+    ActionGraph graph = new ActionGraph(plan.ordered().actions(), List.of(), Optional.empty());
     Map<List<Action>, Integer> linked = new LinkedHashMap<>();
     Random random = new Random(1);
     for (int i = 0; i < 3000; i++) {

@@ -11,6 +11,7 @@ import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class PropagationTest {
     ClusterState cluster = ClusterState.read(cib, 0);
     Preferences preferences = Preferences.of(cluster);
     Actions actions = Actions.of(cluster, preferences, Assignment.of(cluster, preferences));
-    ActionGraph graph = new ActionGraph(actions, actions.orders());
+    ActionGraph graph = new ActionGraph(actions, actions.orders(), Optional.empty());
     new Resolver(graph).resolve();
     return graph;
   }

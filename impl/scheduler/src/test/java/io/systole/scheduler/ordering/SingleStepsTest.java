@@ -114,7 +114,7 @@ class SingleStepsTest {
             nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
     plan.graph().flags.clear(plan.action("a:0_stop_0 n"), Flags.OPTIONAL);
 
-    var _ = new Notifications(plan.graph()).add();
+    new Notifications(plan.graph()).add();
 
     assertTrue(plan.needed("c_pre_notify_stop_0"));
     assertFalse(plan.needed("c_pre_notify_start_0"));
@@ -193,7 +193,7 @@ class SingleStepsTest {
         Unlinked.of(
             nodes("n").resources(cloned("c", primitive("a"), "notify=true")).to(Plans::running));
 
-    var _ = new Notifications(plan.graph()).add();
+    new Notifications(plan.graph()).add();
 
     assertEquals(
         List.of(),

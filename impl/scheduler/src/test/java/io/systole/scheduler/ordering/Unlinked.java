@@ -6,12 +6,14 @@ import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** A cluster's actions without any link, so that a test sees what one step alone does. */
 record Unlinked(ActionGraph graph) {
 
   static Unlinked of(CibBuilder cib) {
-    return new Unlinked(new ActionGraph(cib.to(Plans::explained).ordered().actions(), List.of()));
+    return new Unlinked(
+        new ActionGraph(cib.to(Plans::explained).ordered().actions(), List.of(), Optional.empty()));
   }
 
   Resource resource(String id) {

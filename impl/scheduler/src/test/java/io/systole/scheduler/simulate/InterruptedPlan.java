@@ -15,11 +15,11 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,7 +38,7 @@ public final class InterruptedPlan {
   private static final long NOW = 1_790_000_000L;
   private static final String META = "CRM_meta_";
 
-  private final LivePlan live;
+  private final Plan live;
   private final Map<Integer, Synapse> byId = new LinkedHashMap<>();
   private final Map<Integer, Set<Integer>> before = new LinkedHashMap<>();
 
@@ -110,7 +110,7 @@ public final class InterruptedPlan {
     Element action = point.action();
     String suffix = "_" + action.attribute("operation", "") + "_0";
     String id = action.attribute("operation_key", "").replace(suffix, "");
-    Resource resource = live.plan().cluster().resource(id);
+    Resource resource = live.cluster().resource(id);
     return resource != null && resource.isClone() ? resource : null;
   }
 
@@ -162,7 +162,7 @@ public final class InterruptedPlan {
     ended.stream()
         .filter(one -> one.action().has(LedgerMarks.KEPT) && !released.contains(one.action().id()))
         .forEach(one -> ledger.add(intent(one).at(Intent.Stage.DONE)));
-    Plan plan = live.plan();
+    Plan plan = live;
     Plan part =
         new Plan(
             plan.cluster(),

@@ -76,7 +76,7 @@ class WrongClocksTest {
   void aNewDcTakesTheAgeOfARecoveredFailureFromItsDate() {
     Element cib =
         counted("start_0", "INFINITY", 500).ran("a", "db", "start=1@500! stop=0@501").build();
-    Plan first = planner.planLive(cib, 550, Duration.ZERO).plan();
+    Plan first = planner.planLive(cib, 550, Duration.ZERO);
     assertEquals("561", first.graph().toXml().attribute("recheck-by", ""));
     assertTrue(counts(cib, 10));
     assertFalse(counts(cib, 11));
@@ -115,7 +115,7 @@ class WrongClocksTest {
 
   /** The DC's clock jumps before each plan. */
   private Plan live(Element cib, long elapsedSeconds) {
-    return planner.planLive(withEpochs(cib), date(), Duration.ofSeconds(elapsedSeconds)).plan();
+    return planner.planLive(withEpochs(cib), date(), Duration.ofSeconds(elapsedSeconds));
   }
 
   private static Element withEpochs(Element element) {

@@ -10,8 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
+import io.systole.cib.history.StatusHistories;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.LivePlan;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plans;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
@@ -144,7 +151,104 @@ class DutiesTest {
         "<rsc_order id='o' first='far' then='b' then-action='demote' symmetrical='false'/>");
     cib.status("n1", "master-a", "10").ran("n1", "a", "promote=0").ran("n1", "b", "start=0");
     cib.ran("n2", "a", "monitor=7").ran("n2", "b", "promote=0").status("n2", "standby", "true");
-    assertFalse(finished(new PlayedCluster(cib.build())).contains("b promote n1"));
+    PlayedCluster cluster = new PlayedCluster(cib.build());
+    assertFalse(
+        cluster.graph().stream()
+            .anyMatch(one -> one.action().attribute("operation_key", "").matches("b.*_promote_0")));
+    assertEquals("[b stop n2, b promote n1]", finished(cluster));
+  }
+
+  @Test
+  void aFailedDemotionIsNotIgnoredForTheSakeOfItsMonitor() {
+    cib.resources(
+        cloned(
+            "dbs",
+            "<primitive id='db' class='ocf' provider='test' type='plain'><operations>"
+                + "<op id='o' name='monitor' interval='9s' role='Promoted' on-fail='ignore'/></operations></primitive>",
+            "promotable=true"));
+    cib.ran("n1", "db", "start=0")
+        .ran("n2", "db", "promote=0 demote=1!")
+        .status("n1", "master-db", "5");
+    String calls = finished(new PlayedCluster(cib.build()));
+    assertTrue(calls.matches(".*db stop n2.*db promote n1.*"), calls);
+  }
+
+  @Test
+  void aResourceStartsWhereTheNextPlanWouldMoveIt() {
+    cib.resources(primitive("db"), primitive("web"))
+        .constraints(at("db", "n2", "INFINITY"), at("web", "n2", "-INFINITY"))
+        .constraints(
+            "<rsc_colocation id='c' rsc='web' with-rsc='db' score='INFINITY' influence='false'/>");
+    assertEquals("[db start n2]", finished(new PlayedCluster(cib.build())));
+  }
+
+  @Test
+  void anUnmanagedResourcePassesNoRestartOn() {
+    cib.resources(primitive("fs"), primitive("db", "is-managed=false"), primitive("app"))
+        .constraints(order("fs", "db"), order("db", "app"), at("fs", "n1"), at("app", "n1"));
+    cib.ran("n1", "db", "start=0").ran("n1", "app", "start=0");
+    assertEquals("[fs start n1]", finished(new PlayedCluster(cib.build())));
+  }
+
+  @Test
+  void theTargetOfAFailedMigrationIsStoppedAlthoughItsSourceHasStopped() {
+    cib.resources(primitive("vm", "allow-migrate=true")).constraints(at("vm", "n2", "INFINITY"));
+    cib.ran("n2", "vm", "monitor=7")
+        .ran("n1", "vm", "start=0 migrate_to=1!", "migrate_source=n1", "migrate_target=n2");
+    assertEquals(
+        "[vm stop n1, vm stop n2, vm start n2]", finished(after("vm stop n1").replanned()));
+  }
+
+  @Test
+  void aGuestIsFencedAlthoughItsFailedConnectionHasStopped() {
+    cib.fencing()
+        .resources(primitive("vm", "remote-node=g"), primitive("db"))
+        .constraints(at("db", "g", "INFINITY"), at("vm", "n1"));
+    cib.ran("n1", "vm", "start=0")
+        .connected("n1", "g", "start=0 monitor/30000=1!")
+        .ran("g", "db", "start=0");
+    assertEquals(
+        List.of("g stop n1", "vm stop n1", "vm start n1", "g start n1", "db start g"),
+        ended(after("g stop n1").replanned()).stream()
+            .map(Ordered::name)
+            .filter(one -> !one.startsWith("dev "))
+            .toList());
+  }
+
+  @Test
+  void aRestartThatIsOwedAfterARunningStartOutlastsThatStart() {
+    cib.resources(primitive("fs"), primitive("db"))
+        .constraints(order("fs", "db"), at("fs", "n1"), at("db", "n1"));
+    cib.ran("n1", "fs", "start=0")
+        .ran("n1", "db", "monitor=7")
+        .ran("n2", "fs", "monitor=7")
+        .ran("n2", "db", "monitor=7");
+    PlayedCluster starting = new PlayedCluster(cib.build());
+    starting.steps().getFirst().run();
+    PlayedCluster changed = starting.configured(cib.parameter("fs", "device=b").build());
+    changed.steps().getFirst().run();
+    List<Duty> open =
+        LivePlan.of(changed.cib(), read -> ClusterState.read(read, 0, Origin.LIVE))
+            .preferences()
+            .duties()
+            .open();
+    assertTrue(open.stream().anyMatch(one -> one.id().equals("db_stop_n1")), open::toString);
+  }
+
+  @Test
+  void noReviewFollowsAReview() {
+    cib.resources(primitive("db"));
+    Duty review = new Duty("db", new NodeName("n1"), Duty.Task.REVIEW, "", "");
+    assertTrue(asksForReview(cib.build()));
+    assertFalse(
+        asksForReview(
+            StatusHistories.changed(
+                cib.build(), "status", status -> DutySection.with(status, List.of(review)))));
+  }
+
+  private static boolean asksForReview(Element cib) {
+    return new PlayedCluster(cib)
+        .graph().stream().anyMatch(one -> one.action().has(LedgerMarks.REPLANS));
   }
 
   /** The cluster when this call has ended, and no other with an effect has begun. */

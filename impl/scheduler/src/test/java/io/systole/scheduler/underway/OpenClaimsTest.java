@@ -278,6 +278,18 @@ class OpenClaimsTest {
     assertTrue(start.contains("vm stop n1") && start.contains("vm stop n2"), start);
   }
 
+  @Test
+  void aPromotionWaitsForTheClaimOfAnotherInstanceOfAUniqueClone() {
+    cib.resources(cloned("dbs", primitive("db"), "promotable=true", "globally-unique=true"));
+    cib.ran("n1", "db:0", "stop=0").ran("n1", "db:1", "monitor=7");
+    cib.ran("n2", "db:0", "monitor=7")
+        .ran("n2", "db:1", "start=0")
+        .status("n2", "master-db:1", "5");
+    cib.status("n1", "standby", "true");
+    claim("db:0", "n1", Role.PROMOTED);
+    assertEquals("[db:1 promote n2 -> [db:0 monitor n1]]", plan("db:1"));
+  }
+
   private CibBuilder machine() {
     return cib.resources(primitive("vm", "allow-migrate=true"));
   }

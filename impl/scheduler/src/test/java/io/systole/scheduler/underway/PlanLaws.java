@@ -69,7 +69,15 @@ final class PlanLaws {
       breaches.add("STUCK: a plan does not end");
       return;
     }
-    List<String> left = work(whole.replanned());
+    List<String> undone =
+        work(whole.afterFinishedPlan()).stream()
+            .filter(one -> one.matches(".* (stop|demote) .*"))
+            .toList();
+    if (!undone.isEmpty()) {
+      breaches.add("FLAPPING: the plan after a finished one has " + undone);
+      return;
+    }
+    List<String> left = work(whole.replanned().graph());
     if (!left.isEmpty()) {
       breaches.add("REST: a fresh plan has " + left);
       return;
@@ -110,7 +118,7 @@ final class PlanLaws {
     }
     return misordered(cut, order)
         .or(() ->
-            Optional.of(work(cut.replanned()))
+            Optional.of(work(cut.replanned().graph()))
                 .filter(left -> !left.isEmpty())
                 .map(left -> "LEFT: a fresh plan has " + left));
   }
@@ -124,8 +132,8 @@ final class PlanLaws {
   }
 
   /** Everything in a plan that a node or a device would notice. */
-  private static List<String> work(PlayedCluster cluster) {
-    return cluster.graph().stream()
+  private static List<String> work(List<Synapse> graph) {
+    return graph.stream()
         .map(Synapse::action)
         .filter(one ->
             one.is("rsc_op")

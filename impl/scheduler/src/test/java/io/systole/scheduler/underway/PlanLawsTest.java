@@ -1,32 +1,36 @@
 package io.systole.scheduler.underway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static com.google.common.collect.ImmutableMap.toImmutableMap;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.io.Resources;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.simulate.Suite;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Suites;
+import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Promise 11 in the scheduler alone. A plan is cut and made anew without a cause. Agents then
  * receive the same calls in an order that the first plan allowed, and a fresh plan is empty.
  */
 class PlanLawsTest {
-  private static final int CUTS = 8;
+  /** At how many steps each plan is cut. */
+  private static final int CUTS = Integer.getInteger("systole.cuts", 8);
 
   private static final ImmutableMap<String, CibGenerator> GENERATORS =
       ImmutableMap.of(
@@ -37,14 +41,33 @@ class PlanLawsTest {
           "ALL_TRAITS", Generators.ALL_TRAITS);
 
   @Test
-  void holdForFewDrawnClusters() throws IOException {
-    check(drawn(12));
+  void holdForFewDrawnClusters() {
+    check(drawn(Seeds.range(12, 150)));
+  }
+
+  /** Each of these has broken a law in a way of its own. */
+  @ParameterizedTest
+  @CsvSource({
+    "COLD, 879",
+    "DISTURBED, 18 38 51 52 66 67 254 282 290 381 465 709 823",
+    "TROUBLED, 18 212 284 354 374 425 456 973",
+    "ELABORATE, 369",
+    "ALL_TRAITS, 237 300 367 594 648 680 784"
+  })
+  void holdForHardClusters(String generator, String seeds) {
+    check(
+        Splitter.on(' ')
+            .splitToStream(seeds)
+            .collect(
+                toImmutableMap(
+                    seed -> generator + "#" + seed,
+                    seed -> requireNonNull(GENERATORS.get(generator)).draw(Long.parseLong(seed)))));
   }
 
   @Test
   @Tag("slow")
-  void holdForDrawnClusters() throws IOException {
-    check(drawn(150));
+  void holdForDrawnClusters() {
+    check(drawn(Seeds.range(150, 1000)));
   }
 
   @Test
@@ -58,26 +81,19 @@ class PlanLawsTest {
     check(cibs);
   }
 
-  private static Map<String, Element> drawn(int seeds) {
+  private static Map<String, Element> drawn(LongStream seeds) {
     Map<String, Element> cibs = new TreeMap<>();
-    GENERATORS.forEach((name, generator) -> {
-      for (long seed = 0; seed < seeds; seed++) {
-        cibs.put(name + "#" + seed, generator.draw(seed));
-      }
-    });
+    seeds.forEach(seed ->
+        GENERATORS.forEach((name, generator) -> cibs.put(name + "#" + seed, generator.draw(seed))));
     return cibs;
   }
 
-  private static void check(Map<String, Element> cibs) throws IOException {
+  private static void check(Map<String, Element> cibs) {
     List<String> found =
         cibs.entrySet().parallelStream()
             .flatMap(one -> firstBreach(one.getValue()).map(breach -> one.getKey() + " " + breach))
             .toList();
-    assertEquals(
-        String.join("\n", expected(cibs.keySet())),
-        String.join(
-            "\n", found.stream().map(one -> one.substring(0, one.indexOf(':'))).sorted().toList()),
-        () -> String.join("\n", found));
+    assertEquals("", String.join("\n", found));
   }
 
   private static Stream<String> firstBreach(Element given) {
@@ -85,12 +101,5 @@ class PlanLawsTest {
     return Stream.of(PlanLaws.Schedule.values())
         .flatMap(schedule -> PlanLaws.breaches(cib, schedule, CUTS).stream())
         .limit(1);
-  }
-
-  private static List<String> expected(Set<String> names) throws IOException {
-    return Resources.readLines(Resources.getResource("expected-breaches.txt"), UTF_8).stream()
-        .filter(line -> names.contains(line.substring(0, Math.max(0, line.indexOf(' ')))))
-        .sorted()
-        .toList();
   }
 }

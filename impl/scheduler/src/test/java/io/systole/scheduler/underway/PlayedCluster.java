@@ -9,6 +9,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.StatusHistories;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,6 +36,8 @@ final class PlayedCluster {
   private final Map<TransitionKey, Synapse> awaited = new TreeMap<>();
   private final Set<Integer> done = new TreeSet<>();
   private List<Synapse> graph = List.of();
+  private List<Synapse> second = List.of();
+  private boolean closing;
   private int transition;
 
   /** An agent begins or ends a call with an effect. */
@@ -76,6 +80,11 @@ final class PlayedCluster {
 
   List<Synapse> graph() {
     return graph;
+  }
+
+  /** The plan after the first one, if nothing has interrupted that. */
+  List<Synapse> afterFinishedPlan() {
+    return second;
   }
 
   /** Whether actions wait although no step is possible. */
@@ -122,6 +131,9 @@ final class PlayedCluster {
     transition++;
     graph =
         LivePlan.of(cib(), read -> ClusterState.read(read, NOW, Origin.LIVE)).graph().synapses();
+    if (closing && transition == 2) {
+      second = graph;
+    }
     done.clear();
     awaited.clear();
     waiting.clear();
@@ -135,9 +147,14 @@ final class PlayedCluster {
       List<Synapse> points = ready().stream().filter(PlayedCluster::isPoint).toList();
       points.forEach(this::pass);
       more = !points.isEmpty();
-      if (points.stream()
-          .anyMatch(
-              one -> one.action().has(LedgerMarks.REPLANS) && done.contains(one.actionId()))) {
+      Optional<Synapse> replan =
+          points.stream()
+              .filter(one -> one.action().has(LedgerMarks.REPLANS) && done.contains(one.actionId()))
+              .findFirst();
+      if (replan.isPresent()) {
+        closing =
+            transition == 1
+                && replan.get().action().attribute("operation_key", "").equals("duties_done_0");
         plan();
         return;
       }

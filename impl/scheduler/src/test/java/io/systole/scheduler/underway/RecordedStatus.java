@@ -6,6 +6,7 @@ import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +65,7 @@ final class RecordedStatus {
   private static Element entries(Element history) {
     List<OperationRecord> ended =
         OperationRecord.in(history).stream().filter(one -> !one.isPending()).toList();
-    Element known = history.withChildren(ended.stream().map(OperationRecord::element).toList());
+    Element known = history.withChildren(withoutNotifications(ended));
     Optional<OperationRecord> failure =
         ended.stream()
             .filter(one -> one.key().isPresent() && !one.isAsExpected())
@@ -74,5 +75,22 @@ final class RecordedStatus {
         : failure
             .map(one -> known.plus(one.element().with("id", history.id() + "_last_failure_0")))
             .orElse(known);
+  }
+
+  /** Old versions have recorded a notification in the place of the start. */
+  private static List<Element> withoutNotifications(List<OperationRecord> entries) {
+    List<Element> kept = new ArrayList<>();
+    boolean shown =
+        entries.stream()
+            .anyMatch(one -> one.intervalMillis() == 0 && !one.operation().equals("notify"));
+    for (OperationRecord entry : entries) {
+      if (!entry.operation().equals("notify")) {
+        kept.add(entry.element());
+      } else if (!shown) {
+        kept.add(entry.element().with("operation", "start").without("op-digest"));
+        shown = true;
+      }
+    }
+    return kept;
   }
 }

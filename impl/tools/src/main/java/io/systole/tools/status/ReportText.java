@@ -49,7 +49,10 @@ final class ReportText {
             .map(one -> name(PlainText.line(one.resource())) + one.text()));
     text.section(
         "Waiting",
-        report.progress().waiting().stream().map(one -> name(one.resource()) + one.text()));
+        Stream.concat(
+            report.progress().waiting().stream().map(one -> name(one.resource()) + one.text()),
+            report.progress().otherDuties().stream()
+                .map(one -> name(PlainText.line(one.resource())) + one.text())));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
     // Other bans are part of the design of the cluster. These are easily forgotten.
     text.section(

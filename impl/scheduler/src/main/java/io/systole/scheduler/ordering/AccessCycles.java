@@ -1,9 +1,7 @@
-package io.systole.scheduler.graph;
+package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
-import io.systole.scheduler.ordering.Link;
-import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayDeque;

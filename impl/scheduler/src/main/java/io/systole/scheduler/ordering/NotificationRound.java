@@ -1,4 +1,4 @@
-package io.systole.scheduler.underway;
+package io.systole.scheduler.ordering;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,13 +7,15 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.Intent;
-import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.state.Node;
+import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.Subjects;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -35,9 +37,9 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
       return new Place(intent.call().resource(), intent.call().node().value());
     }
 
-    static Place of(Vertex vertex) {
+    static Place of(Action action) {
       return new Place(
-          requireNonNull(vertex.resource()).nameOnNodes(), requireNonNull(vertex.node()).name());
+          requireNonNull(action.resource()).nameOnNodes(), requireNonNull(action.node()).name());
     }
   }
 
@@ -63,23 +65,21 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   }
 
   /** The instances that were active when the round began, and whose nodes were fenced since. */
-  Map<Place, String> lost(GraphDraft graph) {
+  Map<Place, String> lost(Predicate<Place> gone) {
     Map<Place, String> active = listed("active");
     if (!task.equals("demote")) {
       active.keySet().removeAll(listed("stop").keySet());
     }
-    active.keySet().removeIf(place -> !isGone(place, graph) || hasFailed(place));
+    active.keySet().removeIf(place -> !gone.test(place) || hasFailed(place));
     return active;
   }
 
-  /** The probes that decide whether instances that were active in this round are {@link #lost}. */
-  Stream<Vertex> decidingProbes(GraphDraft graph) {
-    return listed("active").keySet().stream()
-        .flatMap(place ->
-            Stream.ofNullable(graph.plan().cluster().node(place.node))
-                .filter(node -> !graph.subjects().runs(place.name, node))
-                .flatMap(node -> graph.of(place.name, node).stream()))
-        .filter(Vertex::isFirstProbe);
+  /** Whether an instance has been notified that the task is to come for all these. */
+  boolean hasAnnounced(Set<Place> subjects, Place receiver) {
+    return notifications("pre")
+        .anyMatch(sent ->
+            Place.of(sent).equals(receiver)
+                && announced(sent::meta).keySet().containsAll(subjects));
   }
 
   /** Whether an instance has received a call of this round. */
@@ -115,11 +115,11 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   }
 
   /** The instances that the task has reached: by an operation, or by the fencing of their node. */
-  Map<Place, String> reached(GraphDraft graph) {
+  Map<Place, String> reached(Predicate<Place> gone) {
     Map<Place, String> announced = listed(task);
     Map<Place, String> reached = new LinkedHashMap<>();
     if (task.equals("stop") || task.equals("demote")) {
-      reached.putAll(Maps.filterKeys(announced, place -> isGone(place, graph)));
+      reached.putAll(Maps.filterKeys(announced, gone::test));
     }
     for (Intent operation : entries) {
       if (operation.call().is(task)) {
@@ -128,14 +128,6 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
       }
     }
     return reached;
-  }
-
-  /** A clean-up also erases an instance from the status, but then a probe follows. */
-  private static boolean isGone(Place place, GraphDraft graph) {
-    Node node = graph.plan().cluster().node(place.node);
-    return node == null
-        || (!graph.subjects().runs(place.name, node)
-            && (!node.online() || graph.of(place.name, node).stream().noneMatch(Vertex::isProbe)));
   }
 
   /**
@@ -162,7 +154,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     all.put("notify_type", type);
     all.put("notify_operation", task);
     all.put("notify_key_type", type);
-    all.put("notify_key_operation", type.equals("post") ? Dependents.completion(task) : task);
+    all.put(
+        "notify_key_operation", type.equals("post") ? CollectiveActions.completion(task) : task);
     return all;
   }
 }

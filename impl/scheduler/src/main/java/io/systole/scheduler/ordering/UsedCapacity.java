@@ -1,14 +1,15 @@
-package io.systole.scheduler.underway;
+package io.systole.scheduler.ordering;
 
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import io.systole.cib.history.Intent;
+import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
+import io.systole.scheduler.ordering.BegunLinks.Begun;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.Dependents.Begun;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -17,18 +18,18 @@ import java.util.stream.Stream;
  * A plan gives away the capacity of resources that are still stopping, or that have not been probed
  * on a node. Where the node has no room for both, the arriving resources wait.
  */
-final class UsedCapacity {
-  private UsedCapacity() {}
+record UsedCapacity(Agenda agenda) {
 
-  static void hold(GraphDraft graph, ListMultimap<Node, Begun> stops) {
-    if (graph.plan().cluster().options().placementStrategy().equals("default")) {
+  void hold(ListMultimap<Node, Begun> stops) {
+    if (agenda.cluster.options().placementStrategy().equals("default")) {
       return;
     }
-    Assignment assignment = graph.plan().assignment();
-    for (Node node : graph.plan().cluster().nodes()) {
+    Assignment assignment = agenda.assignment();
+    for (Node node : agenda.cluster.nodes()) {
       Stream<Begun> probes =
-          graph.on(node).stream()
-              .filter(Vertex::isFirstProbe)
+          agenda
+              .on(node)
+              .filter(agenda::isFirstProbe)
               .map(probe -> new Begun(requireNonNull(probe.resource()), probe.task(), node, probe));
       List<Begun> others =
           Stream.concat(stops.get(node).stream(), probes)
@@ -42,20 +43,21 @@ final class UsedCapacity {
                 others.stream().filter(one -> need.applyAsLong(one.resource()) > 0).toList();
             if (!using.isEmpty()
                 && using.stream().map(Begun::resource).mapToLong(need).sum() > left) {
-              Vertex freed = graph.point(node.name(), Lists.transform(using, Begun::end));
-              arrivals(graph, node, need).forEach(arrival -> arrival.waitFor(freed));
+              agenda.order(
+                  agenda.ledger.point(node.name(), Lists.transform(using, Begun::end)),
+                  arrivals(node, need));
             }
           });
     }
   }
 
-  private static Stream<Vertex> arrivals(
-      GraphDraft graph, Node node, ToLongFunction<Resource> need) {
-    return graph.on(node).stream()
+  private Stream<Action> arrivals(Node node, ToLongFunction<Resource> need) {
+    return agenda
+        .on(node)
         .filter(one -> one.is("start"))
         .map(start -> requireNonNull(start.resource()))
         .filter(coming -> !coming.status().running().contains(node) && need.applyAsLong(coming) > 0)
-        .flatMap(coming -> graph.of(coming).stream())
+        .flatMap(agenda::of)
         .filter(one -> Intent.Call.ACTIVATING.contains(one.task()));
   }
 }

@@ -1,9 +1,8 @@
-package io.systole.scheduler.underway;
+package io.systole.scheduler.ordering;
 
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.history.Intent;
@@ -20,24 +19,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Lets the actions of a plan wait that depend on an operation which the plan takes for done. They
- * are those that would follow it if it were part of the plan.
+ * Links the operations that have begun. The earlier phases take such an operation for done, so the
+ * actions wait for it that its orderings put after it.
  */
-final class Dependents {
-  private static final ImmutableMap<String, String> COMPLETION =
-      ImmutableMap.of(
-          "start", "running", "stop", "stopped", "promote", "promoted", "demote", "demoted");
+final class BegunLinks {
 
-  private final GraphDraft graph;
+  private final Agenda agenda;
 
   /** By the resource or the point that comes first. */
   private final Supplier<ListMultimap<Object, Order>> orders = Suppliers.memoize(this::index);
 
   private final ListMultimap<Node, Begun> stops =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
-  private final ListMultimap<Node, Vertex> onRemoteNodes =
+  private final ListMultimap<Node, Action> onRemoteNodes =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
-  private final ListMultimap<Node, Vertex> ofAccess =
+  private final ListMultimap<Node, Action> ofAccess =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
   /**
@@ -45,10 +41,10 @@ final class Dependents {
    *
    * @param end is passed when that has become true
    */
-  record Begun(Resource resource, String task, Node node, Vertex end) {}
+  record Begun(Resource resource, String task, Node node, Action end) {}
 
-  Dependents(GraphDraft graph) {
-    this.graph = graph;
+  BegunLinks(Agenda agenda) {
+    this.agenda = agenda;
   }
 
   /** Lets all wait that depends on an operation. */
@@ -76,11 +72,6 @@ final class Dependents {
     return then != null && then == order.first().resource() && begun.resource.isWithin(then);
   }
 
-  /** The point that follows a task of a collective, such as {@code running} for {@code start}. */
-  static String completion(String task) {
-    return requireNonNull(COMPLETION.get(task));
-  }
-
   private void besideOrders(Begun begun) {
     ofResource(begun);
     if (!begun.task.equals("notify") && !begun.task.startsWith("reload")) {
@@ -93,7 +84,7 @@ final class Dependents {
   }
 
   /** A remote node stays connected until {@code end}. */
-  void uses(Node node, Vertex end) {
+  void uses(Node node, Action end) {
     if (!node.isMember()) {
       onRemoteNodes.put(node, end);
     }
@@ -101,28 +92,32 @@ final class Dependents {
 
   /** Adds the waits that follow from all operations together. */
   void conclude() {
-    UsedCapacity.hold(graph, stops);
-    for (Vertex vertex : ofAccess.isEmpty() ? List.<Vertex>of() : graph.all()) {
-      Node node = vertex.node();
+    new UsedCapacity(agenda).hold(stops);
+    for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
+      Node node = requireNonNull(action.node());
       // A device fences a remote node whatever becomes of its connection.
-      if (node != null && (node.isGuest() || !vertex.is("stonith"))) {
-        ofAccess.get(node).forEach(vertex::waitFor);
+      if (node.isGuest() || !action.is("stonith")) {
+        agenda.hold(ofAccess.get(node), Stream.of(action));
       }
     }
     onRemoteNodes.asMap().forEach(this::keepConnected);
   }
 
   private void ofResource(Begun begun) {
-    graph.of(begun.resource.nameOnNodes(), begun.node).stream()
-        // A notification that is skipped needs no agent.
-        .filter(one -> one.isOrder() || !one.is("notify"))
-        .forEach(one -> one.waitFor(begun.end));
+    // A notification that is skipped needs no agent.
+    agenda.order(
+        begun.end,
+        agenda
+            .of(begun.resource.nameOnNodes(), begun.node)
+            .filter(one -> agenda.isOrder(one) || !one.is("notify")));
     if (!begun.resource.anonymousInstance()) {
-      graph.of(begun.resource).stream()
-          .filter(one ->
-              Intent.Call.ACTIVATING.contains(one.task())
-                  || (one.is("stop") && begun.task.equals("demote")))
-          .forEach(one -> one.waitFor(begun.end));
+      agenda.order(
+          begun.end,
+          agenda
+              .of(begun.resource)
+              .filter(one ->
+                  Intent.Call.ACTIVATING.contains(one.task())
+                      || (one.is("stop") && begun.task.equals("demote"))));
     }
   }
 
@@ -143,37 +138,40 @@ final class Dependents {
     Resource then = order.then().resource();
     return task.equals(begun.task)
         ? then == null || !then.isWithin(first)
-        : task.equals(COMPLETION.get(begun.task));
+        : task.equals(CollectiveActions.completion(begun.task));
   }
 
   private void follow(Begun begun, Order order) {
     Order.End then = order.then();
     Action known = then.action();
-    Stream<Vertex> found =
+    Stream<Action> found =
         known != null
-            ? graph.of(known).stream()
-            : graph
+            ? Stream.of(known).filter(agenda.ordered.inputs()::inGraph)
+            : agenda
                 .within(requireNonNull(then.resource()))
                 .filter(one ->
                     one.is(then.task())
-                        && (one.resource() == then.resource()
-                            || COMPLETION.containsKey(then.task())));
+                        && (one.resource() == then.resource() || changesRole(then.task())));
     boolean local = holdsOnOneNode(order);
-    found.filter(one -> !local || one.node() == begun.node).forEach(one -> one.waitFor(begun.end));
+    agenda.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
     if (known != null && known.pseudo() && known.resource() == null) {
       orders.get().get(known).forEach(next -> follow(begun, next));
     }
   }
 
+  private static boolean changesRole(String task) {
+    return !CollectiveActions.completion(task).equals(task);
+  }
+
   private static boolean holdsOnOneNode(Order order) {
     Resource first = order.first().resource();
     Resource then = order.then().resource();
-    if (first != null && then != null && first != then && first.isClone() && then.isClone()) {
-      boolean down =
-          order.first().task().startsWith("stop") || order.first().task().startsWith("demote");
-      if ((down ? first : then).interleave() && !Order.has(order.flags(), Relation.SERIALIZE)) {
-        return true;
-      }
+    if (first != null
+        && then != null
+        && order.first().task().equals(order.then().task())
+        && Interleaving.standsAlone(first, then, order.then().task())
+        && !Order.has(order.flags(), Relation.SERIALIZE)) {
+      return true;
     }
     // The points of a collective have no node, so a negative colocation orders it as a whole.
     boolean ofPrimitives =
@@ -190,7 +188,7 @@ final class Dependents {
   /** Capacity has a rule of its own. Of two serialized actions either may have begun first. */
   private ListMultimap<Object, Order> index() {
     ListMultimap<Object, Order> index = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-    for (Order order : graph.plan().ordered().actions().orders()) {
+    for (Order order : agenda.orders()) {
       Action point = order.first().action();
       if (Order.has(order.flags(), Relation.IF_ON_SAME_NODE_OR_TARGET)) {
         continue;
@@ -218,28 +216,23 @@ final class Dependents {
         && group != null
         && group.isGroup()
         && group.metaIs(ResourceOption.ORDERED, true)) {
-      group.children().stream()
-          .takeWhile(member -> member != begun.resource)
-          .flatMap(member ->
-              (member.anonymousInstance()
-                      ? graph.of(member.nameOnNodes(), begun.node)
-                      : graph.of(member))
-                  .stream())
-          .filter(one -> one.is("stop") || one.is("start"))
-          .forEach(one -> one.waitFor(begun.end));
+      agenda.order(
+          begun.end,
+          group.children().stream()
+              .takeWhile(member -> member != begun.resource)
+              .flatMap(member ->
+                  member.anonymousInstance()
+                      ? agenda.of(member.nameOnNodes(), begun.node)
+                      : agenda.of(member))
+              .filter(one -> one.is("stop") || one.is("start")));
     }
   }
 
   /** The numbers of anonymous instances change between plans, so each operation holds all. */
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
-    if (clone.isClone()
-        && clone.metaIs(ResourceOption.ORDERED, false)
-        && COMPLETION.containsKey(begun.task)) {
-      graph
-          .within(clone)
-          .filter(one -> one.isOrder() && one.is(begun.task))
-          .forEach(one -> one.waitFor(begun.end));
+    if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {
+      agenda.order(begun.end, agenda.within(clone).filter(one -> agenda.isOrder(one, begun.task)));
     }
   }
 
@@ -247,16 +240,14 @@ final class Dependents {
   private Stream<Node> accessedNodes(Resource resource) {
     return Stream.concat(Stream.of(resource), resource.contents().stream())
         .filter(Resource::isConnection)
-        .flatMap(connection -> Stream.ofNullable(graph.plan().cluster().node(connection.id())));
+        .flatMap(connection -> Stream.ofNullable(agenda.cluster.node(connection.id())));
   }
 
-  private void keepConnected(Node node, Collection<Vertex> ends) {
+  private void keepConnected(Node node, Collection<Action> ends) {
     Resource connection = node.connection();
-    if (connection != null) {
-      Stream.concat(Stream.of(connection), Stream.ofNullable(connection.container()))
-          .flatMap(access -> graph.of(access).stream())
-          .filter(one -> one.is("stop") || (one.is("migrate_to") && one.resource() == connection))
-          .forEach(one -> ends.forEach(one::waitFor));
-    }
+    Stream.concat(Stream.ofNullable(connection), node.machine().stream())
+        .flatMap(agenda::of)
+        .filter(one -> one.is("stop") || (one.is("migrate_to") && one.resource() == connection))
+        .forEach(one -> agenda.order(ends.stream(), one));
   }
 }

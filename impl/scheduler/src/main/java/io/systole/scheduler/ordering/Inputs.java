@@ -1,14 +1,16 @@
-package io.systole.scheduler.graph;
+package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
-import io.systole.scheduler.ordering.Link;
-import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Which actions are in the graph, and which of the links between them. */
 public final class Inputs {
@@ -27,7 +29,7 @@ public final class Inputs {
   /** The links that are dropped to break a cycle. */
   private final Set<Link> dropped;
 
-  public Inputs(OrderedActions ordered) {
+  Inputs(OrderedActions ordered) {
     this.ordered = ordered;
     this.dropped = new LinkedHashSet<>();
     dropped.addAll(new LoadCycles(ordered, this).find());
@@ -36,6 +38,9 @@ public final class Inputs {
   }
 
   public boolean inGraph(Action action) {
+    if (ordered.isOwed(action)) {
+      return true;
+    }
     if (!ordered.runnable(action)) {
       return false;
     }
@@ -60,6 +65,21 @@ public final class Inputs {
     return ordered.actions().conditions().clean(node);
   }
 
+  /** The actions in the graph for which one waits. */
+  public Stream<Action> of(Action action) {
+    return ordered.before(action).stream().filter(this::awaited).map(Link::first);
+  }
+
+  /** These actions, and all for which they wait. */
+  public Set<Action> upTo(Collection<Action> last) {
+    Set<Action> found = new LinkedHashSet<>(last);
+    Deque<Action> open = new ArrayDeque<>(found);
+    while (!open.isEmpty()) {
+      of(open.pop()).filter(found::add).forEach(open::push);
+    }
+    return found;
+  }
+
   /** Whether first is in the graph, and then has to wait for it. */
   public boolean awaited(Link link) {
     return counts(link) && inGraph(link.first());
@@ -72,6 +92,9 @@ public final class Inputs {
     boolean runnable = ordered.runnable(first);
     if (flags == 0 || dropped.contains(link)) {
       return false;
+    }
+    if (link.has(Relation.AWAITED)) {
+      return true;
     }
     if (!runnable && (flags & ~HARMLESS) == 0) {
       return false;
@@ -105,22 +128,13 @@ public final class Inputs {
   private boolean isLeftToInstances(Link link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();
-    if (first == null
-        || then == null
-        || first == then
-        || !isOnePerNode(first)
-        || !isOnePerNode(then)) {
-      return false;
-    }
-    boolean up = link.first().is("running") && link.then().is("start") && then.interleave();
-    boolean down = link.first().is("stopped") && link.then().is("stop") && first.interleave();
-    return (up || down)
+    String task = link.then().task();
+    return first != null
+        && then != null
+        && Interleaving.standsAlone(first, then, task)
+        && link.first().is(CollectiveActions.completion(task))
         && !link.has(Relation.SERIALIZE)
         && ordered.actions().cluster().isForLivePlan();
-  }
-
-  private static boolean isOnePerNode(Resource resource) {
-    return resource.isClone() && resource.parent() == null && resource.cloneNodeMax() == 1;
   }
 
   /** Whether a link only orders its actions, with no other effect. */

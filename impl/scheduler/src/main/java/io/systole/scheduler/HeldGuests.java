@@ -1,13 +1,14 @@
-package io.systole.scheduler.underway;
+package io.systole.scheduler;
 
-import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.ClaimSection;
-import io.systole.scheduler.Plan;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.ordering.Inputs;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.underway.Subjects;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,35 +26,31 @@ final class HeldGuests {
     ClusterState cluster = plan.cluster();
     List<Node> endangered =
         occupied(cluster)
-            .filter(guest -> machine(guest).filter(one -> isToStop(plan, one)).isPresent())
+            .filter(guest -> guest.machine().filter(one -> isToStop(plan, one)).isPresent())
             .toList();
     if (endangered.isEmpty()
         || !(cluster.quorate() || cluster.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE)) {
       return List.of();
     }
-    GraphDraft graph = new GraphDraft(plan);
-    Set<Vertex> required =
-        Vertex.withInputs(graph.all().stream().filter(HeldGuests::isRequired).toList());
+    Inputs inputs = plan.ordered().inputs();
+    Set<Action> required =
+        inputs.upTo(
+            plan.ordered().all().stream()
+                .filter(inputs::inGraph)
+                .filter(HeldGuests::isRequired)
+                .toList());
     return endangered.stream()
         .filter(guest ->
-            graph.of(machine(guest).orElseThrow()).stream()
-                .noneMatch(one -> one.is("stop") && required.contains(one)))
+            required.stream()
+                .noneMatch(
+                    one -> one.is("stop") && one.resource() == guest.machine().orElseThrow()))
         .map(Node::name)
         .toList();
   }
 
   /** Whether it is the machine of a guest in which an unmanaged resource may run. */
   static boolean isOccupied(ClusterState cluster, Resource machine) {
-    return occupied(cluster).anyMatch(guest -> machine(guest).equals(Optional.of(machine)));
-  }
-
-  /** A probe that finds nothing ends the reason for the hold. */
-  static void replanAfterProbes(GraphDraft graph) {
-    occupied(graph.plan().cluster())
-        .filter(guest -> machine(guest).filter(one -> one.status().isHeld()).isPresent())
-        .flatMap(guest -> graph.on(guest).stream())
-        .filter(Vertex::isProbe)
-        .forEach(probe -> probe.mark(LedgerMarks.REPLANS));
+    return occupied(cluster).anyMatch(guest -> guest.machine().equals(Optional.of(machine)));
   }
 
   private static Stream<Node> occupied(ClusterState cluster) {
@@ -78,23 +75,19 @@ final class HeldGuests {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  private static Optional<Resource> machine(Node guest) {
-    return Optional.ofNullable(guest.connection()).map(Resource::container);
-  }
-
   /** The stop may be blocked by a claim that only a probe in the held guest can end. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)
         && !mustEnd(machine)
-        && !Subjects.isPlanned(plan, machine, "migrate_from")
+        && !plan.ordered().isPlanned(machine, "migrate_from")
         && plan.ordered().actions().table().of(machine, "stop", 0).stream()
             .anyMatch(stop -> !plan.ordered().optional(stop));
   }
 
-  private static boolean isRequired(Vertex vertex) {
-    Resource resource = vertex.resource();
-    return resource != null && (vertex.is("stop") || vertex.is("demote")) && mustEnd(resource);
+  private static boolean isRequired(Action action) {
+    Resource resource = action.resource();
+    return resource != null && action.takesDown() && mustEnd(resource);
   }
 
   private static boolean mustEnd(Resource resource) {

@@ -1,8 +1,6 @@
-package io.systole.scheduler.graph;
+package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.ordering.Link;
-import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,146 @@
+package io.systole.scheduler;
+
+import io.systole.cib.history.RunningOperations;
+import io.systole.scheduler.assignment.Assignment;
+import io.systole.scheduler.ordering.OrderedActions;
+import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.Migration;
+import io.systole.scheduler.underway.OpenClaims;
+import io.systole.scheduler.underway.Projection;
+import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.UnderWay;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Makes the plans of a DC, which previews and rehearsals show too. Such a plan assumes that each
+ * operation under way will succeed. Its state of the cluster is the one after those operations. Its
+ * graph has them as actions, beside the actions that earlier plans owe.
+ */
+public final class LivePlan {
+
+  /** Places that have not settled by then may never do so. */
+  private static final int MAX_LOOKS_AHEAD = 4;
+
+  private final Function<Element, ClusterState> reader;
+  private final BiFunction<ClusterState, Preferences, Assignment> assigner;
+  private final Projection.Parameters parameters;
+
+  private LivePlan(
+      Function<Element, ClusterState> reader,
+      BiFunction<ClusterState, Preferences, Assignment> assigner,
+      Projection.Parameters parameters) {
+    this.reader = reader;
+    this.assigner = assigner;
+    this.parameters = parameters;
+  }
+
+  /** A planner that reads a CIB in this way, at the time of the plan. */
+  public static LivePlan reading(Function<Element, ClusterState> reader) {
+    return new LivePlan(reader, Assignment::of, Projection.Parameters.AS_CONFIGURED);
+  }
+
+  /** Plans for a CIB with the ledger that its status has. */
+  public static Plan of(Element cib, Function<Element, ClusterState> reader) {
+    return reading(reader).plan(cib);
+  }
+
+  /** Plans for a simulated cluster, which has no executors that could end an entry of a ledger. */
+  public static Plan ofHistories(ClusterState cluster) {
+    return of(
+        RunningOperations.removed(cluster.cib()),
+        cib -> ClusterState.read(cib, cluster.now(), cluster.origin()));
+  }
+
+  /** The same planner, whose plans keep the reasons for their scores. */
+  public LivePlan explaining() {
+    return new LivePlan(reader, Assignment::explained, parameters);
+  }
+
+  /**
+   * The same planner for a preview. If parameters have changed during an operation, a DC decides on
+   * the restart after its result. A preview has to show that restart now.
+   */
+  public LivePlan previewing() {
+    return new LivePlan(reader, assigner, Projection.Parameters.AS_ORDERED);
+  }
+
+  /** Only a plan shows which machines would be stopped, so held guests cost a further one. */
+  public Plan plan(Element given) {
+    Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
+    Set<String> held = new TreeSet<>();
+    Plan plan = sparingGuests(cib);
+    while (held.addAll(HeldGuests.in(plan))) {
+      plan = sparingGuests(cib.with(ClusterState.HELD_GUESTS, String.join(" ", held)));
+    }
+    return plan;
+  }
+
+  /** A guest's connection is stopped while its machine migrates, which is no reason to fence it. */
+  private Plan sparingGuests(Element cib) {
+    Plan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"));
+    return sparing.ordered().reconnectsGuests()
+        ? sparing
+        : once(cib.without(ClusterState.SPARES_GUESTS));
+  }
+
+  private Plan once(Element cib) {
+    UnderWay underWay = UnderWay.in(reader.apply(cib));
+    OpenClaims claims = OpenClaims.of(underWay);
+    Plan plan = beside(claims);
+    List<Migration> pointless = pointless(underWay, plan);
+    if (!pointless.isEmpty()) {
+      claims = OpenClaims.of(underWay.abandoning(pointless));
+      plan = beside(claims);
+    }
+    List<OpenClaims.Open> unsettled = plan.ordered().unsettledClaims();
+    return unsettled.isEmpty() ? plan : beside(claims.doubting(unsettled));
+  }
+
+  private Plan beside(OpenClaims claims) {
+    ClusterState cluster =
+        Projection.of(claims, parameters).map(reader).orElse(claims.underWay().present());
+    Function<Function<ClusterState, Preferences>, Plan> planner =
+        prefer ->
+            Plan.of(
+                cluster,
+                new Plan.Phases(
+                    prefer, assigner, actions -> OrderedActions.beside(claims, actions)));
+    Plan first = planner.apply(Preferences::of);
+    Plan plan = first;
+    for (int round = 0; round < MAX_LOOKS_AHEAD; round++) {
+      Optional<Outcome> aim =
+          LookAhead.isNeeded(plan)
+              ? LookAhead.moves(reader.apply(LookAhead.after(plan)))
+              : Optional.empty();
+      if (aim.isEmpty()) {
+        return plan;
+      }
+      plan = planner.apply(state -> Preferences.towards(state, aim.get()));
+    }
+    return first;
+  }
+
+  /** The migrations whose resources the plan would stop as soon as they have arrived. */
+  private static List<Migration> pointless(UnderWay underWay, Plan plan) {
+    Subjects subjects = new Subjects(plan.cluster());
+    return underWay.migrations().stream()
+        .filter(migration -> migration.entry("migrate_from").isEmpty())
+        .filter(migration -> {
+          Resource moved =
+              subjects.on(migration.resource(), subjects.node(migration.target())).orElseThrow();
+          return plan.ordered().isPlanned(moved, "stop")
+              && !plan.ordered().isPlanned(moved, "start")
+              && !HeldGuests.isOccupied(plan.cluster(), moved);
+        })
+        .toList();
+  }
+}

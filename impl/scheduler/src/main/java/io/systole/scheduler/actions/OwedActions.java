@@ -1,0 +1,67 @@
+package io.systole.scheduler.actions;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Resource;
+import java.util.Set;
+
+/**
+ * Turns the stored duties into actions where the histories alone would ask for other ones.
+ *
+ * <p>Spec: {@code Owed} of Duties.
+ */
+record OwedActions(ActionsBuilder actions) {
+
+  /** Adds the stops and demotions whose reason an earlier step on another node has removed. */
+  void addUnshown() {
+    for (Duties.Step step : actions.preferences.duties().unshown()) {
+      Resource resource = step.resource();
+      if (actions.assignment.managed(resource)) {
+        actions.action(resource, step.task().word(), step.node(), false).reason =
+            ActionReason.Simple.OWED;
+        actions.order(resource, "demote", resource, "stop", Order.bits(Relation.ORDERED));
+      }
+    }
+  }
+
+  /**
+   * No ordering restarts a resource that the plan may not touch, and so none of its dependents.
+   * None restarts a resource again that the recovery has started already.
+   */
+  void cancelRestarts() {
+    Duties duties = actions.preferences.duties();
+    Set<Resource> renewed =
+        actions.table.all().stream()
+            .filter(this::isNew)
+            .map(action -> duties.family(requireNonNull(action.resource)))
+            .collect(toImmutableSet());
+    for (Action action : actions.table.all()) {
+      Resource resource = action.resource;
+      if (resource == null || !resource.isPrimitive() || !action.optional) {
+        continue;
+      }
+      if (actions.assignment.managed(resource)) {
+        action.cancelled =
+            (action.is("stop") || action.is("start"))
+                && duties.hasStarted(resource)
+                && !renewed.contains(duties.family(resource));
+      } else {
+        action.cancelled = action.activates();
+      }
+    }
+  }
+
+  /** Whether an action has a cause that the grounds of the duties do not show. */
+  private boolean isNew(Action action) {
+    Resource resource = action.resource;
+    return resource != null
+        && resource.isPrimitive()
+        && !action.optional
+        && action.runnable
+        && (action.takesDown() || action.is("start"))
+        && !actions.preferences.duties().isOpen(resource, action.task, action.node);
+  }
+}

@@ -1,0 +1,236 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
+import io.systole.cib.values.Score;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.assignment.Assignment;
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.UnderWay;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The chosen actions of a live plan, found by their subjects. An action or a wait that is added now
+ * makes no other action needed or impossible.
+ */
+final class Agenda {
+
+  final OrderedActions ordered;
+  final ClusterState cluster;
+  final UnderWay underWay;
+  final Subjects subjects;
+  final Bookkeeping ledger = new Bookkeeping(this);
+
+  private final ActionGraph graph;
+  private final List<Action> all = new ArrayList<>();
+
+  /** Only the actions of the earlier phases are found by their resource or node. */
+  private final ListMultimap<Resource, Action> byResource =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+
+  private final ListMultimap<Node, Action> byNode =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+
+  Agenda(OrderedActions ordered, ActionGraph graph, UnderWay underWay) {
+    this.ordered = ordered;
+    this.graph = graph;
+    this.cluster = graph.actions.cluster();
+    this.underWay = underWay;
+    this.subjects = new Subjects(cluster);
+    for (Action action : Iterables.filter(graph.all(), ordered.inputs()::inGraph)) {
+      all.add(action);
+      Optional.ofNullable(action.resource()).ifPresent(one -> byResource.put(one, action));
+      Optional.ofNullable(action.node()).ifPresent(node -> byNode.put(node, action));
+    }
+  }
+
+  Assignment assignment() {
+    return graph.actions.assignment();
+  }
+
+  Duties duties() {
+    return graph.actions.preferences().duties();
+  }
+
+  List<Order> orders() {
+    return graph.actions.orders();
+  }
+
+  // Finding actions
+
+  /** The actions that pass a test, as they are now. */
+  List<Action> all(Predicate<Action> test) {
+    return all.stream().filter(test).toList();
+  }
+
+  Stream<Action> of(Resource resource) {
+    return byResource.get(resource).stream();
+  }
+
+  /** The actions of the primitives with this {@link Resource#nameOnNodes}. */
+  Stream<Action> of(String name) {
+    return subjects.named(name).stream().flatMap(this::of);
+  }
+
+  Stream<Action> of(String name, Node node) {
+    return of(name).filter(one -> one.node() == node);
+  }
+
+  /** The actions of a resource and of its parts. */
+  Stream<Action> within(Resource resource) {
+    return Stream.concat(of(resource), resource.children().stream().flatMap(this::within));
+  }
+
+  Stream<Action> on(Node node) {
+    return byNode.get(node).stream();
+  }
+
+  /** The planned and the running calls of a primitive for a task. */
+  Stream<Action> calls(Resource primitive, String task) {
+    return Stream.concat(of(primitive).filter(one -> one.is(task)), begun(primitive, task));
+  }
+
+  /** The running calls alone. */
+  Stream<Action> begun(Resource primitive, String task) {
+    return underWay.entriesOf(primitive.nameOnNodes()).stream()
+        .filter(one -> one.call().is(task) && underWay.runs(one))
+        .map(ledger::begun);
+  }
+
+  /** The planned fencing that will end an entry. */
+  Optional<Action> fencingOf(Intent intent) {
+    return Stream.of(intent.call().performer(), intent.call().node())
+        .flatMap(name -> Stream.ofNullable(cluster.node(name.value())))
+        .flatMap(this::on)
+        .filter(Action::isFencing)
+        .findFirst();
+  }
+
+  boolean isOrder(Action action) {
+    return ordered.isOrder(action);
+  }
+
+  /** Whether a node receives an order for this task. */
+  boolean isOrder(Action action, String task) {
+    return action.is(task) && isOrder(action);
+  }
+
+  /** Whether it is a probe that waits for no planned action, so that any may wait for it. */
+  boolean isFirstProbe(Action action) {
+    return action.isProbe()
+        && ordered.inputs().of(action).allMatch(first -> ordered.ledgerStep(first).isPresent());
+  }
+
+  /** The value of a variable that the agent receives; empty if there is none. */
+  String meta(Action action, String name) {
+    return ordered.told(action).getOrDefault(name, action.meta().getOrDefault(name, ""));
+  }
+
+  /** The cluster node that runs the orders of a node now; empty if there is none. */
+  Optional<Node> host(Node node) {
+    Resource connection = node.connection();
+    return Optional.ofNullable(connection == null ? node : connection.status().onlyRunning())
+        .filter(host -> Subjects.isReachable(host) && Subjects.isReachable(node));
+  }
+
+  // Waits
+
+  void order(Action first, Action then) {
+    graph.link(first, then, Relation.AWAITED.bit());
+  }
+
+  void order(Action first, Stream<Action> thens) {
+    thens.forEach(then -> order(first, then));
+  }
+
+  void order(Stream<Action> firsts, Action then) {
+    firsts.forEach(first -> order(first, then));
+  }
+
+  /** Lets actions wait for others. An action that those need goes first all the same. */
+  void hold(List<Action> firsts, Stream<Action> thens) {
+    List<Action> held = firsts.isEmpty() ? List.of() : thens.toList();
+    Set<Action> needed = held.isEmpty() ? ImmutableSet.of() : ordered.inputs().upTo(firsts);
+    held.stream().filter(one -> !needed.contains(one)).forEach(one -> order(firsts.stream(), one));
+  }
+
+  /** The same for the orders among these actions that activate a resource. */
+  void holdActivations(List<Action> firsts, Stream<Action> thens) {
+    hold(firsts, thens.filter(one -> isOrder(one) && Intent.Call.ACTIVATING.contains(one.task())));
+  }
+
+  /** Ends the waits of an action for those that pass a test. */
+  void free(Action then, Predicate<Action> first) {
+    graph.before(then).stream().filter(link -> first.test(link.first)).forEach(Link::drop);
+  }
+
+  // Changes
+
+  /**
+   * Adds an operation that an earlier plan owes. It runs before all that the plan does to the
+   * resource, and so through the present host of a remote node.
+   *
+   * @param variables for the agent, beside the options of the operation
+   */
+  Action owe(Action.Name name, Node node, Map<String, String> variables) {
+    Map<String, String> meta =
+        new LinkedHashMap<>(
+            new OperationMeta(cluster).of(requireNonNull(name.resource()), name.task(), 0));
+    meta.putAll(variables);
+    return add(graph.add(name, node, meta, Score.INFINITY), Flags.OWED);
+  }
+
+  Action add(String task, String key, LedgerStep step) {
+    Action action =
+        graph.add(Action.Name.point(task, key), null, ImmutableMap.of(), Score.INFINITY);
+    graph.ledgerSteps.put(action, step);
+    return add(action, Flags.PSEUDO);
+  }
+
+  private Action add(Action action, int flag) {
+    graph.flags.put(action, Flags.RUNNABLE | flag);
+    all.add(action);
+    return action;
+  }
+
+  /** An earlier plan has ordered the same, so only its place in the order of things remains. */
+  void skip(Action action) {
+    graph.flags.set(action, Flags.PSEUDO);
+    graph.marks.removeAll(action);
+  }
+
+  /** The plan cannot foresee what has to follow this action. */
+  void replanAfter(Action action) {
+    mark(action, LedgerMarks.REPLANS);
+  }
+
+  /** Gives an action one of the {@link LedgerMarks}. */
+  void mark(Action action, String mark) {
+    graph.marks.put(action, mark);
+  }
+
+  void putMeta(Action action, Map<String, String> variables) {
+    graph.tell(action, variables);
+  }
+}

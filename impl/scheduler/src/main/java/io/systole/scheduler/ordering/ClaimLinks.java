@@ -1,0 +1,115 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.Intent;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.underway.OpenClaims;
+import io.systole.scheduler.underway.Subjects;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lets the activations wait until the claims in their way are known, as the ledger does. */
+final class ClaimLinks {
+
+  private final Agenda agenda;
+  private final OpenClaims claims;
+  private final UnheardNodes unheard;
+
+  ClaimLinks(Agenda agenda, OpenClaims claims) {
+    this.agenda = agenda;
+    this.claims = claims;
+    this.unheard = new UnheardNodes(agenda, claims.unheard());
+  }
+
+  /** The claims that no action of this plan ends or confirms. They have to count as active. */
+  List<OpenClaims.Open> beyondReach() {
+    return Stream.concat(
+            claims.probed().stream().filter(this::cannotBeProbed), unheard.beyondReach())
+        .toList();
+  }
+
+  void add() {
+    for (OpenClaims.Open one : claims.probed()) {
+      String name = one.claim().resource();
+      Node node = agenda.subjects.node(one.claim().node());
+      List<Action> probes = agenda.of(name, node).filter(Action::isProbe).toList();
+      if (one.refuted()) {
+        probes.forEach(agenda::replanAfter);
+      }
+      agenda.holdActivations(probes.isEmpty() ? probesOfAccess(node) : probes, rivals(one.claim()));
+    }
+    agenda.underWay.claims().forEach(this::awaitMachine);
+    agenda.underWay.claims().forEach(this::awaitNeedlessStart);
+    unheard.order();
+    new ForgottenMigrations(agenda).order(unheard);
+  }
+
+  /**
+   * The actions that a claim may be in the way of. The instances of a clone share its promoted
+   * role.
+   */
+  private Stream<Action> rivals(Claim claim) {
+    Stream<Action> promotions =
+        agenda.subjects.named(claim.resource()).stream()
+            .filter(one -> claim.role() == Claim.Role.PROMOTED && one.uniqueInstance())
+            .flatMap(one ->
+                agenda
+                    .within(one.top())
+                    .filter(other ->
+                        other.is("promote")
+                            && requireNonNull(other.resource()).configId().equals(one.configId())));
+    return Stream.concat(agenda.of(claim.resource()), promotions);
+  }
+
+  /** A claim in a guest that no planned stop ends lasts until the guest's machine has stopped. */
+  private void awaitMachine(Claim claim) {
+    Node guest = agenda.cluster.node(claim.node().value());
+    if (guest != null
+        && guest.machine().isPresent()
+        && agenda.of(claim.resource(), guest).noneMatch(one -> one.is("stop"))) {
+      agenda.holdActivations(agenda.calls(guest.machine().get(), "stop").toList(), rivals(claim));
+    }
+  }
+
+  /** A start does not end the promoted role, so the next plan has to probe that instance. */
+  private void awaitNeedlessStart(Claim claim) {
+    for (Intent start : agenda.underWay.entriesOf(claim.resource())) {
+      if (claim.role() == Claim.Role.PROMOTED
+          && start.call().is("start")
+          && Claim.spelling(start.call().node()).equals(claim.node())
+          && agenda.underWay.runs(start)) {
+        Action end = agenda.ledger.begun(start);
+        agenda.replanAfter(end);
+        agenda.order(end, rivals(claim).filter(one -> one.is("promote")));
+      }
+    }
+  }
+
+  /** A guest is probed after the migration of its machine. */
+  private boolean cannotBeProbed(OpenClaims.Open open) {
+    Node node = agenda.subjects.node(open.claim().node());
+    boolean later =
+        node.machine()
+            .filter(one ->
+                one.status().running().isEmpty() || agenda.ordered.isPlanned(one, "migrate_to"))
+            .isPresent();
+    return agenda.of(open.claim().resource(), node).noneMatch(Action::isProbe)
+        && probesOfAccess(node).isEmpty()
+        && !later
+        && !node.pending()
+        && (open.resource().needsFencing() || Subjects.isReachable(node));
+  }
+
+  /** The probes that show whether a remote node is connected. */
+  private List<Action> probesOfAccess(Node node) {
+    return node.online()
+        ? List.of()
+        : Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream())
+            .flatMap(agenda::of)
+            .filter(Action::isProbe)
+            .toList();
+  }
+}

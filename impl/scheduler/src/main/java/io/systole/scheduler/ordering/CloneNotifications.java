@@ -1,0 +1,220 @@
+package io.systole.scheduler.ordering;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.ordering.NotificationRound.Place;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the notifications of one clone whole across plans. A plan that goes on with the same task
+ * repeats no notification. Any other plan first notifies the instances of what has been done.
+ */
+final class CloneNotifications {
+
+  /** The parts of the ordering that all clones share. */
+  record Shared(Agenda agenda, Rounds rounds, BegunLinks begun, DutyStatement duties) {}
+
+  private final Shared shared;
+  private final Agenda agenda;
+  private final Resource clone;
+  private final List<Action> planned;
+
+  /** The ends of the rounds that come before the plan. */
+  private final List<Action> earlier = new ArrayList<>();
+
+  CloneNotifications(Shared shared, Resource clone) {
+    this.shared = shared;
+    this.agenda = shared.agenda;
+    this.clone = clone;
+    this.planned = agenda.within(clone).toList();
+  }
+
+  void add() {
+    boolean first = true;
+    for (String task : NotificationRound.TASKS) {
+      NotificationRound round = shared.rounds.of(clone, task);
+      List<Action> orders = orders(task);
+      Map<Place, String> reached = round.reached(shared.rounds::isGone);
+      Optional<Action> end = end(task);
+      boolean goesOn =
+          first && !orders.isEmpty() && round.isOpen() && (end.isPresent() || reached.isEmpty());
+      if (goesOn) {
+        join(round, reached, orders);
+      } else if (!round.entries().isEmpty()) {
+        finish(round, reached);
+      }
+      keep(goesOn ? round.entries() : List.of(), orders, end);
+      first &= orders.isEmpty();
+    }
+    Stream.of("demote", "stop").forEach(this::oweForFencings);
+    List<Action> probes = decidingProbes();
+    probes.forEach(agenda::replanAfter);
+    for (Action action : Iterables.filter(planned, one -> !one.isProbe())) {
+      agenda.order(Stream.concat(earlier.stream(), probes.stream()), action);
+    }
+  }
+
+  /**
+   * A node that has returned from a fencing looks like one that was cleaned up. If its instance was
+   * lost, the others must learn of that stop first. So the clone is planned again after the probe.
+   */
+  private List<Action> decidingProbes() {
+    return NotificationRound.TASKS.stream()
+        .flatMap(task -> shared.rounds.of(clone, task).listed("active").keySet().stream())
+        .distinct()
+        .flatMap(place ->
+            Stream.ofNullable(agenda.cluster.node(place.node()))
+                .filter(node -> !agenda.subjects.runs(place.name(), node))
+                .flatMap(node -> agenda.of(place.name(), node)))
+        .filter(agenda::isFirstProbe)
+        .toList();
+  }
+
+  /** The planned operations of a task, and their notifications. */
+  private List<Action> orders(String task) {
+    return planned.stream()
+        .filter(one ->
+            agenda.isOrder(one, task)
+                || (agenda.isOrder(one, "notify")
+                    && agenda.meta(one, "notify_operation").equals(task)))
+        .toList();
+  }
+
+  private Stream<Action> notifications(List<Action> orders, String type) {
+    return orders.stream().filter(one -> isOfType(one, type));
+  }
+
+  private boolean isOfType(Action action, String type) {
+    return action.is("notify") && agenda.meta(action, "notify_type").equals(type);
+  }
+
+  /** A fencing erases the history from which its notifications are planned, so they are duties. */
+  private void oweForFencings(String task) {
+    Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
+    planned.stream()
+        .filter(one -> one.is(task) && !agenda.isOrder(one) && one.node() != null)
+        .filter(one -> requireNonNull(one.resource()).isPrimitive())
+        .forEach(one -> fenced.put(Place.of(one), requireNonNull(one.resource()).id()));
+    List<Duty> duties = new ArrayList<>();
+    fenced.forEach((place, id) ->
+        duties.add(new Duty(id, new NodeName(place.node()), Rounds.notification(task), "", "")));
+    List<Action> announcements = notifications(orders(task), "pre").toList();
+    if (!duties.isEmpty() && !announcements.isEmpty()) {
+      agenda.order(
+          shared.duties.oweUntil(duties, announcements), notifications(orders(task), "post"));
+    }
+  }
+
+  /** The point at which all instances know that the task is done; empty if it is blocked. */
+  private Optional<Action> end(String task) {
+    return agenda
+        .of(clone)
+        .filter(one ->
+            agenda.meta(one, "notify_key_type").equals("confirmed-post")
+                && agenda.meta(one, "notify_operation").equals(task))
+        .findFirst();
+  }
+
+  /** The ledger keeps the entries of the plan's round until its end. */
+  private void keep(List<Intent> begun, List<Action> orders, Optional<Action> end) {
+    if (end.isEmpty() || orders.isEmpty()) {
+      agenda.ledger.keep(begun, notifications(orders, "pre").toList());
+    } else {
+      awaitAll(begun, end.get());
+      agenda.order(end.get(), agenda.ledger.release(clone.id(), begun, orders));
+    }
+  }
+
+  /** Makes one round of the one that has begun and the plan's. */
+  private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
+    for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
+      Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));
+      Place place = Place.of(order);
+      if (isOfType(order, "pre")) {
+        // Instances that start together are not notified before.
+        if ((round.task().equals("start") && reached.containsKey(place))
+            || round.hasAnnounced(announced.keySet(), place)) {
+          agenda.skip(order);
+        }
+      } else if (isOfType(order, "post")) {
+        announced.putAll(reached);
+        if (!reached.isEmpty()) {
+          agenda.putMeta(order, round.variables("post", announced, agenda.ordered));
+        }
+        awaitAll(round.entries(), order);
+      } else {
+        awaitAll(round.notifications("pre").toList(), order);
+      }
+    }
+  }
+
+  /** Sends the notifications that a round still owes, before all else that concerns the clone. */
+  private void finish(NotificationRound round, Map<Place, String> reached) {
+    List<Action> owed = reached.isEmpty() ? List.of() : owed(round, reached);
+    Action end = agenda.ledger.point(clone.id(), owed);
+    Action release = agenda.ledger.release(clone.id(), round.entries(), owed);
+    agenda.order(end, release);
+    // The entries may be the only record of an instance that was fenced.
+    shared.duties.storeBefore(release);
+    awaitAll(round.entries(), end);
+    earlier.add(end);
+    // A probe may find a further instance to notify, or that one was lost.
+    for (Action probe : Iterables.filter(planned, agenda::isFirstProbe)) {
+      agenda.replanAfter(probe);
+      agenda.order(probe, end);
+    }
+    reached.keySet().stream()
+        .flatMap(place -> Stream.ofNullable(agenda.cluster.node(place.node())))
+        .forEach(node ->
+            shared.begun.byOrders(new BegunLinks.Begun(clone, round.task(), node, end), _ -> true));
+  }
+
+  /**
+   * Notifies the active instances that it is done, other than those that know it or should have
+   * stopped. An unmanaged one takes part only in a round that has reached it before.
+   */
+  private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
+    Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
+    List<Intent> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
+    Set<Place> notified = sent.stream().map(Place::of).collect(toImmutableSet());
+    Set<Place> spared =
+        round.task().equals("stop") ? Sets.union(notified, reached.keySet()) : notified;
+    Map<String, String> variables = round.variables("post", reached, agenda.ordered);
+    List<Action> all = new ArrayList<>();
+    for (Resource instance : clone.primitives().toList()) {
+      for (Node node : instance.status().running()) {
+        Place place = new Place(instance.nameOnNodes(), node.name());
+        if (agenda.host(node).isPresent()
+            && !spared.contains(place)
+            && (instance.status().managed() || round.hasReached(place))) {
+          String key = instance.id() + "_post_notify_" + round.task() + "_0";
+          Action order = agenda.owe(new Action.Name(instance, "notify", 0, key), node, variables);
+          agenda.order(earlier.stream(), order);
+          awaitAll(before, order);
+          shared.begun.uses(node, order);
+          all.add(order);
+        }
+      }
+    }
+    return all;
+  }
+
+  private void awaitAll(List<Intent> begun, Action then) {
+    agenda.order(begun.stream().filter(Intent::isOpen).map(agenda.ledger::begun), then);
+  }
+}

@@ -1,0 +1,46 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * A start waits for its resource's probes on all nodes. A remote node that is off keeps its probes
+ * waiting until the connection times out, and a guest until it has booted. Nothing waits for such a
+ * probe if the cluster has no reason to expect the resource there. The DC plans anew when the node
+ * has connected, so the actions on that node still follow their probes.
+ */
+record DistantProbes(Agenda agenda) {
+
+  void passOver() {
+    Set<Action> distant = new LinkedHashSet<>();
+    for (Node node : agenda.cluster.nodes()) {
+      Resource connection = node.connection();
+      if (connection == null || !isConnecting(connection)) {
+        continue;
+      }
+      boolean empty = node.machine().map(this::isStarting).orElse(node.remoteWasFenced());
+      agenda
+          .on(node)
+          .filter(Action::isProbe)
+          .filter(one -> empty || agenda.underWay.runsOnce(requireNonNull(one.resource())))
+          .forEach(distant::add);
+    }
+    for (Action then : agenda.all(_ -> !distant.isEmpty())) {
+      agenda.free(then, first -> distant.contains(first) && first.node() != then.node());
+    }
+  }
+
+  private boolean isConnecting(Resource connection) {
+    return isStarting(connection)
+        || agenda.of(connection).anyMatch(one -> agenda.isOrder(one, "start"));
+  }
+
+  private boolean isStarting(Resource resource) {
+    return agenda.begun(resource, "start").findAny().isPresent();
+  }
+}

@@ -1,0 +1,112 @@
+package io.systole.scheduler.ordering;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.StatusHistories;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A migration can outlast the ledger, if all cluster nodes restart and its source does not. An
+ * empty probe of its target then counts only if it comes after the answer or the fencing of each
+ * node that may be the source.
+ *
+ * <p>Nothing can be fenced without quorum, and a probe still has to find what must stop. So such a
+ * probe runs at once. The ledger keeps its entry, and a plan with quorum repeats it.
+ */
+record ForgottenMigrations(Agenda agenda) {
+
+  /**
+   * @param unheard the remote nodes that may hold anything
+   */
+  void order(UnheardNodes unheard) {
+    List<Intent> early = agenda.underWay.earlyProbes();
+    agenda.ledger.keep(early, List.of());
+    early.stream().filter(Intent::isOpen).map(agenda.ledger::begun).forEach(agenda::replanAfter);
+    List<Resource> movable =
+        agenda.cluster.resources().stream().filter(this::mayBeMigrating).toList();
+    if (movable.isEmpty()) {
+      return;
+    }
+    List<Node> lost = withoutHistory();
+    Set<Resource> machines = machines();
+    List<Action> fencings = after("lost_nodes", lost.stream().flatMap(this::fencings));
+    List<Action> answers =
+        after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
+    for (Resource resource : movable) {
+      if (agenda.underWay.canFence()) {
+        // The machine of a guest runs only on cluster nodes.
+        List<Action> unknown = machines.contains(resource) ? fencings : answers;
+        agenda.hold(
+            Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
+      } else if (!lost.isEmpty() || !unheard.isEmpty()) {
+        agenda.ledger.keep(List.of(), probes(resource, false).toList());
+      }
+    }
+  }
+
+  private boolean mayBeMigrating(Resource resource) {
+    return resource.isPrimitive()
+        && agenda.of(resource).anyMatch(Action::isProbe)
+        && resource.allowsMigration()
+        && resource.needsFencing()
+        && !StatusHistories.agentOf(resource.xml()).isConnection()
+        && !agenda.underWay.runsOnce(resource);
+  }
+
+  /** The lost cluster nodes that have not joined since the status began. */
+  private List<Node> withoutHistory() {
+    Set<String> heard =
+        agenda.underWay.present().cib().child("status").stream()
+            .flatMap(status -> status.children("node_state").stream())
+            .filter(state -> state.child("lrm").isPresent())
+            .map(state -> state.attribute("uname", ""))
+            .collect(toImmutableSet());
+    return agenda.cluster.nodes().stream()
+        .filter(node -> node.isMember() && node.unclean() && !heard.contains(node.name()))
+        .toList();
+  }
+
+  /** One action in the place of many, since each probe waits for all of them. */
+  private List<Action> after(String subject, Stream<Action> actions) {
+    List<Action> all = actions.toList();
+    return all.isEmpty() ? all : List.of(agenda.ledger.point(subject, all));
+  }
+
+  private Set<Resource> machines() {
+    return agenda.cluster.resources().stream()
+        .flatMap(one -> Stream.ofNullable(one.container()))
+        .collect(toImmutableSet());
+  }
+
+  /** A probe of a source waits in its executor until the migration has ended. */
+  private Stream<Action> holders(Resource resource) {
+    return Stream.concat(
+        probes(resource, true),
+        agenda.underWay.claims().stream()
+            .filter(claim -> claim.resource().equals(resource.nameOnNodes()))
+            .flatMap(claim -> Stream.ofNullable(agenda.cluster.node(claim.node().value())))
+            .flatMap(this::fencings));
+  }
+
+  /** The probes on the nodes whose executors report a claim, or on the other nodes. */
+  private Stream<Action> probes(Resource resource, boolean reported) {
+    return agenda
+        .of(resource)
+        .filter(Action::isProbe)
+        .filter(probe -> {
+          Node node = agenda.underWay.present().node(requireNonNull(probe.node()).name());
+          return reported == (node != null && node.claims(resource));
+        });
+  }
+
+  private Stream<Action> fencings(Node node) {
+    return agenda.on(node).filter(Action::isFencing);
+  }
+}

@@ -1,0 +1,279 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
+import io.systole.cib.values.Values;
+import io.systole.kernel.OcfResult;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Options;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.underway.Doubt;
+import io.systole.scheduler.underway.UnderWay;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The last step of the ordering of a live plan: it takes in the entries of the ledger. */
+final class LiveRules {
+
+  private static final ImmutableSet<String> ENDING_MONITORS =
+      ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
+
+  private final Agenda agenda;
+  private final Bookkeeping ledger;
+  private final UnderWay underWay;
+  private final ClaimLinks claims;
+  private final Rounds rounds;
+  private final BegunLinks begun;
+
+  LiveRules(Agenda agenda, ClaimLinks claims, Rounds rounds) {
+    this.rounds = rounds;
+    this.agenda = agenda;
+    this.ledger = agenda.ledger;
+    this.underWay = agenda.underWay;
+    this.claims = claims;
+    this.begun = new BegunLinks(agenda);
+  }
+
+  void apply() {
+    Reconnections guests = new Reconnections(agenda);
+    MigrationRests migrations = new MigrationRests(agenda, begun);
+    DutyStatement duties = new DutyStatement(agenda);
+    guests.probeBeforeRestarts();
+    new DistantProbes(agenda).passOver();
+    for (Resource clone : Iterables.filter(agenda.cluster.resources(), Resource::notifies)) {
+      new CloneNotifications(new CloneNotifications.Shared(agenda, rounds, begun, duties), clone)
+          .add();
+    }
+    underWay.single().forEach(this::adopt);
+    migrations.add();
+    underWay.doubts().forEach(this::resolve);
+    migrations.orderStops();
+    begun.conclude();
+    guests.awaitConnections();
+    guests.connectBeforeStops();
+    claims.add();
+    new OwedRestarts(agenda).order();
+    holdPromotions();
+    holdSuccessors();
+    releaseTheRest();
+    agenda.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(agenda::skip);
+    holdShutdowns();
+    new Replans(agenda).add();
+    markUrgent();
+    duties.add();
+  }
+
+  private void adopt(Intent intent) {
+    Intent.Call call = intent.call();
+    Node node = agenda.subjects.node(call.node());
+    Optional<Resource> resource = agenda.subjects.on(call.resource(), node);
+    Action end = ledger.begun(intent);
+    boolean foreseen;
+    if (call.hasEffect()) {
+      resource.ifPresent(one -> begun.add(new BegunLinks.Begun(one, call.operation(), node, end)));
+      foreseen =
+          underWay.isForeseen(intent)
+              && (call.is("stop") || call.is("notify") || hasSameParameters(intent));
+    } else {
+      foreseen = takeOver(intent, node, end);
+      resource.filter(_ -> call.recurs()).ifPresent(one -> awaitScore(one.top(), end));
+    }
+    begun.uses(node, end);
+    if (!foreseen) {
+      agenda.replanAfter(end);
+    }
+  }
+
+  /** Many agents set their promotion score in the first monitor. */
+  private void awaitScore(Resource clone, Action firstMonitor) {
+    if (clone.promotable()) {
+      agenda.order(
+          firstMonitor,
+          agenda
+              .within(clone)
+              .filter(one ->
+                  one.is("promote") || agenda.meta(one, "notify_operation").equals("promote")));
+    }
+  }
+
+  private boolean hasSameParameters(Intent intent) {
+    return underWay.changeSince(intent) == Digests.Change.SAME;
+  }
+
+  /**
+   * Nothing is assumed of a probe or a monitor, so the plan has it again. Lets that action wait for
+   * the running one. Returns whether the plan expects the same of it.
+   */
+  private boolean takeOver(Intent intent, Node node, Action end) {
+    Intent.Call call = intent.call();
+    List<Action> planned = agenda.of(call.resource(), node).toList();
+    if (!call.recurs()) {
+      agenda.order(end, planned.stream());
+    } else if (!hasSameParameters(intent)
+        || planned.stream().anyMatch(one -> ENDING_MONITORS.contains(one.task()))) {
+      return false;
+    }
+    Optional<Action> same =
+        planned.stream()
+            .filter(one -> agenda.isOrder(one, call.operation()))
+            .filter(one -> !agenda.ordered.marks(one).contains(LedgerMarks.REPLANS))
+            .filter(one -> one.interval() == call.intervalMillis())
+            .filter(one ->
+                Values.integer(agenda.meta(one, "op_target_rc"), OcfResult.OK)
+                    == intent.key().targetRc())
+            .findFirst();
+    same.ifPresent(one -> {
+      agenda.order(end, one);
+      agenda.skip(one);
+    });
+    return same.isPresent();
+  }
+
+  /** A stop ends a doubt only if it comes after the operation that is in doubt. */
+  private void resolve(Doubt doubt) {
+    String name = doubt.call().resource();
+    List<Intent> open = doubt.entries().stream().filter(Intent::isOpen).toList();
+    List<Action> stops = new ArrayList<>();
+    boolean ends = open.stream().allMatch(this::ends);
+    for (Node node : Lists.transform(doubt.openNodes(underWay), agenda.subjects::node)) {
+      ends &=
+          agenda.of(name, node).anyMatch(one -> one.is("stop"))
+              || !agenda.subjects.runs(name, node);
+      agenda.of(name, node).filter(Action::takesDown).forEach(stops::add);
+    }
+    for (Action stop : Iterables.filter(stops, agenda::isOrder)) {
+      agenda.order(
+          open.stream()
+              .filter(one -> !(one.call().is("stop") && underWay.runs(one)))
+              .map(this::endOf),
+          stop);
+    }
+    ledger.keep(doubt.entries(), stops);
+    if (ends) {
+      agenda.order(open.stream().map(this::endOf), ledger.release(name, doubt.entries(), stops));
+    }
+  }
+
+  /** Whether an open entry ends during this plan. */
+  private boolean ends(Intent intent) {
+    return underWay.runs(intent) || agenda.fencingOf(intent).isPresent();
+  }
+
+  private Action endOf(Intent intent) {
+    return agenda
+        .fencingOf(intent)
+        .filter(_ -> !underWay.runs(intent))
+        .orElseGet(() -> ledger.begun(intent));
+  }
+
+  /**
+   * A group that is half promoted does not count as promoted. So its clone orders no promotion
+   * after the demotion of its members.
+   */
+  private void holdPromotions() {
+    for (Action promote : agenda.all(one -> agenda.isOrder(one, "promote"))) {
+      Set<Action> earlier = agenda.ordered.inputs().upTo(List.of(promote));
+      agenda
+          .within(requireNonNull(promote.resource()).top())
+          .filter(one -> one.is("demote") && requireNonNull(one.resource()).isPrimitive())
+          .filter(one -> one.node() != promote.node() && !earlier.contains(one))
+          .forEach(one -> agenda.hold(List.of(one), Stream.of(promote)));
+    }
+  }
+
+  /** A resource that was moved into a bundle or clone is an orphan where it still runs. */
+  private void holdSuccessors() {
+    for (Resource orphan : agenda.cluster.resources()) {
+      if (orphan.orphan() && orphan.isPrimitive()) {
+        agenda.holdActivations(
+            agenda.calls(orphan, "stop").toList(),
+            agenda.of(orphan.nameOnNodes()).filter(one -> one.is("start")));
+      }
+    }
+  }
+
+  /** Nothing has to follow these entries any more. */
+  private void releaseTheRest() {
+    for (Intent intent : underWay.entries()) {
+      if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
+        Action release = ledger.release(intent.call().resource(), List.of(intent), List.of());
+        if (intent.isOpen()) {
+          agenda.order(endOf(intent), release);
+        }
+      }
+    }
+  }
+
+  /**
+   * A deleted clone counts as one resource on several nodes. Each plan would demote it on all of
+   * them while it is promoted on one.
+   */
+  private static boolean repeatsDemotion(Action action) {
+    Resource resource = action.resource();
+    if (resource == null || !resource.orphan() || !action.is("demote")) {
+      return false;
+    }
+    ResourceStatus.History history = resource.status().histories().get(action.node());
+    return Stream.ofNullable(history)
+        .flatMap(known -> known.entries().reversed().stream())
+        .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
+        .limit(1)
+        .anyMatch(last -> last.task().equals("demote") && last.rc() == OcfResult.OK);
+  }
+
+  /** The history of one node may call for a stop or demotion on another until all is done. */
+  private boolean repeatsDuty(Action action) {
+    return action.takesDown()
+        && agenda.isOrder(action)
+        && !agenda.ordered.isOwed(action)
+        && agenda
+            .duties()
+            .hasDone(
+                requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
+  }
+
+  /** A node that has left counts as empty, so it first has to report all that it runs. */
+  private void holdShutdowns() {
+    for (Action shutdown : agenda.all(one -> one.is("do_shutdown"))) {
+      Node node = requireNonNull(shutdown.node());
+      agenda.order(
+          agenda.all(one -> one.node() == node && agenda.isOrder(one)).stream()
+              .filter(one -> !one.is("notify") && one.interval() == 0),
+          shutdown);
+      agenda.order(
+          underWay.entries().stream()
+              .filter(one -> underWay.runs(one) && !one.call().recurs())
+              .filter(one -> one.call().performer().value().equals(node.name()))
+              .map(ledger::begun),
+          shutdown);
+    }
+  }
+
+  /** Another site or partition may start these resources, so their stops can't wait for a place. */
+  private void markUrgent() {
+    Options.NoQuorumPolicy policy = agenda.cluster.noQuorumPolicy();
+    boolean all =
+        !agenda.cluster.quorate()
+            && policy != Options.NoQuorumPolicy.IGNORE
+            && policy != Options.NoQuorumPolicy.FREEZE;
+    List<Action> protective =
+        agenda.all(one ->
+            one.takesDown()
+                && agenda.isOrder(one)
+                && (all || requireNonNull(one.resource()).status().lacksTicket()));
+    agenda.ordered.inputs().upTo(protective).stream()
+        .filter(agenda::isOrder)
+        .forEach(one -> agenda.mark(one, LedgerMarks.URGENT));
+  }
+}

@@ -1,0 +1,159 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.history.Intent;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.Migration;
+import io.systole.scheduler.underway.UnderWay;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Completes the migrations that have begun, and has the ledger keep those that the plan begins. */
+final class MigrationRests {
+
+  private final Agenda agenda;
+  private final UnderWay underWay;
+  private final BegunLinks begun;
+
+  /** The stop on the source of each migration. */
+  private final Map<Resource, Action> stops = new LinkedHashMap<>();
+
+  private final Map<Resource, Node> sources = new LinkedHashMap<>();
+  private final Map<Resource, Action> arrivals = new LinkedHashMap<>();
+
+  MigrationRests(Agenda agenda, BegunLinks begun) {
+    this.agenda = agenda;
+    this.underWay = agenda.underWay;
+    this.begun = begun;
+  }
+
+  void add() {
+    for (Action from : agenda.all(one -> one.is("migrate_from"))) {
+      Resource resource = requireNonNull(from.resource());
+      List<Action> parts =
+          agenda
+              .of(resource)
+              .filter(one -> one.task().startsWith("migrate_") || one.is("stop"))
+              .toList();
+      parts.stream()
+          .filter(one -> one.is("stop"))
+          .forEach(stop -> noteStop(resource, requireNonNull(stop.node()), stop));
+      agenda.ledger.release(resource.id(), List.of(), parts);
+    }
+    underWay.migrations().forEach(migration -> new Rest(migration).add());
+  }
+
+  private void noteStop(Resource resource, Node source, Action stop) {
+    sources.put(resource, source);
+    stops.put(resource, stop);
+  }
+
+  /**
+   * Resources that migrate together leave their source in the order of their stops. A resource
+   * leaves a remote node before the connection leaves its own source.
+   */
+  void orderStops() {
+    if (underWay.migrations().isEmpty()) {
+      return;
+    }
+    stops.forEach((first, before) -> {
+      Resource connection = requireNonNull(sources.get(first)).connection();
+      if (connection != null && stops.containsKey(connection)) {
+        if (agenda.isOrder(before)) {
+          agenda.order(Stream.ofNullable(arrivals.get(connection)), before);
+        }
+        agenda.hold(
+            List.of(before), Stream.of(stops.get(connection)).filter(agenda.ordered::isOwed));
+      }
+      Stream<Resource> later =
+          begun.after(first).stream()
+              .filter(order ->
+                  order.first().task().equals("stop") && order.then().task().equals("stop"))
+              .flatMap(order -> Stream.ofNullable(order.then().resource()));
+      agenda.hold(
+          List.of(before),
+          later.flatMap(one -> Stream.ofNullable(stops.get(one))).filter(agenda.ordered::isOwed));
+    });
+  }
+
+  /** The operations of one migration that have not ended, one after another. */
+  private final class Rest {
+    private final Migration migration;
+    private final Node target;
+    private final Resource resource;
+    private final List<Action> chain = new ArrayList<>();
+    private boolean complete = true;
+
+    Rest(Migration migration) {
+      this.migration = migration;
+      this.target = agenda.subjects.node(migration.target());
+      this.resource = agenda.subjects.on(migration.resource(), target).orElseThrow();
+    }
+
+    void add() {
+      migration
+          .entry("migrate_to")
+          .filter(underWay::runs)
+          .map(agenda.ledger::begun)
+          .ifPresent(chain::add);
+      Optional<Action> arrival = next("migrate_from", target);
+      arrival.ifPresent(from -> arrivals.put(resource, from));
+      Optional<Node> source =
+          Optional.of(migration.source()).filter(underWay::isReachable).map(agenda.subjects::node);
+      source.ifPresent(
+          node -> next("stop", node).ifPresent(stop -> noteStop(resource, node, stop)));
+      if (migration.change() == Digests.Change.RELOADABLE) {
+        next("reload-agent", target).ifPresent(agenda::replanAfter);
+      }
+      agenda.ledger.keep(migration.entries(), chain);
+      Action end =
+          complete
+              ? agenda.ledger.release(resource.id(), migration.entries(), chain)
+              : agenda.ledger.point(resource.id(), chain);
+      arrival.ifPresent(from ->
+          begun.byOrders(new BegunLinks.Begun(resource, "migrate_from", target, from), _ -> true));
+      begun.addMigrated(new BegunLinks.Begun(resource, "start", target, end));
+      source.ifPresent(
+          node -> begun.addMigrated(new BegunLinks.Begun(resource, "stop", node, end)));
+    }
+
+    /** Empty if the operation has ended, or may not begin now. */
+    private Optional<Action> next(String task, Node node) {
+      Optional<Intent> entry = migration.entry(task);
+      if (entry.isPresent()) {
+        Optional<Action> running = entry.filter(underWay::runs).map(agenda.ledger::begun);
+        running.ifPresent(chain::add);
+        if (underWay.changeSince(entry.get()) != Digests.Change.SAME) {
+          running.ifPresent(agenda::replanAfter);
+        }
+        return running;
+      }
+      complete &=
+          (agenda.assignment().managed(resource) || resource.status().isHeld())
+              && !node.maintenance()
+              && agenda.host(node).isPresent();
+      if (!complete) {
+        return Optional.empty();
+      }
+      Map<String, String> ends =
+          task.equals("migrate_from")
+              ? ImmutableMap.of(
+                  "migrate_source", migration.source().value(),
+                  "migrate_target", migration.target().value())
+              : ImmutableMap.of();
+      Action owed = agenda.owe(Action.Name.of(resource, task, 0), node, ends);
+      agenda.order(chain.stream(), owed);
+      chain.add(owed);
+      return Optional.of(owed);
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.systole.scheduler.ordering;
+
+import com.google.common.base.Suppliers;
+import io.systole.cib.history.Intent;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A resource that is lost has no stop for its dependents to come before. So its start waits for
+ * their stops. Otherwise a later plan would find it running, and have no reason for their restart.
+ */
+record OwedRestarts(Agenda agenda) {
+
+  void order() {
+    for (Order order : agenda.orders()) {
+      Resource first = order.first().resource();
+      Resource then = order.then().resource();
+      if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
+        continue;
+      }
+      if (restarts(order)) {
+        String task = order.first().task();
+        boolean local = first.isClone() && then.isClone() && then.interleave();
+        if (local || !hasRole(first, task)) {
+          hold(
+              first,
+              task,
+              ends(then, order.then().task().equals("start") ? "stop" : "demote"),
+              local);
+        }
+      } else if (order.first().task().equals("stop") && order.then().task().equals("stop")) {
+        keepOrderOfStops(first, then);
+      }
+    }
+  }
+
+  /**
+   * The first plan had the stop of the dependent, then that of its base, and then their starts.
+   * That order also holds if the stop in the middle, or the start of the base, is gone.
+   */
+  private void keepOrderOfStops(Resource dependent, Resource base) {
+    boolean local = Interleaving.standsAlone(dependent, base, "stop");
+    if (agenda.duties().wasLost(base)) {
+      hold(base, "start", ends(dependent, "stop"), local);
+    }
+    if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
+      hold(
+          dependent,
+          "start",
+          ends(base, "stop"),
+          local || Interleaving.standsAlone(base, dependent, "start"));
+    }
+  }
+
+  private static boolean restarts(Order order) {
+    return Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)
+        && !Order.has(order.flags(), Relation.ASYMMETRIC)
+        && activates(order.first().task())
+        && activates(order.then().task());
+  }
+
+  private static boolean activates(String task) {
+    return task.equals("start") || task.equals("promote");
+  }
+
+  /** The stop of a resource that has the role comes after those of its dependents anyway. */
+  private static boolean hasRole(Resource resource, String task) {
+    if (task.equals("promote")) {
+      return resource.primitives().anyMatch(one -> one.status().role() == Role.PROMOTED);
+    }
+    return resource.isGroup()
+        ? resource.children().stream().allMatch(one -> !one.status().running().isEmpty())
+        : !resource.status().running().isEmpty();
+  }
+
+  private Supplier<List<Action>> ends(Resource dependent, String task) {
+    return Suppliers.memoize(() ->
+        dependent
+            .primitives()
+            .flatMap(one -> agenda.calls(one, task))
+            .filter(one -> one.resource() == null || agenda.isOrder(one))
+            .distinct()
+            .toList());
+  }
+
+  private void hold(Resource lost, String task, Supplier<List<Action>> ends, boolean local) {
+    for (Action activation :
+        agenda.within(lost).filter(one -> agenda.isOrder(one, task)).toList()) {
+      agenda.hold(
+          ends.get().stream().filter(end -> !local || nodeOf(end) == activation.node()).toList(),
+          Stream.of(activation));
+    }
+  }
+
+  private @Nullable Node nodeOf(Action action) {
+    return agenda.ordered.ledgerStep(action).orElse(null) instanceof LedgerStep.Begun(Intent entry)
+        ? agenda.cluster.node(entry.call().node().value())
+        : action.node();
+  }
+}

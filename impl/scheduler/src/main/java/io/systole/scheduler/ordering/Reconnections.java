@@ -1,0 +1,106 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Orders the actions of a guest whose connection is stopped while its machine runs, as during a
+ * migration of that machine. A live plan connects such a guest again, and does not fence it.
+ */
+record Reconnections(Agenda agenda) {
+
+  /** Whether the plan connects each guest again that it has spared. */
+  static boolean areComplete(OrderedActions plan) {
+    return plan.actions().cluster().nodes().stream()
+        .filter(Node::reconnects)
+        .allMatch(guest -> {
+          Resource machine = guest.machine().orElseThrow();
+          return stopsForGood(plan, machine)
+              || (plan.isPlanned(requireNonNull(guest.connection()), "start")
+                  && (!plan.isPlanned(machine, "stop")
+                      || plan.isPlanned(machine, "migrate_to")
+                      || restartsInPlace(plan, machine)));
+        });
+  }
+
+  /** Whether a machine that works is disabled, or moves without a migration. */
+  private static boolean stopsForGood(OrderedActions plan, Resource machine) {
+    return plan.isPlanned(machine, "stop")
+        && !plan.isPlanned(machine, "migrate_to")
+        && !restartsInPlace(plan, machine)
+        && !machine.status().failed()
+        && !machine.orphan();
+  }
+
+  private static boolean restartsInPlace(OrderedActions plan, Resource machine) {
+    return plan.isPlanned(machine, "stop")
+        && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
+  }
+
+  /** A new connection drops the guest's history. Only the probes show what has to stop first. */
+  void probeBeforeRestarts() {
+    for (Node guest : agenda.cluster.nodes()) {
+      if (guest.machine().filter(one -> restartsInPlace(agenda.ordered, one)).isPresent()
+          && agenda.host(guest).isPresent()) {
+        for (Action probe : agenda.on(guest).filter(Action::isProbe).toList()) {
+          agenda.free(probe, _ -> true);
+          agenda.order(
+              probe, agenda.of(requireNonNull(guest.connection())).filter(one -> one.is("stop")));
+        }
+      }
+    }
+  }
+
+  /** Lets the orders for such a guest wait for its connection. */
+  void awaitConnections() {
+    for (Node guest : Iterables.filter(agenda.cluster.nodes(), Node::reconnects)) {
+      agenda
+          .of(requireNonNull(guest.connection()))
+          .filter(one -> one.is("start"))
+          .forEach(start -> agenda.hold(List.of(start), agenda.on(guest)));
+    }
+  }
+
+  /**
+   * The plan would connect such a guest only after the restart of its machine, or never. But it has
+   * to stop its resources before. So the guest is connected first, and all is planned again.
+   */
+  void connectBeforeStops() {
+    for (Node guest : Iterables.filter(agenda.cluster.nodes(), Node::reconnects)) {
+      Resource connection = requireNonNull(guest.connection());
+      Resource machine = guest.machine().orElseThrow();
+      if (restartsInPlace(agenda.ordered, machine) || stopsForGood(agenda.ordered, machine)) {
+        Stream<Action> later =
+            Stream.concat(Stream.of(connection, machine), guest.running().stream())
+                .flatMap(agenda::of);
+        agenda.hold(List.of(connect(connection, machine)), Stream.concat(later, agenda.on(guest)));
+      }
+    }
+  }
+
+  /** The start follows the operations that earlier plans have begun or owe. */
+  private Action connect(Resource connection, Resource machine) {
+    Action start =
+        agenda.owe(
+            Action.Name.of(connection, "start", 0),
+            requireNonNull(machine.status().onlyRunning()),
+            ImmutableMap.of());
+    agenda.replanAfter(start);
+    agenda.order(
+        agenda.all(one -> one.resource() == machine && agenda.ordered.isOwed(one)).stream(), start);
+    agenda.order(
+        Stream.of(connection, machine)
+            .flatMap(one -> agenda.underWay.entriesOf(one.id()).stream())
+            .filter(one -> agenda.underWay.runs(one) && one.call().hasEffect())
+            .map(agenda.ledger::begun),
+        start);
+    return start;
+  }
+}

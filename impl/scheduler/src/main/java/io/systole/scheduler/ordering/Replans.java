@@ -1,0 +1,66 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Optional;
+
+/** Marks the actions that end a reason for the plan, so that the DC plans anew after them. */
+record Replans(Agenda agenda) {
+
+  void add() {
+    agenda
+        .all(one -> leavesNoCopy(one) || mayEndHold(one) || endsFailure(one))
+        .forEach(agenda::replanAfter);
+    for (Action fencing : agenda.all(Action::isFencing)) {
+      Node node = requireNonNull(fencing.node());
+      if ((agenda.ordered.pseudo(fencing) ? hasFailures(node) : abandons(node))
+          && NodeName.isValid(node.name())) {
+        agenda.ledger.replan(new NodeName(node.name()), "node_fenced_0", List.of(fencing));
+      }
+    }
+  }
+
+  /** With {@code stop_only}, a resource starts only in the plan after the stops of all copies. */
+  private boolean leavesNoCopy(Action action) {
+    Resource resource = action.resource();
+    return resource != null
+        && agenda.isOrder(action, "stop")
+        && resource.multipleActive() == Resource.MultipleActive.STOP_ONLY
+        && resource.status().running().size() > 1;
+  }
+
+  /** The expiry of a failure may free a node, or let a remote node connect. */
+  private boolean endsFailure(Action action) {
+    return agenda.isOrder(action, "stop")
+        && requireNonNull(action.resource()).status().expiresAfterRecovery();
+  }
+
+  /** A machine is held for an unmanaged resource in its guest, which a probe may not find. */
+  private boolean mayEndHold(Action action) {
+    return action.isProbe()
+        && agenda.isOrder(action)
+        && Optional.ofNullable(action.node())
+            .flatMap(Node::machine)
+            .filter(machine -> machine.status().isHeld())
+            .isPresent();
+  }
+
+  /** They end with the guest, which may then be the best node again. */
+  private boolean hasFailures(Node guest) {
+    return agenda.cluster.failCounts().anyOn(guest);
+  }
+
+  /**
+   * A resource that the plan cannot stop ends with the fencing of its node, and then holds up
+   * nothing more.
+   */
+  private boolean abandons(Node node) {
+    return node.running().stream()
+        .anyMatch(one -> agenda.of(one).noneMatch(step -> step.is("stop") && step.node() == node));
+  }
+}

@@ -1,0 +1,120 @@
+package io.systole.scheduler.ordering;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.Intent;
+import io.systole.scheduler.ordering.NotificationRound.Place;
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.Subjects;
+import io.systole.scheduler.underway.UnderWay;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads from the ledger how far the notifications of clones have come. */
+final class Rounds {
+
+  private final ActionGraph graph;
+  private final ClusterState cluster;
+  private final UnderWay underWay;
+  private final Subjects subjects;
+  private final Supplier<List<Duty>> duties;
+
+  Rounds(ActionGraph graph, UnderWay underWay) {
+    this.graph = graph;
+    this.cluster = graph.actions.cluster();
+    this.underWay = underWay;
+    this.subjects = new Subjects(cluster);
+    this.duties =
+        Suppliers.memoize(
+            () -> Duties.stored(cluster).stream().filter(one -> one.task().notifies()).toList());
+  }
+
+  static Duty.Task notification(String task) {
+    return task.equals("stop") ? Duty.Task.NOTIFY_STOP : Duty.Task.NOTIFY_DEMOTE;
+  }
+
+  NotificationRound of(Resource clone, String task) {
+    return new NotificationRound(
+        clone,
+        task,
+        clone
+            .primitives()
+            .map(Resource::nameOnNodes)
+            .distinct()
+            .flatMap(name -> underWay.entriesOf(name).stream())
+            .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one)))
+            .filter(one -> NotificationRound.taskOf(one).equals(task))
+            .sorted(Comparator.comparing(Intent::key))
+            .toList());
+  }
+
+  /** As in Pacemaker, instances are also notified after an operation whose agent has failed. */
+  private boolean hasFailed(Intent intent) {
+    Node node = cluster.node(intent.call().node().value());
+    return intent.stage() == Intent.Stage.FAILED
+        && intent.call().changesRole()
+        && node != null
+        && node.online();
+  }
+
+  /**
+   * The instances that a fencing has demoted or stopped before the others were notified, with their
+   * ids. Their histories are erased, but the plan announces them as if it had fenced them itself.
+   */
+  Map<Place, String> fenced(Resource clone, String task) {
+    Map<Place, String> fenced = new LinkedHashMap<>();
+    if (task.equals("stop")) {
+      Stream.of("demote", "start", "promote")
+          .forEach(other -> fenced.putAll(of(clone, other).lost(this::isGone)));
+      fenced.keySet().removeAll(of(clone, task).listed(task).keySet());
+      fenced.keySet().removeAll(of(clone, task).reached(this::isGone).keySet());
+    }
+    for (Duty duty : duties.get()) {
+      Resource instance = subjects.named(duty.resource()).stream().findFirst().orElse(null);
+      Node node = cluster.node(duty.node().value());
+      if (duty.task() == notification(task)
+          && instance != null
+          && instance.isWithin(clone)
+          && node != null
+          && !subjects.runs(instance.nameOnNodes(), node)) {
+        fenced.put(new Place(instance.nameOnNodes(), node.name()), duty.resource());
+      }
+    }
+    return fenced;
+  }
+
+  /** The same, with the fenced instances of a round that has begun and can go on. */
+  Map<Place, String> fencedOrAnnounced(Resource clone, String task) {
+    NotificationRound round = of(clone, task);
+    Map<Place, String> all = fenced(clone, task);
+    if (round.isOpen()) {
+      all.putAll(
+          Maps.filterKeys(
+              round.listed(task),
+              place ->
+                  isGone(place)
+                      && !round.hasReached(place)
+                      && !Subjects.isReachable(cluster.node(place.node()))));
+    }
+    return all;
+  }
+
+  /** A clean-up also erases an instance from the status, but then a probe follows. */
+  boolean isGone(Place place) {
+    Node node = cluster.node(place.node());
+    return node == null
+        || (!subjects.runs(place.name(), node)
+            && (!node.online()
+                || subjects.named(place.name()).stream()
+                    .map(one -> graph.first(one, "monitor", node))
+                    .noneMatch(probe -> probe != null && graph.flags.has(probe, Flags.RUNNABLE))));
+  }
+}
