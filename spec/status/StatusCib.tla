@@ -101,7 +101,7 @@ NoCib ==
    ban |-> "", levels |-> <<>>, states |-> <<>>, ledger |-> <<>>, duties |-> <<>>, granted |-> FALSE]
 
 (* In these tables a duty is a stop on node 2. *)
-Duty(name) == [resource |-> name, node |-> 2, task |-> "STOP", lastCall |-> 0, grounds |-> ""]
+Duty(name) == [resource |-> name, node |-> 2, task |-> "STOP", lastCall |-> "", grounds |-> ""]
 
 Bootstrap == "cib-bootstrap-options"
 
