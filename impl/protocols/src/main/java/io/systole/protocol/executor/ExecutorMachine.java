@@ -214,6 +214,8 @@ public final class ExecutorMachine
     } else if (event.outcome().opStatus() == Outcome.CANCELLED) {
       draft.put(resource.idle());
       draft.act(new Tell(entry));
+    } else if (found.get().mayRunAsStarted(entry)) {
+      draft.put(found.get().probeAsStarted());
     } else {
       ManagedResource ended = resource.ended(entry);
       boolean foundStopped = call.operation().isProbe() && entry.showsStopped();

@@ -236,6 +236,29 @@ public record ManagedResource(
         : entry;
   }
 
+  /** Whether a probe has found nothing, but with other parameters than those of the last start. */
+  boolean mayRunAsStarted(Entry entry) {
+    OperationOrder probe = entry.order();
+    return probe.operation().isProbe()
+        && entry.outcome().rcCode() == OcfResult.NOT_RUNNING
+        && !agent.isFenceDevice()
+        && started
+            .filter(start ->
+                start.agent().equals(probe.agent()) && !probe.asStartedBy(start).equals(probe))
+            .isPresent();
+  }
+
+  /**
+   * The running probe is repeated with the parameters of the last start. They are tried only once,
+   * since they may name a program that is gone.
+   */
+  ManagedResource probeAsStarted() {
+    Call probe = running.orElseThrow();
+    return idle()
+        .withStarted(Optional.empty())
+        .queueFirst(probe.with(probe.order().asStartedBy(started.orElseThrow())));
+  }
+
   /** Its running call has ended. */
   ManagedResource ended(Entry entry) {
     OperationKey operation = entry.order().operation();
