@@ -3,7 +3,7 @@ package io.systole.scheduler;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
@@ -117,10 +117,7 @@ public final class LivePlan {
     Plan first = planner.apply(Preferences::of);
     Plan plan = first;
     for (int round = 0; round < MAX_LOOKS_AHEAD; round++) {
-      Optional<Outcome> aim =
-          LookAhead.isNeeded(plan)
-              ? LookAhead.moves(reader.apply(LookAhead.after(plan)))
-              : Optional.empty();
+      Optional<Aim> aim = LookAhead.of(plan, reader);
       if (aim.isEmpty()) {
         return plan;
       }

@@ -1,12 +1,18 @@
 package io.systole.scheduler;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
+import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Outcome;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -16,6 +22,8 @@ import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.Projection;
 import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +34,45 @@ final class LookAhead {
 
   private LookAhead() {}
 
+  /**
+   * The resources that a plan should send elsewhere; empty if none would move after it.
+   *
+   * @param reader reads a CIB at the time of the plan
+   */
+  static Optional<Aim> of(Plan plan, Function<Element, ClusterState> reader) {
+    Set<String> subjects = hasSoftScores(plan) ? subjects(plan) : ImmutableSet.of();
+    return subjects.isEmpty() ? Optional.empty() : moves(reader.apply(after(plan)), subjects);
+  }
+
+  /** Beside a recovery that has begun, only the families with new activations may move. */
+  private static Set<String> subjects(Plan plan) {
+    Duties duties = plan.preferences().duties();
+    if (duties.open().isEmpty()) {
+      return plan.cluster().resources().stream()
+          .map(Resource::nameOnNodes)
+          .collect(toImmutableSet());
+    }
+    return duties.unbound(
+        plan.cluster(),
+        plan.preferences(),
+        steps(plan)
+            .filter(Action::activates)
+            .map(one ->
+                new Duty(
+                    requireNonNull(one.resource()).nameOnNodes(),
+                    new NodeName(requireNonNull(one.node()).name()),
+                    Duty.Task.START,
+                    "",
+                    ""))
+            .toList());
+  }
+
   /** Whether a plan activates something, and has scores that its own steps may change. */
-  static boolean isNeeded(Plan plan) {
+  private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
-    return plan.preferences().duties().open().isEmpty()
-        && steps(plan).anyMatch(Action::activates)
-        && (!cluster.options().placementStrategy().equals("default")
+    return steps(plan).anyMatch(Action::activates)
+        && (hasBlockedStart(plan)
+            || !cluster.options().placementStrategy().equals("default")
             || cluster.resources().stream()
                 .flatMap(one -> plan.preferences().dependsOn(one).stream())
                 .anyMatch(LookAhead::isSoft)
@@ -40,13 +81,26 @@ final class LookAhead {
                     one.is("promote") && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
+  /**
+   * Such a resource counts on a node that it does not get, so the next plan may count it on
+   * another.
+   */
+  private static boolean hasBlockedStart(Plan plan) {
+    return plan.ordered().all().stream()
+        .anyMatch(one ->
+            one.is("start")
+                && one.node() != null
+                && !plan.ordered().optional(one)
+                && !plan.ordered().runnable(one));
+  }
+
   /** A promotion score counts only on the nodes where the clone has been probed. */
   private static boolean hasProbes(Plan plan, Resource clone) {
     return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, "monitor"));
   }
 
   /** The CIB after the plan's changes of roles. */
-  static Element after(Plan plan) {
+  private static Element after(Plan plan) {
     return Projection.after(
         plan.cluster(),
         Stream.of("demote", "stop", "start", "promote")
@@ -58,7 +112,7 @@ final class LookAhead {
   }
 
   /** Where the resources of a cluster would go; empty if that takes no role from any of them. */
-  static Optional<Outcome> moves(ClusterState cluster) {
+  private static Optional<Aim> moves(ClusterState cluster, Set<String> subjects) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
     Outcome outcome = Outcome.empty();
     boolean moves = false;
@@ -69,12 +123,13 @@ final class LookAhead {
         outcome.add(one, next, promoted);
       }
       moves |=
-          assignment.managed(one)
+          subjects.contains(one.nameOnNodes())
+              && assignment.managed(one)
               && !one.status().running().isEmpty()
               && (!one.status().running().contains(next)
                   || (one.status().role() == Role.PROMOTED && !promoted));
     }
-    return moves ? Optional.of(outcome) : Optional.empty();
+    return moves ? Optional.of(new Aim(subjects, outcome)) : Optional.empty();
   }
 
   /** A mandatory colocation only strengthens the place that its resources have got. */
@@ -87,7 +142,11 @@ final class LookAhead {
   private static Stream<Action> steps(Plan plan) {
     return plan.ordered().all().stream()
         .filter(one -> one.activates() || one.takesDown())
-        .filter(one -> one.node() != null && requireNonNull(one.resource()).isPrimitive())
+        .filter(one -> !plan.ordered().optional(one) || one.abortsMigration())
+        .filter(one ->
+            one.node() != null
+                && NodeName.isValid(one.node().name())
+                && requireNonNull(one.resource()).isPrimitive())
         .filter(one -> plan.ordered().inputs().inGraph(one) && !plan.ordered().isOwed(one));
   }
 }

@@ -59,7 +59,10 @@ public record Progress(
     boolean fences =
         cluster.nodes().stream().anyMatch(node -> node.unclean() && cluster.canFence(node));
     boolean owes =
-        cib.child("status").filter(status -> !DutySection.read(status).isEmpty()).isPresent();
+        cib.child("status")
+            .filter(status ->
+                DutySection.read(status).stream().anyMatch(one -> !one.grounds().isEmpty()))
+            .isPresent();
     boolean waits =
         cib.has("have-quorum")
             && (!running.isEmpty() || fences || owes || admission.lacksController());

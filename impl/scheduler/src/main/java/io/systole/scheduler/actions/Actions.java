@@ -56,6 +56,7 @@ public final class Actions {
       histories.markOutdatedDemotions();
       RoleOrders.addForMembers(actions);
       owed.cancelRestarts();
+      owed.addFenced();
     }
     return new Actions(actions);
   }

@@ -297,6 +297,12 @@ final class BuiltInOrders {
       actions.order(instance, "start", clone, "running", SHOWS_THEN);
       actions.order(clone, "stop", instance, "stop", SHOWS_FIRST);
       actions.order(instance, "stop", clone, "stopped", SHOWS_THEN);
+      // The points of a group with a blocked member are in no graph, and so pass no wait on.
+      for (Resource member :
+          actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
+        actions.order(member, "start", clone, "running", ORDER);
+        actions.order(member, "stop", clone, "stopped", ORDER);
+      }
       for (int j = i + 1; clone.ordered() && j < instances.size(); j++) {
         actions.order(starting.get(i), "start", starting.get(j), "start", ORDER);
         actions.order(stopping.get(j), "stop", stopping.get(i), "stop", ORDER);
@@ -310,7 +316,7 @@ final class BuiltInOrders {
   /** Anonymous instances get other numbers during a recovery, but keep their order. */
   private List<Resource> asOwed(List<Resource> instances, Duty.Task task) {
     Duties duties = actions.preferences.duties();
-    if (duties.open().isEmpty() || instances.isEmpty() || !instances.getFirst().top().ordered()) {
+    if (instances.isEmpty() || !instances.getFirst().top().ordered()) {
       return instances;
     }
     ToIntFunction<Resource> place =

@@ -31,6 +31,17 @@ final class MigrationOrders {
       if (unrelated && first != null && then != null && migrates(then)) {
         add(order, first, then);
       }
+      // In Pacemaker's graph the member of a group migrates before the base of that group starts.
+      if (unrelated
+          && first != null
+          && then != null
+          && then.isGroup()
+          && order.then().task().equals("start")
+          && actions.cluster.isForLivePlan()) {
+        then.children().stream()
+            .filter(MigrationOrders::migrates)
+            .forEach(member -> add(order, first, member));
+      }
     }
   }
 

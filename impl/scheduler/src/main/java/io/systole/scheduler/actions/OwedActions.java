@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -15,7 +16,7 @@ import java.util.Set;
  */
 record OwedActions(ActionsBuilder actions) {
 
-  /** Adds the stops and demotions whose reason an earlier step on another node has removed. */
+  /** Adds the steps whose reason an earlier step has removed. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -23,6 +24,27 @@ record OwedActions(ActionsBuilder actions) {
         actions.action(resource, step.task().word(), step.node(), false).reason =
             ActionReason.Simple.OWED;
         actions.order(resource, "demote", resource, "stop", Order.bits(Relation.ORDERED));
+      }
+    }
+  }
+
+  /**
+   * The stop of a fenced resource keeps its place between those of its dependents and its bases.
+   */
+  void addFenced() {
+    for (Duties.Step step : actions.preferences.duties().fenced()) {
+      if (actions.table.first(step.resource(), "stop", 0, step.node()) != null) {
+        continue;
+      }
+      Action stop = actions.action(step.resource(), "stop", step.node(), true);
+      stop.pseudo = true;
+      stop.runnable = true;
+      stop.shownAlways = true;
+      stop.cancelled = true;
+      for (Resource above = step.resource().parent(); above != null; above = above.parent()) {
+        for (String task : List.of("stop", "stopped")) {
+          actions.table.of(above, task, 0).forEach(point -> point.shownAlways = true);
+        }
       }
     }
   }

@@ -49,14 +49,12 @@ final class Spreading {
       if (given >= total) {
         break;
       }
-      // An instance that stops as a whole loses its number to one that cannot be stopped.
+      // Once it has stopped, an untouchable instance gets its number, and it cannot start again.
       boolean yields =
           assignment.cluster.isForLivePlan()
               && given + untouchable.size() >= total
               && !untouchable.contains(instance)
-              && instance
-                  .primitives()
-                  .allMatch(one -> one.status().running().isEmpty() || failed(one));
+              && (isDown(instance) || untouchable.stream().anyMatch(Instances::blocked));
       Node current = yields ? null : stayingPlace(clone, instance, share);
       if (assignment.provisional(instance)
           && current != null
@@ -113,6 +111,14 @@ final class Spreading {
     return part.isPrimitive()
         ? !assignment.managed(part) && !part.status().running().isEmpty()
         : part.children().stream().anyMatch(this::isUntouchable);
+  }
+
+  /** Whether an instance has to start or restart as a whole. */
+  private static boolean isDown(Resource instance) {
+    return instance
+        .primitives()
+        .limit(1)
+        .allMatch(one -> one.status().running().isEmpty() || failed(one));
   }
 
   private static boolean failed(Resource resource) {
@@ -187,11 +193,22 @@ final class Spreading {
           counts[i] < perNode
               && parent.get(i) >= 0
               && !instance.orphan()
+              && !isTiedElsewhere(instance, assignment.node(i))
               && assignment.available(assignment.node(i));
       if (table.has(i) && !fits) {
         banTree(instance, i);
       }
     }
+  }
+
+  /** Members on two nodes would be read as two instances, and each plan would restart one. */
+  private boolean isTiedElsewhere(Resource instance, Node node) {
+    return instance.isGroup()
+        && assignment.cluster.isForLivePlan()
+        && !instance.top().unique()
+        && instance
+            .primitives()
+            .anyMatch(one -> isUntouchable(one) && !one.status().running().contains(node));
   }
 
   private void banTree(Resource resource, int node) {

@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
@@ -12,6 +13,8 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import io.systole.scheduler.underway.Subjects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,16 +111,52 @@ final class CloneNotifications {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
         .filter(one -> one.is(task) && !agenda.isOrder(one) && one.node() != null)
+        .filter(one -> !agenda.ordered.optional(one))
         .filter(one -> requireNonNull(one.resource()).isPrimitive())
         .forEach(one -> fenced.put(Place.of(one), requireNonNull(one.resource()).id()));
-    List<Duty> duties = new ArrayList<>();
-    fenced.forEach((place, id) ->
-        duties.add(new Duty(id, new NodeName(place.node()), Rounds.notification(task), "", "")));
     List<Action> announcements = notifications(orders(task), "pre").toList();
-    if (!duties.isEmpty() && !announcements.isEmpty()) {
+    if (!fenced.isEmpty() && !announcements.isEmpty()) {
       agenda.order(
-          shared.duties.oweUntil(duties, announcements), notifications(orders(task), "post"));
+          shared.duties.oweUntil(duties(task, fenced), announcements),
+          notifications(orders(task), "post"));
+    } else if (clone.primitives().anyMatch(this::isUntouchable)) {
+      fenced.keySet().removeAll(shared.rounds.of(clone, task).listed(task).keySet());
+      shared.duties.postpone(duties(task, fenced));
     }
+    shared.duties.postpone(
+        duties(task, Maps.filterKeys(toBeFenced(task), place -> !fenced.containsKey(place))));
+  }
+
+  private boolean isUntouchable(Resource instance) {
+    return !agenda.assignment().managed(instance)
+        && instance.status().running().stream().anyMatch(Subjects::isReachable);
+  }
+
+  /** The instances whose role a planned fencing ends, even if their own actions are blocked. */
+  private Map<Place, String> toBeFenced(String task) {
+    Map<Place, String> all = new LinkedHashMap<>();
+    for (Resource instance : clone.primitives().toList()) {
+      if (task.equals("stop") || instance.status().role() == Role.PROMOTED) {
+        instance.status().running().stream()
+            .filter(
+                node -> !Subjects.isReachable(node) && agenda.on(node).anyMatch(Action::isFencing))
+            .forEach(
+                node -> all.put(new Place(instance.nameOnNodes(), node.name()), instance.id()));
+      }
+    }
+    return all;
+  }
+
+  private static List<Duty> duties(String task, Map<Place, String> instances) {
+    return instances.entrySet().stream()
+        .map(one ->
+            new Duty(
+                one.getValue(),
+                new NodeName(one.getKey().node()),
+                Rounds.notification(task),
+                "",
+                ""))
+        .toList();
   }
 
   /** The point at which all instances know that the task is done; empty if it is blocked. */
@@ -186,7 +225,7 @@ final class CloneNotifications {
 
   /**
    * Notifies the active instances that it is done, other than those that know it or should have
-   * stopped. An unmanaged one takes part only in a round that has reached it before.
+   * stopped. One that is unmanaged or has no node takes part only in a round that has reached it.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
@@ -201,7 +240,8 @@ final class CloneNotifications {
         Place place = new Place(instance.nameOnNodes(), node.name());
         if (agenda.host(node).isPresent()
             && !spared.contains(place)
-            && (instance.status().managed() || round.hasReached(place))) {
+            && (round.hasReached(place)
+                || (instance.status().managed() && agenda.assignment().node(instance) != null))) {
           String key = instance.id() + "_post_notify_" + round.task() + "_0";
           Action order = agenda.owe(new Action.Name(instance, "notify", 0, key), node, variables);
           agenda.order(earlier.stream(), order);

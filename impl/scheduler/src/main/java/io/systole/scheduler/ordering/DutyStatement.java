@@ -31,8 +31,10 @@ final class DutyStatement {
   private final Agenda agenda;
   private final List<Duty> notifications = new ArrayList<>();
   private final List<Action> discharges = new ArrayList<>();
-
   private final List<Action> afterStoring = new ArrayList<>();
+
+  /** The duties that this plan cannot do, as in maintenance. They outlast it. */
+  private final List<Duty> postponed = new ArrayList<>();
 
   DutyStatement(Agenda agenda) {
     this.agenda = agenda;
@@ -45,6 +47,10 @@ final class DutyStatement {
     discharges.add(point);
     storeBefore(point);
     return point;
+  }
+
+  void postpone(List<Duty> duties) {
+    postponed.addAll(duties);
   }
 
   void storeBefore(Action action) {
@@ -68,6 +74,10 @@ final class DutyStatement {
             agenda.cluster, agenda.ordered.actions().preferences(), List.copyOf(steps.values())));
     agenda.all(Action::isFencing).forEach(fencing -> ofGuest(fencing).forEach(duties::add));
     List<Duty> stored = Duties.stored(agenda.cluster);
+    boolean owesAny = !duties.isEmpty();
+    postpone(
+        stored.stream().filter(one -> isUnplannedFencing(one) && !duties.contains(one)).toList());
+    duties.addAll(postponed);
     if (!ImmutableSet.copyOf(duties).equals(ImmutableSet.copyOf(stored))) {
       Action storing = agenda.ledger.store(duties, List.of());
       agenda.order(storing, afterStoring.stream());
@@ -78,9 +88,19 @@ final class DutyStatement {
         Stream.concat(steps.values().stream(), inherited.open().stream()).findFirst();
     if (any.isPresent() && !reviews) {
       askForReview(any.get(), last);
-    } else if (!duties.isEmpty()) {
-      agenda.ledger.store(List.of(), last);
+    } else if (owesAny) {
+      agenda.ledger.store(postponed, last);
     }
+  }
+
+  private boolean isUnplannedFencing(Duty duty) {
+    Resource machine = agenda.cluster.resource(duty.resource());
+    Node host = agenda.cluster.node(duty.node().value());
+    return duty.task() == Duty.Task.FENCE
+        && machine != null
+        && host != null
+        && machine.status().running().contains(host)
+        && Duties.lastCall(machine, host).equals(duty.lastCall());
   }
 
   /** The duties to fence a guest, which end with any later call of its machine. */
@@ -108,7 +128,11 @@ final class DutyStatement {
   private void askForReview(Duty any, List<Action> last) {
     Duty review = new Duty(any.resource(), any.node(), Duty.Task.REVIEW, "", "");
     agenda.ledger.replan(
-        any.node(), "duties_done_0", List.of(agenda.ledger.store(List.of(review), last)));
+        any.node(),
+        "duties_done_0",
+        List.of(
+            agenda.ledger.store(
+                Stream.concat(postponed.stream(), Stream.of(review)).toList(), last)));
   }
 
   private static Optional<Duty> duty(Action action) {

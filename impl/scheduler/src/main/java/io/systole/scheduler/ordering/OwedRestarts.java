@@ -42,21 +42,15 @@ record OwedRestarts(Agenda agenda) {
     }
   }
 
-  /**
-   * The first plan had the stop of the dependent, then that of its base, and then their starts.
-   * That order also holds if the stop in the middle, or the start of the base, is gone.
-   */
+  /** A dependent that has stopped for an instance of a clone starts after the stop of that one. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
-    boolean local = Interleaving.standsAlone(dependent, base, "stop");
-    if (agenda.duties().wasLost(base)) {
-      hold(base, "start", ends(dependent, "stop"), local);
-    }
     if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
       hold(
           dependent,
           "start",
           ends(base, "stop"),
-          local || Interleaving.standsAlone(base, dependent, "start"));
+          Interleaving.standsAlone(dependent, base, "stop")
+              || Interleaving.standsAlone(base, dependent, "start"));
     }
   }
 

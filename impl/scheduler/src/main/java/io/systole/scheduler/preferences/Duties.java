@@ -1,5 +1,7 @@
 package io.systole.scheduler.preferences;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
@@ -31,22 +33,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Spec: {@code Binding} of Duties.
  */
 public final class Duties {
-  static final Duties NONE = new Duties();
 
   private final SetMultimap<String, Duty> binding = LinkedHashMultimap.create();
   private final List<Duty> open = new ArrayList<>();
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
   private final Map<Resource, Outcome> outcomes = new LinkedHashMap<>();
   private final SetMultimap<Resource, Duty.Task> undoing = LinkedHashMultimap.create();
-
-  private final Set<String> lost = new LinkedHashSet<>();
-
+  private final List<Step> fenced = new ArrayList<>();
   private final List<Step> unshown = new ArrayList<>();
   private final Map<Resource, Resource> families = new LinkedHashMap<>();
   private final Set<String> openIds = new LinkedHashSet<>();
   private final Map<String, Integer> places = new LinkedHashMap<>();
 
-  /** An open duty with its subjects. */
+  /** A duty with its subjects. */
   public record Step(Resource resource, Duty.Task task, Node node) {}
 
   private Duties() {}
@@ -54,9 +53,10 @@ public final class Duties {
   static Duties of(ClusterState cluster, Preferences preferences) {
     List<Duty> stored = stored(cluster).stream().filter(one -> !one.grounds().isEmpty()).toList();
     if (stored.isEmpty()) {
-      return NONE;
+      return new Duties();
     }
     Duties duties = new Duties();
+    stored.forEach(one -> duties.places.put(one.id(), duties.places.size()));
     Grounds grounds = new Grounds(cluster, preferences);
     for (Families.Family family : Families.of(cluster, preferences, stored)) {
       Outcome outcome = Outcome.of(family);
@@ -68,11 +68,25 @@ public final class Duties {
     return duties;
   }
 
-  /** No open duties, but goals as if there were some. */
-  static Duties towards(ClusterState cluster, Outcome outcome) {
-    Duties duties = new Duties();
-    duties.aim(cluster, cluster.resources(), outcome);
+  /** The same duties, and goals as if there were some for the subjects of an aim. */
+  static Duties towards(ClusterState cluster, Preferences preferences, Aim aim) {
+    Duties duties = of(cluster, preferences);
+    duties.aim(
+        cluster,
+        cluster.resources().stream()
+            .filter(one -> aim.subjects().contains(one.nameOnNodes()))
+            .toList(),
+        aim.outcome());
     return duties;
+  }
+
+  /** The names of the resources in the families of these steps, unless duties bind them. */
+  public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
+    return Families.of(cluster, preferences, steps).stream()
+        .flatMap(family -> family.members().stream())
+        .filter(one -> !families.containsKey(one))
+        .map(Resource::nameOnNodes)
+        .collect(toImmutableSet());
   }
 
   /** All duties in the status of a live plan, also those that are done or pointless. */
@@ -127,7 +141,7 @@ public final class Duties {
     return node != null && openIds.contains(Duty.id(primitive.nameOnNodes(), task, node.name()));
   }
 
-  /** The open stops and demotions of resources that do not have the role on that node. */
+  /** The open duties whose results the histories seem to show already. */
   public List<Step> unshown() {
     return unshown;
   }
@@ -141,14 +155,18 @@ public final class Duties {
   public boolean hasStarted(Resource primitive) {
     Node node = primitive.status().onlyRunning();
     return node != null
-        && place(primitive, Duty.Task.START, node) >= 0
+        && binds(primitive, Duty.Task.START, node)
         && !isOpen(primitive, "stop", node);
   }
 
   /** Whether the recovery has begun to move a primitive by a stop and a start. */
   public boolean rulesOutMigration(Resource primitive, Node target) {
-    return place(primitive, Duty.Task.START, target) >= 0
-        && place(primitive, Duty.Task.MIGRATE, target) < 0;
+    return binds(primitive, Duty.Task.START, target)
+        && !binds(primitive, Duty.Task.MIGRATE, target);
+  }
+
+  private boolean binds(Resource primitive, Duty.Task task, Node node) {
+    return families.containsKey(primitive) && place(primitive, task, node) >= 0;
   }
 
   /** Whether the recovery has a stop of a resource or of a part of it. */
@@ -160,7 +178,7 @@ public final class Duties {
   }
 
   /**
-   * The place of a duty among the binding ones, or -1. Those of a clone are in the order of the
+   * The place of a duty among the stored ones, or -1. Those of a clone are in the order of the
    * numbers that its instances had in the first plan.
    */
   public int place(Resource primitive, Duty.Task task, Node node) {
@@ -183,7 +201,7 @@ public final class Duties {
 
   /** Whether a primitive or instance is owed a start or a promotion. */
   public boolean isOwedMore(Resource resource) {
-    return !open.isEmpty()
+    return families.containsKey(resource)
         && goal(resource)
             .filter(node ->
                 running(resource).findAny().isEmpty()
@@ -203,9 +221,9 @@ public final class Duties {
                 .isPresent());
   }
 
-  /** Whether a fencing has taken the place of an owed stop of a resource or of a part of it. */
-  public boolean wasLost(Resource resource) {
-    return resource.primitives().map(Resource::nameOnNodes).anyMatch(lost::contains);
+  /** The stops whose place a fencing has taken. */
+  public List<Step> fenced() {
+    return fenced;
   }
 
   /** Whether a stop is owed, and no start. */
@@ -241,6 +259,7 @@ public final class Duties {
         .filter(Resource::isPrimitive)
         .forEach(one -> byName.put(one.nameOnNodes(), one));
     int before = open.size();
+    List<Step> lost = new ArrayList<>();
     for (Duty duty : family.duties()) {
       Node node = cluster.node(duty.node().value());
       Optional<Resource> there =
@@ -248,7 +267,9 @@ public final class Duties {
               .filter(one -> one.status().running().contains(node))
               .findFirst();
       if (node != null && duty.task() == Duty.Task.STOP && !node.online() && there.isEmpty()) {
-        lost.add(duty.resource());
+        byName.get(duty.resource()).stream()
+            .min(Comparator.comparing(one -> !one.status().running().isEmpty()))
+            .ifPresent(one -> lost.add(new Step(one, duty.task(), node)));
       }
       Optional<Resource> owner =
           there.or(() ->
@@ -259,18 +280,14 @@ public final class Duties {
         open.add(duty);
         openIds.add(duty.id());
         there.ifPresent(one -> undoing.put(one, duty.task()));
-        if (duty.task() == Duty.Task.STOP
-            ? there.filter(one -> one.status().role() != Role.STOPPED).isEmpty()
-            : duty.task() == Duty.Task.DEMOTE && !isPromoted(there.orElseThrow())) {
+        if (isUnshown(duty, there)) {
           unshown.add(new Step(owner.orElseThrow(), duty.task(), node));
         }
       }
     }
     if (open.size() > before) {
-      for (Duty duty : family.duties()) {
-        binding.put(duty.resource(), duty);
-        places.put(duty.id(), places.size());
-      }
+      fenced.addAll(lost);
+      family.duties().forEach(one -> binding.put(one.resource(), one));
       family.members().forEach(one -> families.put(one, family.members().getFirst()));
       aim(cluster, family.members(), outcome);
     }
@@ -295,8 +312,17 @@ public final class Duties {
               && since.stream().allMatch("demote"::equals);
       case DEMOTE -> there.isPresent() && since.isEmpty();
       case START -> there.isEmpty();
-      case PROMOTE -> there.filter(Duties::isPromoted).isEmpty();
+      case PROMOTE -> there.filter(Duties::isPromoted).isEmpty() || since.isEmpty();
       case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> false;
+    };
+  }
+
+  private static boolean isUnshown(Duty duty, Optional<Resource> there) {
+    return switch (duty.task()) {
+      case STOP -> there.filter(one -> one.status().role() != Role.STOPPED).isEmpty();
+      case DEMOTE -> there.filter(Duties::isPromoted).isEmpty();
+      case PROMOTE -> there.filter(Duties::isPromoted).isPresent();
+      case START, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> false;
     };
   }
 
@@ -345,14 +371,20 @@ public final class Duties {
       Optional<Node> next = free.isEmpty() ? Optional.empty() : Optional.of(free.removeFirst());
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
+      if (next.isEmpty() && stops(instance)) {
+        // It must not take the place of an instance that the recovery stops.
+        instance.primitives().forEach(one -> goals.put(one, next));
+      }
     }
   }
 
-  /** A resource that is neither active nor owed a start is left to the assignment. */
+  /** An inactive resource without duties is left to the assignment. */
   private void sendTo(Resource resource, Optional<Node> node, Outcome outcome) {
     Optional<Node> goal =
         node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
-    if (goal.isPresent() || running(resource).findAny().isPresent()) {
+    if (goal.isPresent()
+        || running(resource).findAny().isPresent()
+        || (resource.isPrimitive() && !resource.anonymousInstance() && stops(resource))) {
       goals.put(resource, goal);
     }
   }

@@ -112,7 +112,8 @@ final class Grounds {
   private void scores(Resource member, Consumer<Object> fact) {
     // An unmanaged instance is tied to its node only while it is not a surplus one.
     scores.get(member).stream()
-        .filter(one -> member.status().managed() || one.score() < Score.INFINITY)
+        .filter(one ->
+            member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())
         .forEach(one -> fact.accept(List.of(one.node().name(), one.score(), one.element())));
     for (Node node : member.top().promotable() ? usable : List.<Node>of()) {
       for (Preferences.LocationForRole location : preferences.locationsForRole(member)) {

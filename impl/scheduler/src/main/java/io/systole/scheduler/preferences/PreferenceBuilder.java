@@ -40,7 +40,7 @@ final class PreferenceBuilder {
     return MultimapBuilder.linkedHashKeys().arrayListValues().build();
   }
 
-  Preferences build(Optional<Outcome> aim) {
+  Preferences build(Optional<Aim> aim) {
     boolean symmetric = cluster.options().symmetric();
     Scores nowhere = new Scores(cluster.nodes().size());
     Scores anywhere = nowhere.copy();

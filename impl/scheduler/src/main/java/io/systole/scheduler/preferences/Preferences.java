@@ -40,7 +40,7 @@ public final class Preferences {
   /** A location constraint that counts only for one role. */
   public record LocationForRole(String id, Role role, Scores scores) {}
 
-  Preferences(PreferenceBuilder b, Optional<Outcome> aim) {
+  Preferences(PreferenceBuilder b, Optional<Aim> aim) {
     this.scores = ImmutableList.copyOf(b.scores);
     this.roleLocations = ImmutableListMultimap.copyOf(b.roleLocations);
     this.groupLocations = ImmutableListMultimap.copyOf(b.groupLocations);
@@ -54,7 +54,7 @@ public final class Preferences {
     ClusterState cluster = b.cluster;
     this.duties =
         Suppliers.memoize(() ->
-            aim.map(outcome -> Duties.towards(cluster, outcome))
+            aim.map(known -> Duties.towards(cluster, this, known))
                 .orElseGet(() -> Duties.of(cluster, this)));
   }
 
@@ -63,7 +63,7 @@ public final class Preferences {
   }
 
   /** The same, but resources go to the nodes of an outcome wherever they may run there. */
-  public static Preferences towards(ClusterState cluster, Outcome aim) {
+  public static Preferences towards(ClusterState cluster, Aim aim) {
     return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
 

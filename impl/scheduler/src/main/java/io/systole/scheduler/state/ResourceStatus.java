@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The current state of a resource, according to the nodes' histories. */
@@ -187,7 +186,7 @@ public final class ResourceStatus {
 
   /** The last call on a node that was not a recurring one. */
   public Optional<HistoryEntry> lastCall(Node node) {
-    return Stream.ofNullable(histories.get(node))
+    return Optional.ofNullable(histories.get(node)).stream()
         .flatMap(history -> history.entries().stream())
         .filter(entry -> entry.intervalMillis() == 0)
         .max(Comparator.comparingInt(HistoryEntry::callId));

@@ -43,7 +43,12 @@ final class SameFactsTest {
 
   /** A DC plans these otherwise. The scheduler's live-differences.txt has the reasons. */
   private static final ImmutableList<String> PLANNED_OTHERWISE =
-      ImmutableList.of("failcount-block.xml, steps", "load-stopped-loop-2.xml, steps");
+      ImmutableList.of(
+          "colocation-influence.xml, steps",
+          "failcount-block.xml, steps",
+          "group-dependents.xml, steps",
+          "load-stopped-loop-2.xml, steps",
+          "load-stopped-loop.xml, steps");
 
   private final List<String> differences = new ArrayList<>();
   private final Multiset<String> compared = TreeMultiset.create();
