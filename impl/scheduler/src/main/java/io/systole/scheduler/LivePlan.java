@@ -27,7 +27,7 @@ import java.util.function.Function;
  */
 public final class LivePlan {
 
-  /** Places that have not settled by then may never do so. */
+  /** Limits the rounds, since a placement may never become stable. */
   private static final int MAX_LOOKS_AHEAD = 4;
 
   private final Function<Element, ClusterState> reader;

@@ -82,8 +82,8 @@ final class LookAhead {
   }
 
   /**
-   * Such a resource counts on a node that it does not get, so the next plan may count it on
-   * another.
+   * The assignment counts a blocked resource on a node where it will not start. The next plan may
+   * count that resource on another node.
    */
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()

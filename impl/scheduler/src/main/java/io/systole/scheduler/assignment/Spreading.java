@@ -49,7 +49,7 @@ final class Spreading {
       if (given >= total) {
         break;
       }
-      // Once it has stopped, an untouchable instance gets its number, and it cannot start again.
+      // If this instance stops, an untouchable one takes its number and prevents its restart.
       boolean yields =
           assignment.cluster.isForLivePlan()
               && given + untouchable.size() >= total

@@ -214,7 +214,7 @@ final class Agenda {
     return action;
   }
 
-  /** An earlier plan has ordered the same, so only its place in the order of things remains. */
+  /** An earlier plan has sent this order, so the action only passes its orderings on. */
   void skip(Action action) {
     graph.flags.set(action, Flags.PSEUDO);
     graph.marks.removeAll(action);

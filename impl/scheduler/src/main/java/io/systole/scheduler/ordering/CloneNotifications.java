@@ -179,7 +179,7 @@ final class CloneNotifications {
     }
   }
 
-  /** Makes one round of the one that has begun and the plan's. */
+  /** Merges the round that has begun with the plan's round. */
   private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
     for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
       Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));

@@ -6,7 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import java.util.List;
 
-/** What an action of a live plan means for the ledger, if no node receives an order for it. */
+/** The DC sends no order for such an action. It waits, changes the ledger or plans anew. */
 public sealed interface LedgerStep {
 
   /** An operation that has begun. The action ends when its entry does. */
@@ -18,9 +18,9 @@ public sealed interface LedgerStep {
   /** The ledger forgets these entries, and those of these orders. */
   record Release(List<Intent> entries, List<Action> orders) implements LedgerStep {}
 
-  /** The stored duties are replaced or removed, as the action's task has it. */
+  /** The DC stores or removes these duties. The action's task says which. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}
 
-  /** Stands for all that it waits for. */
+  /** The action ends when all its inputs have ended. */
   record Point() implements LedgerStep {}
 }

@@ -203,7 +203,7 @@ final class LiveRules {
     }
   }
 
-  /** Nothing has to follow these entries any more. */
+  /** No action has to wait for these entries. */
   private void releaseTheRest() {
     for (Intent intent : underWay.entries()) {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {

@@ -47,7 +47,7 @@ public enum Relation {
   SERIALIZE(19),
   /** The constraint has no inverse for the way down. */
   ASYMMETRIC(20),
-  /** Then waits for first on any condition. Both are in the graph. */
+  /** Makes {@code then} wait for {@code first} unconditionally. Both are in the graph. */
   AWAITED(21);
 
   private final int bit;
