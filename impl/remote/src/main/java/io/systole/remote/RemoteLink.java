@@ -154,6 +154,12 @@ public final class RemoteLink {
 
   /** The same for an operation that may wait there for as long as {@code queued}. */
   public Optional<Element> execute(Operation operation, Duration queued) throws IOException {
+    return execute(operation, queued, operation.timeout().plus(PATIENCE));
+  }
+
+  /** The same with the time after which a missing result causes a poke. */
+  Optional<Element> execute(Operation operation, Duration queued, Duration overdue)
+      throws IOException {
     Element resource = Element.of("lrmd_rsc", Lrmd.RESOURCE, operation.resource());
     AgentName agent = operation.agent();
     if (!agent.equals(registered.get(operation.resource()))) {
@@ -175,7 +181,7 @@ public final class RemoteLink {
               .child(operation.parameters())
               .build(),
           operation);
-      return result(token, result, operation.timeout().plus(PATIENCE), queued);
+      return result(token, result, overdue, queued);
     } finally {
       awaited.remove(token);
       paused.remove(token);

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each end admits the other only with the same key or a trusted certificate. */
@@ -94,6 +95,18 @@ class HandshakeTest {
 
     assertRejected(failureOfConnecting(key("wrong"), FarEnd.PATIENCE), "it has another key");
     assertInstanceOf(IOException.class, failure(accepted));
+  }
+
+  /** The alerts are illegal_parameter, decrypt_error and internal_error (RFC 8446, section 6). */
+  @ParameterizedTest
+  @CsvSource({"47, true", "51, true", "80, false"})
+  void onlyAnAlertAboutTheKeyIsARejection(byte alert, boolean rejected) throws Exception {
+    Handshake key = key("right");
+    Future<RemoteLink> link = aside(() -> RemoteLink.connect(far.address(), key, FarEnd.PATIENCE));
+
+    far.socket().getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, alert});
+
+    assertEquals(rejected, failure(link) instanceof RejectedException);
   }
 
   @Test

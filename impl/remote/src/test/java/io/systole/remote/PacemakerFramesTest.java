@@ -74,6 +74,28 @@ final class PacemakerFramesTest {
   }
 
   @Test
+  void theLimitOfBytesDoesNotCountTheFinalZero() throws Exception {
+    int bytes = LOGIN.length() - 1;
+    XmlLimits exact = new XmlLimits(bytes, 8, 8, 8);
+    XmlLimits lower = new XmlLimits(bytes - 1, 8, 8, 8);
+
+    assertEquals(read(login()), PacemakerFrames.read(new ByteArrayInputStream(login()), exact));
+    IOException refused =
+        assertThrows(
+            IOException.class,
+            () -> PacemakerFrames.read(new ByteArrayInputStream(login()), lower));
+    assertEquals("a frame of 126 bytes with 86 is not accepted", refused.getMessage());
+  }
+
+  @Test
+  void aFrameWithoutAPayloadIsRefused() {
+    ByteBuffer frame = ByteBuffer.wrap(login()).order(ByteOrder.LITTLE_ENDIAN);
+    frame.putInt(24, PacemakerFrames.HEADER).putInt(36, 0);
+    IOException refused = assertThrows(IOException.class, () -> read(frame.array()));
+    assertEquals("a frame of 40 bytes with 0 is not accepted", refused.getMessage());
+  }
+
+  @Test
   void anEndWithinAFrameIsAnError() {
     for (int length : new int[] {1, PacemakerFrames.HEADER, login().length - 1}) {
       assertThrows(EOFException.class, () -> read(Arrays.copyOf(login(), length)));

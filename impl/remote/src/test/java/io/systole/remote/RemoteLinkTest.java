@@ -13,7 +13,9 @@ import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -165,6 +167,154 @@ class RemoteLinkTest {
     assertEquals("ipc_fwd", sent.attribute(Lrmd.OPERATION, ""));
     assertEquals("2", sent.attribute(Lrmd.ID, ""));
     assertEquals("destroy", new TunnelMessage(sent).operation());
+  }
+
+  @Test
+  void aFailedHandshakeClosesTheSocket() {
+    List<Socket> sockets = new ArrayList<>();
+    Handshake failing =
+        new Handshake() {
+          @Override
+          public Streams connect(Socket socket) throws IOException {
+            sockets.add(socket);
+            throw new IOException("no common cipher");
+          }
+
+          @Override
+          public Streams accept(Socket socket) throws IOException {
+            return connect(socket);
+          }
+        };
+
+    assertThrows(
+        IOException.class, () -> RemoteLink.connect(far.address(), failing, FarEnd.PATIENCE));
+
+    assertTrue(sockets.getFirst().isClosed());
+  }
+
+  @Test
+  void anOverdueOperationHasNoResultIfThePokeIsAnswered() throws Exception {
+    Future<Optional<Element>> done = overdue(Duration.ZERO);
+    answer("lrmd_rsc_exec", 1);
+
+    answer("lrmd_rsc_poke", 0);
+
+    assertEquals(Optional.empty(), result(done));
+  }
+
+  @Test
+  void aQueuedOperationIsAwaitedBeyondItsTimeout() throws Exception {
+    Future<Optional<Element>> done = overdue(FarEnd.PATIENCE);
+
+    assertAwaited(done, answer("lrmd_rsc_exec", 1).attribute(Lrmd.TOKEN, ""));
+  }
+
+  @Test
+  void aPausedOperationIsAwaitedBeyondItsTimeout() throws Exception {
+    Future<Optional<Element>> done = overdue(Duration.ZERO);
+    Element request = far.read().orElseThrow();
+    String token = request.at("lrmd_calldata", "lrmd_rsc").orElseThrow().attribute(Lrmd.TOKEN, "");
+
+    far.send(Element.of("lrmd_notify", Lrmd.PAUSED, token));
+    far.send(reply(request, 1));
+
+    assertAwaited(done, token);
+  }
+
+  @Test
+  void messagesOfAJoinedNodePassInBothDirections() throws Exception {
+    Element join = Element.of(Lrmd.JOIN, "host", "n1");
+    Element joined = Element.of(Lrmd.NEWS).plus(Element.of("joined"));
+    List<Element> news = new CopyOnWriteArrayList<>();
+    Future<String> state =
+        aside(() -> link.register("n1", Optional.of(join), tunnel::add, news::add));
+    far.send(joined);
+    assertEquals(List.of(join), answer("register", 0).children());
+    assertEquals("", result(state));
+    assertEquals(List.of(joined), news);
+
+    link.relay(Element.of("epoch"));
+
+    assertEquals(List.of(Element.of("epoch")), answer(Lrmd.RELAY, 0).children());
+  }
+
+  @Test
+  void aWatchReceivesItsNotificationsUntilItEnds() throws Exception {
+    registerWithWatches();
+    List<Element> received = new CopyOnWriteArrayList<>();
+    Element hint = Element.of("lrmd_notify", Lrmd.WATCH, "web");
+
+    link.watch("web", DUMMY, received::add);
+    assertEquals("Dummy", answer(Lrmd.WATCH, 0).attribute("lrmd_type", ""));
+    far.send(hint);
+    far.send(hint.with(Lrmd.WATCH, "db"));
+    assertNothingMoreWasSent();
+    link.unwatch("db");
+    link.unwatch("web");
+    assertEquals("web", answer(Lrmd.UNWATCH, 0).attribute(Lrmd.RESOURCE, ""));
+    far.send(hint);
+    assertNothingMoreWasSent();
+
+    assertEquals(List.of(hint), received);
+  }
+
+  @Test
+  void aNodeWithoutWatchesIsNotAskedForOne() throws Exception {
+    register();
+
+    link.watch("web", DUMMY, _ -> {});
+
+    assertNothingMoreWasSent();
+  }
+
+  @Test
+  void atTheLimitOfWatchesOnlyAKnownOneIsRenewed() throws Exception {
+    registerWithWatches();
+    for (int i = 0; i < 1000; i++) {
+      link.watch("web" + i, DUMMY, _ -> {});
+      assertTrue(far.read().isPresent());
+    }
+
+    link.watch("db", DUMMY, _ -> {});
+    link.watch("web7", DUMMY, _ -> {});
+
+    assertEquals("web7", answer(Lrmd.WATCH, 0).attribute(Lrmd.RESOURCE, ""));
+  }
+
+  /** Begins an operation whose result is overdue at once. Its order is the next request. */
+  private Future<Optional<Element>> overdue(Duration queued) throws Exception {
+    register();
+    RemoteLink.Operation start =
+        new RemoteLink.Operation("web", DUMMY, "start", Element.of("attributes"), FarEnd.PATIENCE);
+    Future<Optional<Element>> done = aside(() -> link.execute(start, queued, Duration.ZERO));
+    answer("lrmd_rsc_register", 0);
+    return done;
+  }
+
+  private void assertAwaited(Future<Optional<Element>> done, String token) throws Exception {
+    answer("lrmd_rsc_poke", 0);
+    Element secondPoke = far.read().orElseThrow();
+    Element end = Element.of("lrmd_notify", Lrmd.TOKEN, token);
+    far.send(end);
+    far.send(reply(secondPoke, 0));
+    assertEquals(Optional.of(end), result(done));
+  }
+
+  /** Afterwards the link has also read all that was sent to it. */
+  private void assertNothingMoreWasSent() throws Exception {
+    Future<Boolean> poked =
+        aside(() -> {
+          link.poke(FarEnd.PATIENCE);
+          return true;
+        });
+    answer("lrmd_rsc_poke", 0);
+    assertTrue(result(poked));
+  }
+
+  private void registerWithWatches() throws Exception {
+    Future<String> state = aside(() -> link.register("n1", tunnel::add));
+    far.send(reply(far.read().orElseThrow(), 0).with(Lrmd.WATCH, "true"));
+    assertEquals("", result(state));
   }
 
   private void register() throws Exception {
