@@ -32,15 +32,27 @@ public final class RemoteExecutorRole implements Role {
   public static final String NAME = "remote";
 
   private final Runnable ended;
+  private final Binder binder;
   private final PendingHandshakes<Socket> handshakes = new PendingHandshakes<>();
   private volatile Optional<Parts> parts = Optional.empty();
 
   private record Parts(
       RoleContext context, ServerSocket server, RemoteRequests requests, TimeoutPauses pauses) {}
 
+  /** Opens the listening socket. */
+  @FunctionalInterface
+  interface Binder {
+    ServerSocket bind(int port, int backlog, InetAddress address) throws IOException;
+  }
+
   /** Makes a role that runs {@code ended} when the process may end. */
   public RemoteExecutorRole(Runnable ended) {
+    this(ended, ServerSocket::new);
+  }
+
+  RemoteExecutorRole(Runnable ended, Binder binder) {
     this.ended = ended;
+    this.binder = binder;
   }
 
   @Override
@@ -55,7 +67,7 @@ public final class RemoteExecutorRole implements Role {
       Handshake _ = RemoteTls.handshake(context.configuration().remoteNodes());
       PrivateFiles.folder(NodeAgents.memory(context));
       ServerSocket server =
-          new ServerSocket(
+          binder.bind(
               self.port(), PendingHandshakes.MAX_TOTAL, InetAddress.getByName(self.address()));
       RemoteExecutor executor = new RemoteExecutor(context);
       Parts begun =

@@ -124,7 +124,8 @@ final class PlayedRemoteNode implements AutoCloseable {
       channel.send(
           "reply",
           request.attribute(Lrmd.ID, ""),
-          Element.of("lrmd_reply", "lrmd_rc", "0", Lrmd.START_STATE, startState));
+          Element.of("lrmd_reply", "lrmd_rc", "0", Lrmd.START_STATE, startState)
+              .with(Lrmd.WATCH, "true"));
     }
   }
 }

@@ -4,23 +4,33 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentResult;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.kernel.AgentName;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.remote.Handshake;
 import io.systole.remote.Lrmd;
+import io.systole.remote.RemoteLink;
 import io.systole.remote.TunnelMessage;
 import io.systole.testing.roles.NodeSettings;
+import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
+import io.systole.xml.XmlException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -279,9 +289,92 @@ class RemoteConnectionTest {
     assertTrue(reason.endsWith("port " + port + ": a port is a number from 1 to 65535"), reason);
   }
 
+  /** The missing key ends the attempt before it opens a socket. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "65535"})
+  void theLowestAndTheHighestPortAreValid(String port) throws Exception {
+    Files.delete(folder.resolve("key"));
+
+    assertEquals("ERROR:2", connection("start", "port", port));
+    assertTrue(reason.contains("key can't be read"), reason);
+  }
+
+  @Test
+  void theDialerEndsWhenItHasConnected() throws Exception {
+    CompletableFuture<RemoteLink> link = new CompletableFuture<>();
+    RemoteDialer dialer = dialer();
+    CompletableFuture<Void> ended =
+        CompletableFuture.runAsync(() -> dialer.dial(link, _ -> {}), Thread::startVirtualThread);
+
+    node.driver().await(link).close("the test is over");
+
+    Timeouts.await(ended);
+  }
+
+  @Test
+  void anUnexpectedExceptionFailsTheCall() throws Exception {
+    RemoteAgents agents = new RemoteAgents();
+    agents.connect(dialer(), _ -> {}, () -> {});
+    AgentCall endless =
+        AgentCall.of(
+            AgentName.ocf("test", "Web"),
+            "web",
+            "start",
+            ImmutableSortedMap.of(),
+            ChronoUnit.FOREVER.getDuration());
+
+    AgentResult result = node.driver().await(agents.run(endless, Duration.ZERO)).orElseThrow();
+
+    assertEquals(OperationStatus.ERROR, result.status());
+    assertTrue(result.reason().contains("ArithmeticException"), result::reason);
+  }
+
+  @Test
+  void messagesForAJoinedNodeKeepTheirOrder() throws Exception {
+    RemoteAgents agents = new RemoteAgents();
+    agents.send(Element.of("first"));
+    agents.send(Element.of("second"));
+
+    agents.connect(dialer(), _ -> {}, () -> {});
+
+    assertEquals(List.of(Element.of("first")), far.take(Lrmd.RELAY).children());
+    assertEquals(List.of(Element.of("second")), far.take(Lrmd.RELAY).children());
+  }
+
+  @Test
+  void aWatchThereReportsItsSubjectAndRunsTheMonitor() throws Exception {
+    Element web = Element.of("primitive", "id", "web");
+    assertEquals(OK, connection("start"));
+    var _ = node.ask(role, Element.of("set-watches").plus(web));
+    orderWeb("monitor", "CRM_meta_interval", "3600000");
+    far.finish(OcfExitCode.OK);
+    assertEquals(OK, next("web"));
+    far.take(Lrmd.WATCH);
+    Element news = Element.of("lrmd_notify", Lrmd.WATCH, "web");
+
+    far.channels().getFirst().send("notify", "0", news.with(Lrmd.SUBJECT, "process\n7"));
+    far.channels().getFirst().send("notify", "0", news.with(Lrmd.EVIDENCE, "it has\nended"));
+
+    assertEquals("monitor", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
+    assertEquals(1, node.logged("far: web: it has?ended").size());
+    assertEquals(
+        List.of(Element.of("watch", "node", "far", "rsc", "web", "subject", "process?7")),
+        node.ask(role, Element.of("watches").plus(web)).answer().children());
+    var _ = node.ask(role, Element.of("set-watches"));
+    far.take(Lrmd.UNWATCH);
+  }
+
+  private RemoteDialer dialer() throws XmlException {
+    Element start =
+        Element.of("rsc_op", "operation", "start", "transition-key", "1:1:0:test")
+            .plus(primitive("far", "remote"))
+            .plus(Element.of("attributes", "server", "127.0.0.1", "port", far.port()));
+    return new RemoteDialer(node, OperationOrder.parse(start), false, Optional.empty());
+  }
+
   private void startExecutor() throws RoleException {
     role = new ExecutorRole();
-    role.start(node);
+    role.start(new PlayedAgents(node).context());
     events = node.ask(role, Element.of("subscribe")).events();
   }
 
