@@ -170,7 +170,9 @@ class RemoteLinkTest {
   }
 
   @Test
-  void aFailedHandshakeClosesTheSocket() {
+  void aFailedHandshakeClosesTheSocket() throws IOException {
+    // The first connection leaves the backlog, which has room for one.
+    Socket _ = far.socket();
     List<Socket> sockets = new ArrayList<>();
     Handshake failing =
         new Handshake() {
