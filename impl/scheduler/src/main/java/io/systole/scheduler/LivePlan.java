@@ -1,5 +1,6 @@
 package io.systole.scheduler;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.OrderedActions;
@@ -93,7 +94,7 @@ public final class LivePlan {
   }
 
   private Plan once(Element cib) {
-    UnderWay underWay = UnderWay.in(reader.apply(cib));
+    UnderWay underWay = UnderWay.in(read(cib));
     OpenClaims claims = OpenClaims.of(underWay);
     Plan plan = beside(claims);
     List<Migration> pointless = pointless(underWay, plan);
@@ -106,24 +107,41 @@ public final class LivePlan {
   }
 
   private Plan beside(OpenClaims claims) {
-    ClusterState cluster =
-        Projection.of(claims, parameters).map(reader).orElse(claims.underWay().present());
-    Function<Function<ClusterState, Preferences>, Plan> planner =
-        prefer ->
-            Plan.of(
-                cluster,
-                new Plan.Phases(
-                    prefer, assigner, actions -> OrderedActions.beside(claims, actions)));
-    Plan first = planner.apply(Preferences::of);
+    ClusterState projected =
+        Projection.of(claims, parameters).map(this::read).orElse(claims.underWay().present());
+    Plan first = towards(Optional.empty(), projected, claims);
     Plan plan = first;
     for (int round = 0; round < MAX_LOOKS_AHEAD; round++) {
-      Optional<Aim> aim = LookAhead.of(plan, reader);
+      Optional<Aim> aim = LookAhead.of(plan, this::read);
       if (aim.isEmpty()) {
         return plan;
       }
-      plan = planner.apply(state -> Preferences.towards(state, aim.get()));
+      plan = towards(aim, projected, claims);
     }
     return first;
+  }
+
+  private Plan towards(Optional<Aim> aim, ClusterState cluster, OpenClaims claims) {
+    Function<Optional<Aim>, Plan> planner =
+        wanted ->
+            Plan.of(
+                cluster,
+                new Plan.Phases(
+                    state ->
+                        wanted
+                            .map(one -> Preferences.towards(state, one))
+                            .orElseGet(() -> Preferences.of(state)),
+                    assigner,
+                    actions -> OrderedActions.beside(claims, actions)));
+    Plan plan = planner.apply(aim);
+    Optional<Aim> smaller =
+        SurplusInstances.withoutRestarts(plan, aim.map(Aim::subjects).orElse(ImmutableSet.of()));
+    return smaller.isEmpty() ? plan : planner.apply(smaller);
+  }
+
+  private ClusterState read(Element cib) {
+    ClusterState cluster = reader.apply(cib);
+    return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);
   }
 
   /** The migrations whose resources the plan would stop as soon as they have arrived. */

@@ -3,9 +3,13 @@ package io.systole.scheduler;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.SetMultimap;
 import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
+import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
@@ -21,6 +25,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.Projection;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -40,14 +45,33 @@ final class LookAhead {
    * @param reader reads a CIB at the time of the plan
    */
   static Optional<Aim> of(Plan plan, Function<Element, ClusterState> reader) {
-    Set<String> subjects = hasSoftScores(plan) ? subjects(plan) : ImmutableSet.of();
-    return subjects.isEmpty() ? Optional.empty() : moves(reader.apply(after(plan)), subjects);
+    Set<String> subjects =
+        hasSoftScores(plan) || endsInfluence(plan) ? subjects(plan) : ImmutableSet.of();
+    return subjects.isEmpty()
+        ? Optional.empty()
+        : moves(reader.apply(after(plan)), subjects, blockedExits(plan));
+  }
+
+  /** By the name of a resource, the nodes where its stop or demotion is blocked. */
+  private static SetMultimap<String, String> blockedExits(Plan plan) {
+    SetMultimap<String, String> blocked = HashMultimap.create();
+    for (Action one : plan.ordered().all()) {
+      Node node = one.node();
+      if (node != null && one.takesDown() && isBlocked(plan, one)) {
+        blocked.put(requireNonNull(one.resource()).nameOnNodes(), node.name());
+      }
+    }
+    return blocked;
+  }
+
+  private static boolean isBlocked(Plan plan, Action action) {
+    return !plan.ordered().optional(action) && !plan.ordered().runnable(action);
   }
 
   /** Beside a recovery that has begun, only the families with new activations may move. */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
-    if (duties.open().isEmpty()) {
+    if (!duties.bindAny()) {
       return plan.cluster().resources().stream()
           .map(Resource::nameOnNodes)
           .collect(toImmutableSet());
@@ -81,17 +105,24 @@ final class LookAhead {
                     one.is("promote") && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
+  /** The wishes of a dependent may count only while it runs. */
+  private static boolean endsInfluence(Plan plan) {
+    return steps(plan)
+        .filter(one -> one.is("stop") && plan.ordered().isOrder(one))
+        .map(one -> requireNonNull(one.resource()))
+        .filter(one -> plan.assignment().node(one) == null && !one.anonymousInstance())
+        .flatMap(one -> Stream.of(one, one.top()))
+        .flatMap(one -> plan.preferences().dependsOn(one).stream())
+        .anyMatch(one -> plan.assignment().location(one.primary()) != null);
+  }
+
   /**
    * The assignment counts a blocked resource on a node where it will not start. The next plan may
    * count that resource on another node.
    */
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()
-        .anyMatch(one ->
-            one.is("start")
-                && one.node() != null
-                && !plan.ordered().optional(one)
-                && !plan.ordered().runnable(one));
+        .anyMatch(one -> one.is("start") && one.node() != null && isBlocked(plan, one));
   }
 
   /** A promotion score counts only on the nodes where the clone has been probed. */
@@ -99,8 +130,13 @@ final class LookAhead {
     return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, "monitor"));
   }
 
-  /** The CIB after the plan's changes of roles. */
+  /** The CIB after the plan. The stored duties have ended by then. */
   private static Element after(Plan plan) {
+    return StatusHistories.changed(
+        withNewRoles(plan), "status", status -> DutySection.with(status, List.of()));
+  }
+
+  private static Element withNewRoles(Plan plan) {
     return Projection.after(
         plan.cluster(),
         Stream.of("demote", "stop", "start", "promote")
@@ -112,7 +148,8 @@ final class LookAhead {
   }
 
   /** Where the resources of a cluster would go; empty if that takes no role from any of them. */
-  private static Optional<Aim> moves(ClusterState cluster, Set<String> subjects) {
+  private static Optional<Aim> moves(
+      ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
     Outcome outcome = Outcome.empty();
     boolean moves = false;
@@ -125,7 +162,8 @@ final class LookAhead {
       moves |=
           subjects.contains(one.nameOnNodes())
               && assignment.managed(one)
-              && !one.status().running().isEmpty()
+              && one.status().running().stream()
+                  .anyMatch(node -> !blocked.containsEntry(one.nameOnNodes(), node.name()))
               && (!one.status().running().contains(next)
                   || (one.status().role() == Role.PROMOTED && !promoted));
     }

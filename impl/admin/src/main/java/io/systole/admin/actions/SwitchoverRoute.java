@@ -188,6 +188,7 @@ public record SwitchoverRoute(
               "its promotion score is negative: the agent finds the replica unfit, or a"
                   + " constraint forbids it");
       case NODE -> Optional.of("the node can take no promoted instance");
+      case RECOVERY -> Optional.of("a recovery that has begun has to end first");
       case FROZEN -> Optional.of("the cluster has no quorum");
     };
   }

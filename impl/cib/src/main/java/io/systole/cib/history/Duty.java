@@ -11,7 +11,8 @@ import io.systole.kernel.NodeName;
  * @param lastCall of a stop or demotion: the transition key of the instance's last call when it was
  *     planned. That call may still run
  * @param grounds the digest of the facts that the recovery was planned for; empty for a
- *     notification, a fencing or a review, which are owed whatever happens
+ *     notification, a fencing, a clean-up or the review of a whole plan, which are owed whatever
+ *     happens
  */
 public record Duty(String resource, NodeName node, Task task, String lastCall, String grounds) {
 
@@ -21,7 +22,7 @@ public record Duty(String resource, NodeName node, Task task, String lastCall, S
     STOP,
     START,
     PROMOTE,
-    /** The start on this node is a live migration. */
+    /** The stop or start on this node is a live migration. */
     MIGRATE,
     /** The other instances have to learn that a fencing has ended this one's promoted role. */
     NOTIFY_DEMOTE,
@@ -29,7 +30,9 @@ public record Duty(String resource, NodeName node, Task task, String lastCall, S
     NOTIFY_STOP,
     /** A guest has to be fenced by the stop of this machine. */
     FENCE,
-    /** All steps are done, and a fresh plan has to check the result. */
+    /** The fail count is cleared once the resource has stopped. */
+    CLEAR,
+    /** After all steps, a fresh plan has to check the result. */
     REVIEW;
 
     /** Such as {@code stop} or {@code notify-stop}. */

@@ -11,6 +11,7 @@ import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.Map;
 
 /** Every action that might be needed, and the orderings between them. The fourth phase's value. */
 public final class Actions {
@@ -38,7 +39,18 @@ public final class Actions {
   }
 
   public static Actions of(ClusterState cluster, Preferences preferences, Assignment assignment) {
+    return of(new ActionsBuilder(cluster, preferences, assignment));
+  }
+
+  /** The same actions, with the monitors of the roles in which these primitives are stuck. */
+  public Actions monitoring(Map<Resource, Role> stuckRoles) {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
+    actions.stuckRoles.putAll(stuckRoles);
+    return of(actions);
+  }
+
+  private static Actions of(ActionsBuilder actions) {
+    ClusterState cluster = actions.cluster;
     new StatedOrders(actions).add();
     new BuiltInOrders(actions).add();
     HistoryChecks histories = new HistoryChecks(actions);
@@ -55,7 +67,8 @@ public final class Actions {
     if (cluster.isForLivePlan()) {
       histories.markOutdatedDemotions();
       RoleOrders.addForMembers(actions);
-      owed.cancelRestarts();
+      owed.blockWithheld();
+      owed.cancelUnmanaged();
       owed.addFenced();
     }
     return new Actions(actions);

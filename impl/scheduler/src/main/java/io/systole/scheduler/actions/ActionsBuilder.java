@@ -34,6 +34,9 @@ final class ActionsBuilder {
   /** The copies that need a restart for their changed parameters. */
   final SetMultimap<Resource, Node> outdated = HashMultimap.create();
 
+  /** The roles that primitives keep because their promotion or demotion is blocked. */
+  final Map<Resource, Role> stuckRoles = new LinkedHashMap<>();
+
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;
 

@@ -119,7 +119,10 @@ final class BuiltInOrders {
     boolean roles = resource.top().promotable();
     if (roles || actions.role(resource).compareTo(Role.UNPROMOTED) > 0) {
       actions.order(resource, "demote", resource, "stop", Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
-      actions.order(resource, "start", resource, "promote", BLOCKS);
+      // In Pacemaker's graph, a member of a group may stay unpromoted after an implied restart.
+      boolean returns =
+          actions.cluster.isForLivePlan() && actions.nextRole(resource) == Role.PROMOTED;
+      actions.order(resource, "start", resource, "promote", returns ? RAISES : BLOCKS);
     }
     actions.order(
         resource, "delete", resource, "monitor", Order.bits(IF_ON_SAME_NODE, THEN_CANCELS_FIRST));

@@ -121,7 +121,7 @@ final class HistoryChecks {
               Action.Name.of(resource, entry.task(), entry.intervalMillis()), node, true);
       // It would fail if it began anew with a connection while its resource stops.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
-      action.reschedule |= resource.status().expiredMonitors().contains(entry.id());
+      action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
   }
 
@@ -163,6 +163,10 @@ final class HistoryChecks {
         Cleanup.add(actions, resource, node, false);
       }
       return;
+    }
+    if (actions.preferences.duties().owesCleanup(resource, node)
+        && actions.cluster.failCounts().effective(resource, node) != 0) {
+      clearFailCount(resource, node, "action definition changed");
     }
     boolean active = resource.status().running().contains(node);
     boolean sameAgent = resource.agent().equals(history.recorded().agent());
@@ -272,6 +276,9 @@ final class HistoryChecks {
       case RESTART -> {
         if (!recurring) {
           actions.outdated.put(resource, node);
+        } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
+          // Each plan would repeat the monitor on the assigned node, which changes nothing here.
+          return true;
         }
         actions.action(name(resource, entry), null, false).reason =
             ActionReason.Simple.DEFINITION_CHANGED;
@@ -302,7 +309,9 @@ final class HistoryChecks {
     Action reload = actions.action(resource, "reload-agent", node, false);
     reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
     Order.End first = Order.End.only(reload);
-    if (actions.cluster.isForLivePlan() && new MigrationActions(actions).possible(resource, node)) {
+    if (actions.cluster.isForLivePlan()
+        && node != actions.assignment.node(resource)
+        && new MigrationActions(actions).possible(resource, node)) {
       // A migration takes the old parameters along.
       actions.order(first, Order.End.of(resource, "migrate_to", 0), ORDERED);
       actions.order(first, Order.End.of(resource, "stop_0"), ORDERED);

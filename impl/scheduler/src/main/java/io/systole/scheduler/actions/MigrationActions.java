@@ -3,6 +3,7 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.FIRST_ELSE_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNMIGRATABLE_THEN_BLOCKS;
+import static java.util.Objects.requireNonNull;
 
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
@@ -37,9 +38,22 @@ final class MigrationActions {
         && !status.failed()
         // The target would record the new parameters, although the service has the old ones.
         && !(actions.cluster.isForLivePlan() && actions.outdated.containsKey(resource))
+        && !(actions.cluster.isForLivePlan() && wouldBeConfused(resource, next))
         && !actions.startPending[resource.index()]
         && actions.conditions.clean(current)
         && actions.nextRole(resource) == Role.STARTED;
+  }
+
+  /**
+   * Anonymous instances differ only by their nodes. So the stop of one on the target would end the
+   * migrated one, and a group that has half migrated would count as two instances.
+   */
+  private static boolean wouldBeConfused(Resource resource, Node target) {
+    return resource.anonymousInstance()
+        && (requireNonNull(resource.parent()).isGroup()
+            || target.running().stream()
+                .anyMatch(
+                    one -> one != resource && one.nameOnNodes().equals(resource.nameOnNodes())));
   }
 
   /** Whether a migration that began can go on as it was meant. */

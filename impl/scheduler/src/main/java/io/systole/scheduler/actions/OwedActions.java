@@ -1,13 +1,9 @@
 package io.systole.scheduler.actions;
 
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import static java.util.Objects.requireNonNull;
-
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Turns the stored duties into actions where the histories alone would ask for other ones.
@@ -49,41 +45,25 @@ record OwedActions(ActionsBuilder actions) {
     }
   }
 
-  /**
-   * No ordering restarts a resource that the plan may not touch, and so none of its dependents.
-   * None restarts a resource again that the recovery has started already.
-   */
-  void cancelRestarts() {
-    Duties duties = actions.preferences.duties();
-    Set<Resource> renewed =
-        actions.table.all().stream()
-            .filter(this::isNew)
-            .map(action -> duties.family(requireNonNull(action.resource)))
-            .collect(toImmutableSet());
-    for (Action action : actions.table.all()) {
-      Resource resource = action.resource;
-      if (resource == null || !resource.isPrimitive() || !action.optional) {
-        continue;
-      }
-      if (actions.assignment.managed(resource)) {
-        action.cancelled =
-            (action.is("stop") || action.is("start"))
-                && duties.hasStarted(resource)
-                && !renewed.contains(duties.family(resource));
-      } else {
-        action.cancelled = action.activates();
+  void blockWithheld() {
+    for (Resource resource : actions.assignment.withheld()) {
+      for (Action start : actions.table.of(resource, "start", 0)) {
+        start.runnable = false;
+        start.reason = new ActionReason.Described("a recovery that has begun has to end first");
       }
     }
   }
 
-  /** Whether an action has a cause that the grounds of the duties do not show. */
-  private boolean isNew(Action action) {
-    Resource resource = action.resource;
-    return resource != null
-        && resource.isPrimitive()
-        && !action.optional
-        && action.runnable
-        && (action.takesDown() || action.is("start"))
-        && !actions.preferences.duties().isOpen(resource, action.task, action.node);
+  /** No ordering restarts a resource that the plan may not touch, and so none of its dependents. */
+  void cancelUnmanaged() {
+    for (Action action : actions.table.all()) {
+      Resource resource = action.resource;
+      if (resource != null
+          && resource.isPrimitive()
+          && action.optional
+          && !actions.assignment.managed(resource)) {
+        action.cancelled = action.activates();
+      }
+    }
   }
 }

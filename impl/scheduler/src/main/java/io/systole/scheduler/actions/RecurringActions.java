@@ -88,7 +88,7 @@ final class RecurringActions {
       Resource resource, Action start, Operation operation, Optional<Role> role) {
     Node node = start.node;
     boolean optional = start.optional && running(resource, operation, node);
-    Role next = actions.nextRole(resource);
+    Role next = actions.stuckRoles.getOrDefault(resource, actions.nextRole(resource));
     boolean otherRole = role.isPresent() ? role.get() != next : next == Role.PROMOTED;
     if (otherRole) {
       if (optional) {

@@ -11,6 +11,7 @@ import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +30,14 @@ final class Assigner {
   private final CloneAssigner clones;
   private final BundleAssigner bundles;
   private final UtilizationRule utilization;
+  private final OwedRoles owed;
   private int depth;
 
   Assigner(ClusterState cluster, Preferences preferences, Set<Resource> admitted, boolean traced) {
     this.cluster = cluster;
     this.assignment = new AssignmentBuilder(cluster, preferences, traced);
     assignment.closeHeldNodes(admitted);
+    this.owed = new OwedRoles(assignment);
     this.order = new NodeOrder(assignment);
     this.colocations = new Colocations(preferences);
     this.colocationScores = new ColocationScores(assignment, colocations);
@@ -64,6 +67,7 @@ final class Assigner {
         assign(resource, null, true);
       }
     }
+    owed.limit();
     return new Assignment(assignment, sequence);
   }
 
@@ -88,7 +92,11 @@ final class Assigner {
     return switch (resource.kind()) {
       case PRIMITIVE -> assignPrimitive(resource, prefer, stopIfNone);
       case GROUP -> assignGroup(resource, prefer, stopIfNone);
-      case CLONE -> clones.assign(resource, prefer, stopIfNone);
+      case CLONE -> {
+        Node node = clones.assign(resource, prefer, stopIfNone);
+        owed.noteRoles(resource);
+        yield node;
+      }
       case BUNDLE -> bundles.assign(resource, prefer, stopIfNone);
     };
   }
@@ -138,8 +146,10 @@ final class Assigner {
       return null;
     }
     assignment.assigning[index] = true;
+    Optional<Node> goal = owed.openGoal(resource);
     applyColocations(resource, true);
     applyColocations(resource, false);
+    goal.ifPresent(node -> owed.keepOpen(resource, node));
     limitRole(resource);
     assignment.show(resource);
     if (cluster.options().fencing() && !cluster.hasFenceDevice()) {
@@ -154,6 +164,7 @@ final class Assigner {
     } else {
       giveBest(resource, prefer, stopIfNone);
     }
+    owed.notePlace(resource);
     if (resource.isConnection()) {
       settleRemoteNode(resource);
     }
@@ -245,7 +256,6 @@ final class Assigner {
       return;
     }
     Scores table = assignment.scores(resource);
-    assignment.preferences.duties().goal(resource).ifPresent(goal -> keepOpen(resource, goal));
     Node best = order.best(table, AssignmentBuilder.current(resource));
     Node chosen = null;
     if (best != null) {
@@ -271,17 +281,6 @@ final class Assigner {
     assignment.assign(resource, chosen, forced, stopIfNone);
   }
 
-  /** The steps of a recovery change stickiness and colocations. Only a ban closes its goal. */
-  private void keepOpen(Resource resource, Node goal) {
-    Scores table = assignment.scores(resource);
-    int node = goal.index();
-    if (table.has(node) && table.get(node) < 0 && table.get(node) > -Score.INFINITY) {
-      Scores seen = assignment.snapshot(resource);
-      table.set(node, 0);
-      assignment.recordChange(resource, seen, "", "a recovery that has begun sends it there");
-    }
-  }
-
   /** The best node; among equally good ones that on which the resource runs. */
   private Node settle(Resource resource, Scores table, Node best) {
     Resource parent = resource.parent();
@@ -289,7 +288,7 @@ final class Assigner {
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
     // While a recovery is half done, the numbers of resources on the nodes mean little.
-    boolean recovering = !assignment.preferences.duties().open().isEmpty();
+    boolean recovering = assignment.preferences.duties().bindAny();
     boolean stays =
         (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)
             && assignment.available(best)

@@ -2,6 +2,7 @@ package io.systole.scheduler.assignment;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.preferences.Scores;
@@ -28,6 +29,7 @@ public final class Assignment {
   private final ImmutableMap<Resource, Promotion> promotions;
   private final ImmutableList<ImmutableList<Resource>> children;
   private final ImmutableList<Resource> order;
+  private final ImmutableSet<Resource> withheld;
   private final Capacity capacity;
   private final int[] resourcesOn;
   private final NodeConditions conditions;
@@ -82,6 +84,7 @@ public final class Assignment {
     }
     this.children = all.build();
     this.order = ImmutableList.copyOf(order);
+    this.withheld = ImmutableSet.copyOf(assignment.withheld);
     this.capacity = assignment.capacity;
     this.resourcesOn = assignment.resourcesOn.clone();
     this.conditions = assignment.conditions;
@@ -154,6 +157,11 @@ public final class Assignment {
   /** How the nodes will be: a remote node is there if its connection has been given a node. */
   public NodeConditions conditions() {
     return conditions;
+  }
+
+  /** The primitives that have a node, but start only after a recovery that has begun. */
+  public ImmutableSet<Resource> withheld() {
+    return withheld;
   }
 
   /** How many primitives a node gets. */

@@ -10,6 +10,7 @@ import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class AssignmentBuilder {
   final Map<Resource, String> keptFromPromotion = new LinkedHashMap<>();
 
   final Map<Resource, Promotion> promotions = new LinkedHashMap<>();
+  final Set<Resource> withheld = new LinkedHashSet<>();
   final int[] resourcesOn;
   final int[] @Nullable [] instancesOn;
   final List<Resource>[] sorted;

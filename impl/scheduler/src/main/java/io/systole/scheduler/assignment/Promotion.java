@@ -23,6 +23,8 @@ public record Promotion(Cause cause, int score, String colocation) {
     ENOUGH,
     /** Its node has {@code promoted-node-max} of them, or can take none. */
     NODE,
-    FROZEN
+    FROZEN,
+    /** A recovery that has begun does not owe the promotion, and has to end first. */
+    RECOVERY
   }
 }

@@ -49,13 +49,7 @@ final class Spreading {
       if (given >= total) {
         break;
       }
-      // If this instance stops, an untouchable one takes its number and prevents its restart.
-      boolean yields =
-          assignment.cluster.isForLivePlan()
-              && given + untouchable.size() >= total
-              && !untouchable.contains(instance)
-              && (isDown(instance) || untouchable.stream().anyMatch(Instances::blocked));
-      Node current = yields ? null : stayingPlace(clone, instance, share);
+      Node current = stayingPlace(clone, instance, share);
       if (assignment.provisional(instance)
           && current != null
           && stay(clone, instance, current, new Limit(perNode, total - given))) {
@@ -111,14 +105,6 @@ final class Spreading {
     return part.isPrimitive()
         ? !assignment.managed(part) && !part.status().running().isEmpty()
         : part.children().stream().anyMatch(this::isUntouchable);
-  }
-
-  /** Whether an instance has to start or restart as a whole. */
-  private static boolean isDown(Resource instance) {
-    return instance
-        .primitives()
-        .limit(1)
-        .allMatch(one -> one.status().running().isEmpty() || failed(one));
   }
 
   private static boolean failed(Resource resource) {

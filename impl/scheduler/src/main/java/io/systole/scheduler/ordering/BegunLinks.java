@@ -63,13 +63,16 @@ final class BegunLinks {
         begun,
         order ->
             !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE)
-                && !isOfOwnCollective(begun, order));
+                && !isOfOwnGroup(begun, order));
     besideOrders(begun);
   }
 
-  private static boolean isOfOwnCollective(Begun begun, Order order) {
+  private static boolean isOfOwnGroup(Begun begun, Order order) {
     Resource then = order.then().resource();
-    return then != null && then == order.first().resource() && begun.resource.isWithin(then);
+    return then != null
+        && then.isGroup()
+        && then == order.first().resource()
+        && begun.resource.isWithin(then);
   }
 
   private void besideOrders(Begun begun) {
@@ -224,7 +227,7 @@ final class BegunLinks {
                   member.anonymousInstance()
                       ? agenda.of(member.nameOnNodes(), begun.node)
                       : agenda.of(member))
-              .filter(one -> one.is("stop") || one.is("start")));
+              .filter(one -> one.is("stop") || one.is("start") || one.is("migrate_to")));
     }
   }
 

@@ -119,7 +119,7 @@ final class CloneNotifications {
       agenda.order(
           shared.duties.oweUntil(duties(task, fenced), announcements),
           notifications(orders(task), "post"));
-    } else if (clone.primitives().anyMatch(this::isUntouchable)) {
+    } else if (clone.primitives().anyMatch(this::isUntouchable) && orders("start").isEmpty()) {
       fenced.keySet().removeAll(shared.rounds.of(clone, task).listed(task).keySet());
       shared.duties.postpone(duties(task, fenced));
     }
@@ -225,7 +225,7 @@ final class CloneNotifications {
 
   /**
    * Notifies the active instances that it is done, other than those that know it or should have
-   * stopped. One that is unmanaged or has no node takes part only in a round that has reached it.
+   * stopped. One that is unmanaged or about to end takes part only in a round that has reached it.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
@@ -241,7 +241,7 @@ final class CloneNotifications {
         if (agenda.host(node).isPresent()
             && !spared.contains(place)
             && (round.hasReached(place)
-                || (instance.status().managed() && agenda.assignment().node(instance) != null))) {
+                || (instance.status().managed() && staysActive(instance)))) {
           String key = instance.id() + "_post_notify_" + round.task() + "_0";
           Action order = agenda.owe(new Action.Name(instance, "notify", 0, key), node, variables);
           agenda.order(earlier.stream(), order);
@@ -252,6 +252,11 @@ final class CloneNotifications {
       }
     }
     return all;
+  }
+
+  private boolean staysActive(Resource instance) {
+    return agenda.assignment().node(instance) != null
+        || !agenda.ordered.isPlanned(instance, "stop");
   }
 
   private void awaitAll(List<Intent> begun, Action then) {

@@ -3,8 +3,15 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Streams;
 import io.systole.cib.history.Duty;
+import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Duties;
@@ -25,11 +32,8 @@ import java.util.stream.Stream;
  */
 final class DutyStatement {
 
-  private static final Comparator<Action> BY_INSTANCE =
-      Comparator.comparingInt(action -> requireNonNull(action.resource()).instance());
-
   private final Agenda agenda;
-  private final List<Duty> notifications = new ArrayList<>();
+  private final List<Duty> groundless = new ArrayList<>();
   private final List<Action> discharges = new ArrayList<>();
   private final List<Action> afterStoring = new ArrayList<>();
 
@@ -40,10 +44,10 @@ final class DutyStatement {
     this.agenda = agenda;
   }
 
-  /** Notifications are owed until these orders have entries, which then show the rest. */
+  /** These duties are owed until those actions are done. The ledger then shows the rest. */
   Action oweUntil(List<Duty> duties, List<Action> orders) {
     Action point = agenda.ledger.discharge(duties, orders);
-    notifications.addAll(duties);
+    groundless.addAll(duties);
     discharges.add(point);
     storeBefore(point);
     return point;
@@ -61,20 +65,25 @@ final class DutyStatement {
   void add() {
     Duties inherited = agenda.duties();
     Map<String, Duty> steps = new LinkedHashMap<>();
+    ListMultimap<String, Action> actions = MultimapBuilder.hashKeys().arrayListValues().build();
     List<Action> last = new ArrayList<>(discharges);
     for (Action action :
         ImmutableList.sortedCopyOf(
-            BY_INSTANCE, agenda.all(one -> !agenda.ordered.isOwed(one) && duty(one).isPresent()))) {
-      duty(action).ifPresent(duty -> steps.put(duty.id(), duty));
+            inOrder(), agenda.all(one -> !agenda.ordered.isOwed(one) && duty(one).isPresent()))) {
+      Duty duty = duty(action).orElseThrow();
+      steps.put(duty.id(), duty);
+      actions.put(duty.id(), action);
       last.add(action);
     }
-    List<Duty> duties = new ArrayList<>(notifications);
+    List<Duty> duties = new ArrayList<>(groundless);
     duties.addAll(
         inherited.restated(
             agenda.cluster, agenda.ordered.actions().preferences(), List.copyOf(steps.values())));
+    askForEarlyReviews(duties, actions);
     agenda.all(Action::isFencing).forEach(fencing -> ofGuest(fencing).forEach(duties::add));
     List<Duty> stored = Duties.stored(agenda.cluster);
     boolean owesAny = !duties.isEmpty();
+    last.addAll(agenda.all(this::completesSteps));
     postpone(
         stored.stream().filter(one -> isUnplannedFencing(one) && !duties.contains(one)).toList());
     duties.addAll(postponed);
@@ -83,14 +92,37 @@ final class DutyStatement {
       agenda.order(storing, afterStoring.stream());
       last.add(storing);
     }
-    boolean reviews = stored.stream().anyMatch(one -> one.task() == Duty.Task.REVIEW);
+    List<Intent> running =
+        agenda.underWay.entries().stream()
+            .filter(one -> one.call().hasEffect() && agenda.underWay.runs(one))
+            .toList();
+    running.forEach(one -> last.add(agenda.ledger.begun(one)));
     Optional<Duty> any =
-        Stream.concat(steps.values().stream(), inherited.open().stream()).findFirst();
-    if (any.isPresent() && !reviews) {
+        Streams.concat(
+                steps.values().stream(),
+                inherited.open().stream(),
+                running.stream()
+                    .map(Intent::call)
+                    .map(one -> new Duty(one.resource(), one.node(), Duty.Task.REVIEW, "", "")))
+            .findFirst();
+    if (any.isPresent() && !Duties.isReview(agenda.cluster)) {
       askForReview(any.get(), last);
     } else if (owesAny) {
       agenda.ledger.store(postponed, last);
     }
+  }
+
+  /** The steps of an ordered clone keep their order, also if its instances get other numbers. */
+  private Comparator<Action> inOrder() {
+    return Comparator.<Action>comparingInt(
+            action -> agenda.duties().place(duty(action).orElseThrow()))
+        .thenComparingInt(action -> requireNonNull(action.resource()).instance());
+  }
+
+  /** A review must not interrupt the fencings, notifications and first monitors of a plan. */
+  private boolean completesSteps(Action action) {
+    return action.isFencing()
+        || (agenda.isOrder(action) && (action.is("notify") || action.interval() > 0));
   }
 
   private boolean isUnplannedFencing(Duty duty) {
@@ -135,6 +167,25 @@ final class DutyStatement {
                 Stream.concat(postponed.stream(), Stream.of(review)).toList(), last)));
   }
 
+  /**
+   * A family that owes a review of its own gets a fresh plan after its last step. The duties of one
+   * family have the same grounds.
+   *
+   * @param actions by the ids of their duties
+   */
+  private void askForEarlyReviews(List<Duty> duties, ListMultimap<String, Action> actions) {
+    ImmutableListMultimap<String, Duty> families = Multimaps.index(duties, Duty::grounds);
+    for (Duty review : Iterables.filter(duties, one -> one.task() == Duty.Task.REVIEW)) {
+      List<Action> own =
+          families.get(review.grounds()).stream()
+              .flatMap(one -> actions.get(one.id()).stream())
+              .toList();
+      if (own.stream().anyMatch(agenda::isOrder) && own.size() < actions.size()) {
+        agenda.ledger.replan(review.node(), review.resource() + "_recovered_0", own);
+      }
+    }
+  }
+
   private static Optional<Duty> duty(Action action) {
     Resource resource = action.resource();
     Node node = action.node();
@@ -150,7 +201,7 @@ final class DutyStatement {
           case "stop" -> Optional.of(Duty.Task.STOP);
           case "start" -> Optional.of(Duty.Task.START);
           case "promote" -> Optional.of(Duty.Task.PROMOTE);
-          case "migrate_from" -> Optional.of(Duty.Task.MIGRATE);
+          case "migrate_to", "migrate_from" -> Optional.of(Duty.Task.MIGRATE);
           default -> Optional.empty();
         };
     return task.map(one -> duty(resource, node, one));

@@ -66,6 +66,7 @@ final class LiveRules {
     new OwedRestarts(agenda).order();
     holdPromotions();
     holdSuccessors();
+    new Cleanups(agenda, duties).order();
     releaseTheRest();
     agenda.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(agenda::skip);
     holdShutdowns();

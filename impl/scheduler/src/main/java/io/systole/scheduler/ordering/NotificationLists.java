@@ -159,7 +159,10 @@ final class NotificationLists {
           action.is("stop")
               && graph.actions.conditions().unclean(node)
               && !graph.actions.cluster().isForLivePlan();
-      if (!fenced && !graph.flags.has(action, Flags.RUNNABLE)) {
+      // Pacemaker also reports an implied demotion of an unmanaged member, which nobody orders.
+      boolean untouchable =
+          graph.actions.cluster().isForLivePlan() && !graph.actions.assignment().managed(resource);
+      if (untouchable || (!fenced && !graph.flags.has(action, Flags.RUNNABLE))) {
         continue;
       }
       switch (action.task()) {

@@ -158,6 +158,13 @@ final class Notifications {
   }
 
   private void notifyOfAscent(Resource resource, Round round) {
+    if (live && isStuck(resource)) {
+      for (Node node : resource.status().running()) {
+        notify(resource, node, round, true);
+        notify(resource, node, round, false);
+      }
+      return;
+    }
     Node node = graph.actions.assignment().node(resource);
     if (node == null || graph.actions.nextRole(resource) == Role.STOPPED) {
       return;
@@ -171,6 +178,15 @@ final class Notifications {
       notify(resource, node, round, true);
     }
     notify(resource, node, round, false);
+  }
+
+  /** An instance whose stop is blocked goes on running, wherever the plan has assigned it. */
+  private boolean isStuck(Resource instance) {
+    Action stop = graph.first(instance, "stop", null);
+    return stop != null
+        && !instance.status().running().isEmpty()
+        && !flags.has(stop, Flags.OPTIONAL)
+        && !flags.has(stop, Flags.RUNNABLE);
   }
 
   private void notify(Resource resource, Node node, Round round, boolean before) {

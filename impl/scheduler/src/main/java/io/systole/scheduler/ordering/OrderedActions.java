@@ -8,6 +8,7 @@ import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.OpenClaims;
 import io.systole.scheduler.underway.UnderWay;
 import java.util.Collections;
@@ -26,16 +27,17 @@ public final class OrderedActions {
   private final Inputs inputs;
   private List<OpenClaims.Open> unsettled = List.of();
 
-  private OrderedActions(Actions actions, List<Order> asked, Optional<UnderWay> underWay) {
+  private OrderedActions(
+      Actions actions, List<Order> asked, Optional<UnderWay> underWay, List<Action> cancelled) {
     List<Order> orders = asked;
-    ActionGraph last = propagate(new ActionGraph(actions, orders, underWay));
+    ActionGraph last = propagate(new ActionGraph(actions, orders, underWay), cancelled);
     for (int pass = 1; pass < MAX_PASSES; pass++) {
       BlockedCloneStarts vain = new BlockedCloneStarts(last);
       if (!vain.restartBy(orders)) {
         break;
       }
       orders = vain.weaken(orders);
-      last = propagate(new ActionGraph(actions, orders, underWay));
+      last = propagate(new ActionGraph(actions, orders, underWay), cancelled);
     }
     new Notifications(last).add();
     this.graph = last;
@@ -45,19 +47,21 @@ public final class OrderedActions {
   /** Resources to which nothing happens may have no links. */
   public static OrderedActions of(Actions actions) {
     return new OrderedActions(
-        actions, UnchangedResources.ordersThatMatter(actions), Optional.empty());
+        actions, UnchangedResources.ordersThatMatter(actions), Optional.empty(), List.of());
   }
 
   /** The same actions and flags, with the links that have no effect, too. */
   public static OrderedActions withAllLinks(Actions actions) {
-    return new OrderedActions(actions, actions.orders(), Optional.empty());
+    return new OrderedActions(actions, actions.orders(), Optional.empty(), List.of());
   }
 
   /** The actions of a live plan, with the operations that have begun and those that are owed. */
   public static OrderedActions beside(OpenClaims claims, Actions actions) {
-    OrderedActions ordered =
-        new OrderedActions(
-            actions, UnchangedResources.ordersThatMatter(actions), Optional.of(claims.underWay()));
+    OrderedActions ordered = live(claims, actions);
+    Map<Resource, Role> stuck = StuckRoles.in(ordered);
+    if (!stuck.isEmpty()) {
+      ordered = live(claims, actions.monitoring(stuck));
+    }
     Agenda agenda = new Agenda(ordered, ordered.graph, claims.underWay());
     ClaimLinks links = new ClaimLinks(agenda, claims);
     ordered.unsettled = links.beyondReach();
@@ -65,7 +69,19 @@ public final class OrderedActions {
     return ordered;
   }
 
-  private static ActionGraph propagate(ActionGraph graph) {
+  private static OrderedActions live(OpenClaims claims, Actions actions) {
+    List<Order> orders = UnchangedResources.ordersThatMatter(actions);
+    Optional<UnderWay> underWay = Optional.of(claims.underWay());
+    List<Action> restarts = RepeatedRestarts.of(actions);
+    OrderedActions ordered = new OrderedActions(actions, orders, underWay, restarts);
+    List<Action> needless = RepeatedRestarts.withoutCause(restarts, ordered);
+    return needless.size() == restarts.size()
+        ? ordered
+        : new OrderedActions(actions, orders, underWay, needless);
+  }
+
+  private static ActionGraph propagate(ActionGraph graph, List<Action> cancelled) {
+    cancelled.forEach(graph.flags::cancel);
     new Resolver(graph).resolve();
     new GuestLinks(graph).drop();
     new Propagation(graph).run();

@@ -52,7 +52,8 @@ record Replans(Agenda agenda) {
 
   /** They end with the guest, which may then be the best node again. */
   private boolean hasFailures(Node guest) {
-    return agenda.cluster.failCounts().anyOn(guest);
+    return agenda.cluster.failCounts().anyOn(guest)
+        || guest.running().stream().anyMatch(one -> one.status().failed());
   }
 
   /**

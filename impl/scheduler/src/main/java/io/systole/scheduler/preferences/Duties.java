@@ -1,9 +1,12 @@
 package io.systole.scheduler.preferences;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
@@ -35,7 +38,14 @@ import org.jspecify.annotations.Nullable;
 public final class Duties {
 
   private final SetMultimap<String, Duty> binding = LinkedHashMultimap.create();
-  private final List<Duty> open = new ArrayList<>();
+
+  /** By the member that stands for their family. */
+  private final ListMultimap<Resource, Duty> open =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+
+  /** The members of the families that have done all their duties. */
+  private final Set<Resource> finished = new LinkedHashSet<>();
+
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
   private final Map<Resource, Outcome> outcomes = new LinkedHashMap<>();
   private final SetMultimap<Resource, Duty.Task> undoing = LinkedHashMultimap.create();
@@ -43,6 +53,7 @@ public final class Duties {
   private final List<Step> unshown = new ArrayList<>();
   private final Map<Resource, Resource> families = new LinkedHashMap<>();
   private final Set<String> openIds = new LinkedHashSet<>();
+  private final Set<String> cleanups = new LinkedHashSet<>();
   private final Map<String, Integer> places = new LinkedHashMap<>();
 
   /** A duty with its subjects. */
@@ -51,11 +62,15 @@ public final class Duties {
   private Duties() {}
 
   static Duties of(ClusterState cluster, Preferences preferences) {
-    List<Duty> stored = stored(cluster).stream().filter(one -> !one.grounds().isEmpty()).toList();
-    if (stored.isEmpty()) {
-      return new Duties();
-    }
     Duties duties = new Duties();
+    List<Duty> all = stored(cluster);
+    all.stream()
+        .filter(one -> one.task() == Duty.Task.CLEAR)
+        .forEach(one -> duties.cleanups.add(one.id()));
+    List<Duty> stored = all.stream().filter(one -> !one.grounds().isEmpty()).toList();
+    if (stored.isEmpty()) {
+      return duties;
+    }
     stored.forEach(one -> duties.places.put(one.id(), duties.places.size()));
     Grounds grounds = new Grounds(cluster, preferences);
     for (Families.Family family : Families.of(cluster, preferences, stored)) {
@@ -74,7 +89,9 @@ public final class Duties {
     duties.aim(
         cluster,
         cluster.resources().stream()
-            .filter(one -> aim.subjects().contains(one.nameOnNodes()))
+            .filter(one ->
+                aim.subjects().contains(one.nameOnNodes())
+                    || (one.top().isClone() && aim.subjects().contains(one.top().nameOnNodes())))
             .toList(),
         aim.outcome());
     return duties;
@@ -97,6 +114,12 @@ public final class Duties {
         .filter(_ -> cluster.isForLivePlan())
         .map(DutySection::read)
         .orElse(ImmutableList.of());
+  }
+
+  /** Whether the last plan has ended, and has asked for this one. */
+  public static boolean isReview(ClusterState cluster) {
+    return stored(cluster).stream()
+        .anyMatch(one -> one.task() == Duty.Task.REVIEW && one.grounds().isEmpty());
   }
 
   /**
@@ -123,17 +146,43 @@ public final class Duties {
     }
     steps.stream().filter(one -> renewed.contains(one.id())).forEach(kept::add);
     Grounds grounds = new Grounds(cluster, preferences);
+    boolean reviewing = isReview(cluster);
     List<Duty> restated = new ArrayList<>();
     for (Families.Family family : Families.of(cluster, preferences, kept)) {
-      String digest = grounds.of(family, Outcome.of(family));
+      Outcome outcome = Outcome.of(family);
+      String digest = grounds.of(family, outcome);
       family.duties().forEach(one -> restated.add(one.on(digest)));
+      Duty first = family.duties().getFirst();
+      if (!reviewing
+          && renewed.contains(first.id())
+          && !finished.contains(family.members().getFirst())
+          && new Room(cluster, preferences, outcome).isLeftIn(family)) {
+        restated.add(new Duty(first.resource(), first.node(), Duty.Task.REVIEW, "", digest));
+      }
     }
     return restated;
   }
 
   /** The binding duties that have not begun. */
   public List<Duty> open() {
-    return open;
+    return List.copyOf(open.values());
+  }
+
+  /** Whether any recovery is half done. */
+  public boolean bindAny() {
+    return !open.isEmpty();
+  }
+
+  /** The {@link #family families} whose open starts and promotions are all part of a result. */
+  public Set<Resource> servedBy(Outcome planned) {
+    return open.keySet().stream()
+        .filter(family -> open.get(family).stream().allMatch(planned::includes))
+        .collect(toImmutableSet());
+  }
+
+  /** The state of a primitive's family after its duties. */
+  public Outcome outcome(Resource primitive) {
+    return requireNonNull(outcomes.get(primitive));
   }
 
   /** Whether a task of a primitive on a node is among the {@link #open} duties. */
@@ -141,9 +190,20 @@ public final class Duties {
     return node != null && openIds.contains(Duty.id(primitive.nameOnNodes(), task, node.name()));
   }
 
+  /** Whether an earlier plan has put off clearing the failures of a primitive on a node. */
+  public boolean owesCleanup(Resource primitive, Node node) {
+    return !cleanups.isEmpty()
+        && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Task.CLEAR.word(), node.name()));
+  }
+
   /** The open duties whose results the histories seem to show already. */
   public List<Step> unshown() {
     return unshown;
+  }
+
+  /** Whether the family of a resource has open duties. */
+  public boolean bind(Resource resource) {
+    return families.containsKey(resource);
   }
 
   /** One member that stands for the family of a resource. */
@@ -185,6 +245,10 @@ public final class Duties {
     return places.isEmpty()
         ? -1
         : places.getOrDefault(Duty.id(primitive.nameOnNodes(), task.word(), node.name()), -1);
+  }
+
+  public int place(Duty duty) {
+    return places.getOrDefault(duty.id(), -1);
   }
 
   /** The node to which a primitive, or an instance that is a group, has been sent. */
@@ -235,6 +299,7 @@ public final class Duties {
   public boolean promotes(Resource instance, Node node) {
     return instance
         .primitives()
+        .filter(one -> one.status().managed())
         .anyMatch(one -> outcomes.containsKey(one) && outcomes.get(one).isPromoted(one, node));
   }
 
@@ -258,7 +323,7 @@ public final class Duties {
     family.members().stream()
         .filter(Resource::isPrimitive)
         .forEach(one -> byName.put(one.nameOnNodes(), one));
-    int before = open.size();
+    Resource head = family.members().getFirst();
     List<Step> lost = new ArrayList<>();
     for (Duty duty : family.duties()) {
       Node node = cluster.node(duty.node().value());
@@ -277,7 +342,7 @@ public final class Duties {
                   .filter(one -> one.status().histories().containsKey(node))
                   .findFirst());
       if (node != null && isOpen(duty, owner, node)) {
-        open.add(duty);
+        open.put(head, duty);
         openIds.add(duty.id());
         there.ifPresent(one -> undoing.put(one, duty.task()));
         if (isUnshown(duty, there)) {
@@ -285,11 +350,13 @@ public final class Duties {
         }
       }
     }
-    if (open.size() > before) {
+    if (open.containsKey(head)) {
       fenced.addAll(lost);
       family.duties().forEach(one -> binding.put(one.resource(), one));
-      family.members().forEach(one -> families.put(one, family.members().getFirst()));
+      family.members().forEach(one -> families.put(one, head));
       aim(cluster, family.members(), outcome);
+    } else {
+      finished.addAll(family.members());
     }
   }
 
@@ -313,7 +380,7 @@ public final class Duties {
       case DEMOTE -> there.isPresent() && since.isEmpty();
       case START -> there.isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isEmpty() || since.isEmpty();
-      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> false;
+      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> false;
     };
   }
 
@@ -322,7 +389,7 @@ public final class Duties {
       case STOP -> there.filter(one -> one.status().role() != Role.STOPPED).isEmpty();
       case DEMOTE -> there.filter(Duties::isPromoted).isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isPresent();
-      case START, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> false;
+      case START, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> false;
     };
   }
 
@@ -352,7 +419,10 @@ public final class Duties {
     }
   }
 
-  /** An instance keeps its node if it can. Those that are active take the other nodes first. */
+  /**
+   * An instance keeps its node if it can. The other nodes go first to those that migrate, and then
+   * to those that are active.
+   */
   private void share(Collection<Resource> instances, List<Node> nodes, Outcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
@@ -366,7 +436,10 @@ public final class Duties {
         others.add(instance);
       }
     }
-    others.sort(Comparator.comparing(one -> running(one).findAny().isEmpty()));
+    others.sort(
+        Comparator.comparing((Resource one) ->
+                running(one).noneMatch(node -> binds(one, Duty.Task.MIGRATE, node)))
+            .thenComparing(one -> running(one).findAny().isEmpty()));
     for (Resource instance : others) {
       Optional<Node> next = free.isEmpty() ? Optional.empty() : Optional.of(free.removeFirst());
       instance.primitives().forEach(one -> sendTo(one, next, outcome));

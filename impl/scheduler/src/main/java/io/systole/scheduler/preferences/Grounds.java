@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 final class Grounds {
   private final Preferences preferences;
   private final List<Node> usable;
+  private final Set<Resource> unpromotable;
   private final String ofCluster;
   private final ImmutableListMultimap<Resource, Contribution> scores;
   private final ImmutableListMultimap<Resource, OrderConstraint> orders;
@@ -35,6 +36,7 @@ final class Grounds {
   Grounds(ClusterState cluster, Preferences preferences) {
     this.preferences = preferences;
     this.usable = cluster.nodes().stream().filter(Grounds::isUsable).toList();
+    this.unpromotable = cluster.promotionForbidden();
     this.ofCluster =
         List.of(
                 cluster.quorate(),
@@ -100,11 +102,15 @@ final class Grounds {
     if (member.orphan()) {
       return;
     }
-    fact.accept(List.of(member.stickiness(), member.meta("target-role")));
+    fact.accept(
+        List.of(member.stickiness(), member.meta("target-role"), unpromotable.contains(member)));
     for (Colocation one : preferences.dependsOn(member)) {
       fact.accept(
           List.of(
               one.primary().nameOnNodes(), one.score(), one.dependentRole(), one.primaryRole()));
+      for (Node node : one.byName() ? List.<Node>of() : usable) {
+        fact.accept(List.of(one.id(), node.name(), node.attribute(one.attribute())));
+      }
     }
     orders.get(member).forEach(one -> fact.accept(List.of(one.id(), one.relations())));
   }

@@ -33,11 +33,11 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
     return outcome;
   }
 
-  boolean isActive(Resource primitive, Node node) {
+  public boolean isActive(Resource primitive, Node node) {
     return active.containsEntry(primitive.nameOnNodes(), NodeName.key(node.name()));
   }
 
-  boolean isPromoted(Resource primitive, Node node) {
+  public boolean isPromoted(Resource primitive, Node node) {
     return promoted.containsEntry(primitive.nameOnNodes(), NodeName.key(node.name()));
   }
 
@@ -46,6 +46,15 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
     if (isPromoted) {
       promoted.put(primitive.nameOnNodes(), NodeName.key(node.name()));
     }
+  }
+
+  /** False for a start or promotion whose result is missing here. */
+  boolean includes(Duty duty) {
+    return switch (duty.task()) {
+      case START -> active.containsEntry(duty.resource(), duty.node().value());
+      case PROMOTE -> promoted.containsEntry(duty.resource(), duty.node().value());
+      case DEMOTE, STOP, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> true;
+    };
   }
 
   private void apply(Duty duty) {
@@ -58,7 +67,7 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
       }
       case START -> active.put(duty.resource(), node);
       case PROMOTE -> promoted.put(duty.resource(), node);
-      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, REVIEW -> {}
+      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> {}
     }
   }
 

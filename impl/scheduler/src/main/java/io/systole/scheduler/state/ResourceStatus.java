@@ -56,7 +56,7 @@ public final class ResourceStatus {
   private Set<Node> mayStopOn = ImmutableSet.of();
   private Set<Node> mustDemoteOn = ImmutableSet.of();
   private Set<Node> promotedOn = ImmutableSet.of();
-  private Set<String> expiredMonitors = ImmutableSet.of();
+  private Set<Map.Entry<Node, String>> expiredMonitors = ImmutableSet.of();
 
   /**
    * The history of the resource on one node.
@@ -125,8 +125,8 @@ public final class ResourceStatus {
     mustDemoteOn = with(mustDemoteOn, node);
   }
 
-  void addExpiredMonitor(String id) {
-    expiredMonitors = with(expiredMonitors, id);
+  void addExpiredMonitor(Node node, String id) {
+    expiredMonitors = with(expiredMonitors, Map.entry(node, id));
   }
 
   private static <T> Set<T> with(Set<T> set, T element) {
@@ -303,9 +303,9 @@ public final class ResourceStatus {
     return promotedOn.contains(node) && !mustDemoteOn.contains(node);
   }
 
-  /** The ids of the history's entries of recurring operations whose failure has expired. */
-  public Set<String> expiredMonitors() {
-    return expiredMonitors;
+  /** Whether an entry of a node's history is a recurring operation whose failure has expired. */
+  public boolean isExpiredMonitor(Node node, String id) {
+    return expiredMonitors.contains(Map.entry(node, id));
   }
 
   /** Whether a failed migration forbids another. */

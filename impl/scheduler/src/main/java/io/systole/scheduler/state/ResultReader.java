@@ -75,7 +75,7 @@ final class ResultReader {
         return;
       }
       if (outcome.node.online && !outcome.node.unclean) {
-        outcome.resource.status.addExpiredMonitor(entry.id());
+        outcome.resource.status.addExpiredMonitor(outcome.node, entry.id());
         return;
       }
     }

@@ -57,6 +57,7 @@ final class PromotionText {
         evidence.addMeta(clone, "promoted-node-max");
         yield not + "its node can take no further promoted instance.";
       }
+      case RECOVERY -> not + "a recovery that has begun has to end first.";
       case FROZEN -> {
         evidence.addOption("no-quorum-policy");
         yield not + "there is no quorum, and no-quorum-policy is freeze.";

@@ -197,7 +197,7 @@ public final class Why {
           + " has a lower score than "
           + next.node()
           + ", but "
-          + (plan.preferences().duties().open().isEmpty()
+          + (!plan.preferences().duties().bindAny()
               ? table.resource() + " would move there in the next plan."
               : "a recovery that has begun sends " + table.resource() + " there.");
     }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
@@ -275,5 +276,56 @@ class DutiesTest {
 
   private static Element status(PlayedCluster cluster) {
     return cluster.cib().child("status").orElseThrow();
+  }
+
+  @Test
+  void anInstanceBesideASurplusOneInMaintenanceIsNotStartedAgain() {
+    cib.resources(primitive("fs"), cloned("webs", primitive("web"), "clone-max=1"))
+        .constraints(order("fs", "webs"), at("fs", "n1"))
+        .attribute("n2", "maintenance", "true");
+    cib.ran("n1", "web", "start=0").ran("n2", "web", "start=0").ran("n2", "fs", "monitor=7");
+    cib.ran("n1", "fs", "monitor=7");
+    assertEquals("[web stop n1, fs start n1]", finished(new PlayedCluster(cib.build())));
+    assertEquals(List.of(), PlanLaws.breaches(cib.build(), PlanLaws.Schedule.IN_TURN, 100));
+  }
+
+  @Test
+  void aChangedMonitorClearsAFailureOnlyAfterItsRecovery() {
+    cib.resources(group("g", monitored(primitive("db"), "interval=20s"), primitive("app")))
+        .constraints(at("g", "n1"))
+        .status("n1", "fail-count-db#monitor_10000", "1");
+    cib.ran("n1", "db", "start=0 monitor/10000=1!").ran("n1", "app", "start=0");
+    PlayedCluster cluster = new PlayedCluster(cib.build());
+    assertEquals("[app stop n1, db stop n1, db start n1, app start n1]", finished(cluster));
+    assertFalse(status(cluster).toString().contains("fail-count-db"));
+    assertEquals(List.of(), PlanLaws.breaches(cib.build(), PlanLaws.Schedule.DRAWN, 100));
+  }
+
+  @Test
+  void noInstanceMigratesToANodeWhereAnotherIsStillActive() {
+    cib.resources(cloned("dbs", primitive("db", "allow-migrate=true"), "clone-max=2"))
+        .attribute("n1", "standby", "true");
+    cib.ran("n1", "db", "start=0").ran("n2", "db", "start=1!");
+    assertFalse(finished(new PlayedCluster(cib.build())).contains("migrate"));
+  }
+
+  @Test
+  void aStartThatOnlyAReviewFindsWaitsForNoOtherFamily() {
+    cib.resources(
+            primitive("slow"),
+            primitive("fs"),
+            group("g", primitive("a"), primitive("b", "is-managed=false"), primitive("c")))
+        .constraints(order("fs", "g"), at("g", "n1"));
+    cib.ran("n1", "a", "start=0").ran("n1", "b", "start=0");
+    PlayedCluster cluster = new PlayedCluster(cib.build());
+    for (int next = 0; next >= 0; ) {
+      cluster.steps().get(next).run();
+      next =
+          cluster.beginnings() > 0
+              ? 0
+              : Iterables.indexOf(cluster.running(), one -> !one.name().startsWith("slow start"));
+    }
+    assertEquals(1, cluster.running().size());
+    assertEquals("c start n1", cluster.log().getLast().order().name());
   }
 }

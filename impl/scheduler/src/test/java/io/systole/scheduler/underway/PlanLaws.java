@@ -8,6 +8,8 @@ import com.google.common.collect.Multisets;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeMultiset;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,17 +66,18 @@ final class PlanLaws {
   private void check(int cuts) {
     PlayedCluster whole = new PlayedCluster(cib);
     SetMultimap<String, String> order = order(whole.graph());
+    boolean reviewsEarly =
+        whole.cib().child("status").stream()
+            .flatMap(status -> DutySection.read(status).stream())
+            .anyMatch(one -> one.task() == Duty.Task.REVIEW);
     int steps = run(whole, _ -> {});
     if (whole.isStuck() || steps == MAX_STEPS) {
       breaches.add("STUCK: a plan does not end");
       return;
     }
-    List<String> undone =
-        work(whole.afterFinishedPlan()).stream()
-            .filter(one -> one.matches(".* (stop|demote) .*"))
-            .toList();
-    if (!undone.isEmpty()) {
-      breaches.add("FLAPPING: the plan after a finished one has " + undone);
+    List<String> late = late(whole.afterFinishedPlan(), reviewsEarly);
+    if (!late.isEmpty()) {
+      breaches.add("FLAPPING: the plan after a finished one has " + late);
       return;
     }
     List<String> left = work(whole.replanned().graph());
@@ -82,6 +85,7 @@ final class PlanLaws {
       breaches.add("REST: a fresh plan has " + left);
       return;
     }
+    breaches.addAll(RestLaws.missingMonitors(whole));
     int stride = Math.max(1, Math.ceilDiv(steps, cuts));
     int[] step = {0};
     run(
@@ -92,6 +96,28 @@ final class PlanLaws {
                 .ifPresent(breach -> breaches.add(breach + "; cut at step " + step[0]));
           }
         });
+  }
+
+  /**
+   * The calls that the plan after a finished one must not have. Some probes and deletions are
+   * possible only then. So are some activations, such as that of an instance after the stop of a
+   * surplus one. The first plan has to ask for them by a review of their family.
+   */
+  private static List<String> late(List<Synapse> second, boolean reviewsEarly) {
+    List<String> calls =
+        work(
+                second.stream()
+                    .filter(one ->
+                        !(one.action().is("rsc_op")
+                            && Ordered.of(one.action(), 0).intent().call().isProbe()))
+                    .toList())
+            .stream()
+            .filter(one -> !one.contains(" delete "))
+            .toList();
+    boolean onlyActivates =
+        calls.stream().anyMatch(one -> one.matches(".* (start|promote) .*"))
+            && calls.stream().noneMatch(one -> one.matches(".* (stop|demote) .*"));
+    return reviewsEarly && onlyActivates ? List.of() : calls;
   }
 
   private int run(PlayedCluster cluster, Consumer<PlayedCluster> afterStep) {
@@ -117,6 +143,7 @@ final class PlanLaws {
       return Optional.of("CALLS: lost " + lost + ", added " + added);
     }
     return misordered(cut, order)
+        .or(() -> RestLaws.missingMonitors(cut).stream().findFirst())
         .or(() ->
             Optional.of(work(cut.replanned().graph()))
                 .filter(left -> !left.isEmpty())

@@ -1,11 +1,13 @@
 package io.systole.scheduler.underway;
 
-import static com.google.common.collect.ImmutableMap.toImmutableMap;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Streams;
+import com.google.common.io.Resources;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.simulate.Suite;
 import io.systole.testing.cibs.CibGenerator;
@@ -13,6 +15,7 @@ import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Suites;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Promise 11 in the scheduler alone. A plan is cut and made anew without a cause. Agents then
@@ -45,27 +49,26 @@ class PlanLawsTest {
     check(drawn(Seeds.range(12, 150)));
   }
 
-  /** Each of these has broken a law in a way of its own. */
+  /** In each of these, the first step removes the reason for a later one. */
+  @Test
+  void holdForSmallRecoveries() {
+    check(SmallRecoveries.all());
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "COLD, 879",
-    "DISTURBED, 18 38 51 52 66 67 254 282 290 381 465 709 823",
-    "TROUBLED, 18 212 284 354 374 425 456 973",
-    "ELABORATE, 369",
-    "ALL_TRAITS, 237 300 367 594 648 680 784",
-    "DISTURBED, 676491067475 452501468905 433339773607 990294760143",
-    "TROUBLED, 676491067567 1090375370163 159975424701 204898109359 323428062153 920647452788",
-    "TROUBLED, 362438533701 707126248580 299821420494 521456071965 989184536398",
-    "ALL_TRAITS, 1013849164938"
-  })
-  void holdForHardClusters(String generator, String seeds) {
+  @MethodSource("hardSeeds")
+  void holdForHardClusters(String generator, long seed) {
     check(
-        Splitter.on(' ')
-            .splitToStream(seeds)
-            .collect(
-                toImmutableMap(
-                    seed -> generator + "#" + seed,
-                    seed -> requireNonNull(GENERATORS.get(generator)).draw(Long.parseLong(seed)))));
+        ImmutableMap.of(
+            generator + "#" + seed, requireNonNull(GENERATORS.get(generator)).draw(seed)));
+  }
+
+  static Stream<Arguments> hardSeeds() throws IOException {
+    return Resources.readLines(Resources.getResource("hard-seeds.txt"), UTF_8).stream()
+        .filter(line -> !line.startsWith("#"))
+        .map(Splitter.on(' ')::splitToList)
+        .flatMap(words ->
+            words.stream().skip(1).map(seed -> Arguments.of(words.getFirst(), Long.valueOf(seed))));
   }
 
   @Test
@@ -102,8 +105,11 @@ class PlanLawsTest {
 
   private static Stream<String> firstBreach(Element given) {
     Element cib = RecordedStatus.of(EffectiveCib.of(given));
-    return Stream.of(PlanLaws.Schedule.values())
-        .flatMap(schedule -> PlanLaws.breaches(cib, schedule, CUTS).stream())
+    return Streams.concat(
+            Stream.of(PlanLaws.Schedule.values())
+                .flatMap(schedule -> PlanLaws.breaches(cib, schedule, CUTS).stream()),
+            RestLaws.unrecoveredFailures(cib, CUTS).stream(),
+            RestLaws.hastyPromotions(cib).stream())
         .limit(1);
   }
 }

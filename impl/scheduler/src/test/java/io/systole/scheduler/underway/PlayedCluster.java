@@ -13,6 +13,7 @@ import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -32,11 +33,13 @@ final class PlayedCluster {
   private final Map<TransitionKey, Intent> ledger = new TreeMap<>();
   private final Map<TransitionKey, Ordered> running = new LinkedHashMap<>();
   private final List<Event> log = new ArrayList<>();
+  private final List<Intent.Call> calls = new ArrayList<>();
   private final Map<Integer, Synapse> waiting = new LinkedHashMap<>();
   private final Map<TransitionKey, Synapse> awaited = new TreeMap<>();
   private final Set<Integer> done = new TreeSet<>();
   private List<Synapse> graph = List.of();
   private List<Synapse> second = List.of();
+  private long now = NOW;
   private boolean closing;
   private int transition;
 
@@ -59,10 +62,27 @@ final class PlayedCluster {
 
   /** The same cluster after the DC has planned for the configuration of this CIB. */
   PlayedCluster configured(Element cib) {
+    return next(cib, now);
+  }
+
+  /** The same cluster after the DC has planned anew so much later. */
+  PlayedCluster replannedAfter(Duration time) {
+    return next(status.cib(), now + time.toSeconds());
+  }
+
+  /** Writes a transient attribute, after which the DC plans anew. */
+  void setAttribute(String node, String name, String value) {
+    status.attribute(node, name, value);
+    plan();
+  }
+
+  private PlayedCluster next(Element cib, long seconds) {
     PlayedCluster next = new PlayedCluster(status.with(cib.child("configuration").orElseThrow()));
     next.ledger.putAll(ledger);
     next.running.putAll(running);
     next.log.addAll(log);
+    next.calls.addAll(calls);
+    next.now = seconds;
     next.transition = transition;
     next.plan();
     return next;
@@ -76,6 +96,15 @@ final class PlayedCluster {
 
   List<Event> log() {
     return log;
+  }
+
+  /** All calls that have ended, with probes and the first runs of monitors. */
+  List<Intent.Call> calls() {
+    return calls;
+  }
+
+  List<Ordered> running() {
+    return List.copyOf(running.values());
   }
 
   List<Synapse> graph() {
@@ -130,7 +159,7 @@ final class PlayedCluster {
   private void plan() {
     transition++;
     graph =
-        LivePlan.of(cib(), read -> ClusterState.read(read, NOW, Origin.LIVE)).graph().synapses();
+        LivePlan.of(cib(), read -> ClusterState.read(read, now, Origin.LIVE)).graph().synapses();
     if (closing && transition == 2) {
       second = graph;
     }
@@ -220,6 +249,7 @@ final class PlayedCluster {
     ledger.computeIfPresent(key, (_, entry) -> entry.kept() ? entry.at(Intent.Stage.DONE) : null);
     status.operation(order);
     note(order, true);
+    calls.add(order.intent().call());
     Synapse synapse = awaited.remove(key);
     Intent.Call call = order.intent().call();
     if (synapse == null || call.is("delete") || (call.agent().isConnection() && call.is("start"))) {

@@ -140,7 +140,7 @@ final class Recorder {
     }
   }
 
-  private void attribute(String node, String name, String value) {
+  void attribute(String node, String name, String value) {
     Element pair = Element.of("nvpair", "id", node + name, "name", name, "value", value);
     attributes(
         node, set -> set.withoutChildren(old -> old.attribute("name", "").equals(name)).plus(pair));

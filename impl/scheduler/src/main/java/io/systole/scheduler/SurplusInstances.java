@@ -1,0 +1,108 @@
+package io.systole.scheduler;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.cib.history.StatusHistories;
+import io.systole.scheduler.preferences.Aim;
+import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * An unmanaged instance stays where it is, even beyond {@code clone-max}. A managed instance may
+ * run on beside it, but its stop gives its place away.
+ */
+final class SurplusInstances {
+  private SurplusInstances() {}
+
+  /**
+   * Histories get their instances in the order of the status. A surplus group with an unmanaged
+   * member would lose its other members, and get them back once it has a number.
+   *
+   * @return the CIB with the nodes of such groups first; empty if there is none
+   */
+  static Optional<Element> numberedFirst(ClusterState cluster) {
+    Set<String> nodes =
+        cluster.topLevel().stream()
+            .filter(clone -> clone.isClone() && !clone.unique() && hasPartlyStuckSurplus(clone))
+            .flatMap(Resource::primitives)
+            .filter(SurplusInstances::isStuck)
+            .flatMap(one -> one.status().running().stream())
+            .map(Node::id)
+            .collect(toImmutableSet());
+    Comparator<Element> order = Comparator.comparing(state -> !nodes.contains(state.id()));
+    return Optional.of(cluster.cib())
+        .filter(_ -> !nodes.isEmpty())
+        .map(cib ->
+            StatusHistories.changed(
+                cib,
+                "status",
+                status ->
+                    status.withChildren(ImmutableList.sortedCopyOf(order, status.children()))));
+  }
+
+  private static boolean hasPartlyStuckSurplus(Resource clone) {
+    return clone.children().stream()
+        .anyMatch(one ->
+            one.orphan()
+                && hasStuckPart(one)
+                && one.primitives().anyMatch(part -> part.status().managed()));
+  }
+
+  /**
+   * The places of a plan without the restarts of instances that have lost their place.
+   *
+   * @param subjects the resources that keep their places too
+   * @return empty if the plan has no such restart
+   */
+  static Optional<Aim> withoutRestarts(Plan plan, Set<String> subjects) {
+    Set<Resource> surplus =
+        plan.cluster().topLevel().stream()
+            .filter(clone -> clone.isClone() && !clone.unique())
+            .flatMap(clone -> restarted(plan, clone))
+            .flatMap(Resource::primitives)
+            .collect(toImmutableSet());
+    if (surplus.isEmpty()) {
+      return Optional.empty();
+    }
+    Aim aim = new Aim(new TreeSet<>(subjects), Outcome.empty());
+    surplus.forEach(one -> aim.subjects().add(one.top().nameOnNodes()));
+    for (Resource one : Iterables.filter(plan.cluster().resources(), Resource::isPrimitive)) {
+      Node node = plan.assignment().node(one);
+      if (node != null && !surplus.contains(one)) {
+        aim.outcome().add(one, node, plan.assignment().nextRole(one) == Role.PROMOTED);
+      }
+    }
+    return Optional.of(aim);
+  }
+
+  private static Stream<Resource> restarted(Plan plan, Resource clone) {
+    long active =
+        clone.children().stream()
+            .filter(one -> plan.assignment().location(one) != null || hasStuckPart(one))
+            .count();
+    return clone.children().stream()
+        .filter(one -> !hasStuckPart(one))
+        .filter(instance ->
+            instance.primitives().limit(1).anyMatch(one -> plan.ordered().isPlanned(one, "start")))
+        .limit(Math.max(0, active - clone.cloneMax()));
+  }
+
+  private static boolean hasStuckPart(Resource instance) {
+    return instance.primitives().anyMatch(SurplusInstances::isStuck);
+  }
+
+  private static boolean isStuck(Resource primitive) {
+    return !primitive.status().managed() && !primitive.status().running().isEmpty();
+  }
+}

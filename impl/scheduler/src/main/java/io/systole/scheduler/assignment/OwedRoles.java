@@ -1,0 +1,111 @@
+package io.systole.scheduler.assignment;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.preferences.Outcome;
+import io.systole.scheduler.preferences.Scores;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps the assignment on the course of the recoveries that have begun. Their steps change
+ * stickiness and colocations, so a state halfway may allow more or less than the first plan did.
+ *
+ * <p>Spec: {@code Owed} of Duties.
+ */
+final class OwedRoles {
+  private final AssignmentBuilder assignment;
+  private final Duties duties;
+
+  /** The families in which a resource has got another node or role than the owed one. */
+  private final Set<Resource> diverted = new LinkedHashSet<>();
+
+  OwedRoles(AssignmentBuilder assignment) {
+    this.assignment = assignment;
+    this.duties = assignment.preferences.duties();
+  }
+
+  /** The node to which a primitive has been sent, unless it is banned there. */
+  Optional<Node> openGoal(Resource primitive) {
+    return duties.goal(primitive).filter(node -> !isBanned(primitive, node));
+  }
+
+  /** The first plan has weighed the colocations. They close a goal only in a diverted family. */
+  void keepOpen(Resource primitive, Node goal) {
+    boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
+    Scores table = assignment.scores(primitive);
+    if (table.get(goal.index()) < 0 && (onCourse || !isBanned(primitive, goal))) {
+      Scores seen = assignment.snapshot(primitive);
+      table.set(goal.index(), 0);
+      assignment.recordChange(primitive, seen, "", "a recovery that has begun sends it there");
+    }
+  }
+
+  private boolean isBanned(Resource primitive, Node node) {
+    Scores table = assignment.scores(primitive);
+    return !table.has(node.index()) || table.get(node.index()) <= -Score.INFINITY;
+  }
+
+  void notePlace(Resource primitive) {
+    if (duties.bind(primitive)
+        && assignment.managed(primitive)
+        && !duties.goal(primitive).equals(Optional.ofNullable(assignment.location(primitive)))) {
+      diverted.add(duties.family(primitive));
+    }
+  }
+
+  void noteRoles(Resource clone) {
+    if (duties.bind(clone)
+        && clone.promotable()
+        && !assignment.provisional(clone)
+        && clone
+            .primitives()
+            .filter(one -> assignment.location(one) != null)
+            .anyMatch(one -> isPromoted(one) != duties.outcome(one).isPromoted(one, node(one)))) {
+      diverted.add(duties.family(clone));
+    }
+  }
+
+  /** Leaves the starts and promotions that a recovery does not owe to its review. */
+  void limit() {
+    if (!duties.bindAny()) {
+      return;
+    }
+    Outcome planned = Outcome.empty();
+    List<Resource> placed =
+        assignment.cluster.resources().stream()
+            .filter(one -> one.isPrimitive() && assignment.location(one) != null)
+            .toList();
+    placed.forEach(one -> planned.add(one, node(one), isPromoted(one)));
+    Set<Resource> served = duties.servedBy(planned);
+    placed.stream()
+        .filter(one -> assignment.managed(one) && served.contains(duties.family(one)))
+        .forEach(one -> limit(one, duties.outcome(one)));
+  }
+
+  private void limit(Resource primitive, Outcome owed) {
+    Node node = node(primitive);
+    if (primitive.status().running().isEmpty() && !owed.isActive(primitive, node)) {
+      assignment.withheld.add(primitive);
+    } else if (isPromoted(primitive) && !owed.isPromoted(primitive, node)) {
+      assignment.nextRole[primitive.index()] = Role.UNPROMOTED;
+      assignment.promotions.computeIfPresent(
+          primitive, (_, claim) -> new Promotion(Promotion.Cause.RECOVERY, claim.score(), ""));
+    }
+  }
+
+  private boolean isPromoted(Resource primitive) {
+    return assignment.nextRole(primitive) == Role.PROMOTED;
+  }
+
+  private Node node(Resource primitive) {
+    return requireNonNull(assignment.location(primitive));
+  }
+}

@@ -1,0 +1,42 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.cib.history.Duty;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A change of the configuration clears failures, which erases the reason for a recovery and may
+ * free a node. So the clean-up comes after the stops of the resource, and before its activations.
+ */
+record Cleanups(Agenda agenda, DutyStatement duties) {
+  void order() {
+    agenda.all(one -> one.is("clear_failcount")).forEach(this::order);
+  }
+
+  private void order(Action cleanup) {
+    Resource resource = requireNonNull(cleanup.resource());
+    Node node = requireNonNull(cleanup.node());
+    List<Action> exits =
+        agenda.subjects.named(resource.nameOnNodes()).stream()
+            .flatMap(one -> Stream.concat(agenda.calls(one, "demote"), agenda.calls(one, "stop")))
+            .filter(one -> one.resource() == null || agenda.isOrder(one))
+            .distinct()
+            .toList();
+    exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
+    agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));
+    // Only the history of an active resource shows the change.
+    boolean owed = !exits.isEmpty() || agenda.duties().owesCleanup(resource, node);
+    if (owed && NodeName.isValid(node.name())) {
+      duties.oweUntil(
+          List.of(
+              new Duty(resource.nameOnNodes(), new NodeName(node.name()), Duty.Task.CLEAR, "", "")),
+          List.of(cleanup));
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.systole.scheduler.ordering;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Actions;
+import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The rest of a recovery must not restart a resource that the recovery has started already. Only a
+ * further cause in its family may do so.
+ *
+ * <p>Spec: {@code Owed} of Duties.
+ */
+final class RepeatedRestarts {
+  private RepeatedRestarts() {}
+
+  /** The optional stops and starts of those resources. */
+  static List<Action> of(Actions actions) {
+    Duties duties = actions.preferences().duties();
+    return actions.table().all().stream()
+        .filter(one -> duties.bindAny() && one.optional() && (one.is("stop") || one.is("start")))
+        .filter(one -> duties.hasStarted(requireNonNull(one.resource())))
+        .toList();
+  }
+
+  /** Those whose family has no further step in a plan that was made without them. */
+  static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
+    Duties duties = ordered.actions().preferences().duties();
+    Set<Resource> renewed =
+        ordered.all().stream()
+            .filter(one -> !restarts.isEmpty() && isFurtherStep(one, ordered))
+            .map(one -> duties.family(requireNonNull(one.resource())))
+            .collect(toImmutableSet());
+    return restarts.stream()
+        .filter(one -> !renewed.contains(duties.family(requireNonNull(one.resource()))))
+        .toList();
+  }
+
+  private static boolean isFurtherStep(Action action, OrderedActions ordered) {
+    Duties duties = ordered.actions().preferences().duties();
+    Resource resource = action.resource();
+    Node node = action.node();
+    if (resource == null
+        || node == null
+        || !resource.isPrimitive()
+        || ordered.optional(action)
+        || !ordered.inputs().inGraph(action)
+        || duties.isOpen(resource, action.task(), node)) {
+      return false;
+    }
+    return action.is("start")
+        ? !duties.isOpen(resource, "stop", node)
+        : action.takesDown() && !duties.hasDone(resource, action.task(), node);
+  }
+}

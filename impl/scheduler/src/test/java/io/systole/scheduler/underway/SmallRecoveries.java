@@ -1,0 +1,102 @@
+package io.systole.scheduler.underway;
+
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Resources.cloned;
+import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
+import static io.systole.testing.cibs.Resources.primitive;
+
+import com.google.common.collect.ImmutableMap;
+import io.systole.scheduler.Plans;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.xml.Element;
+
+/** Recoveries with features that the generators seldom combine. */
+final class SmallRecoveries {
+  private SmallRecoveries() {}
+
+  static ImmutableMap<String, Element> all() {
+    return ImmutableMap.<String, Element>builder()
+        .put("hung database", hungDatabase().build())
+        .put("primary promoted again", failedPrimary().build())
+        .put("guest with a failed stop", failedStopInGuest().build())
+        .put("lost base", lostBase().build())
+        .put("ordered stops", orderedStops().build())
+        .put("first scores", replicas().build())
+        .put("former primary with old parameters", changedPrimary().build())
+        .put("blocked promotion", blockedPromotion().build())
+        .buildOrThrow();
+  }
+
+  private static CibBuilder hungDatabase() {
+    return CibBuilder.nodes("n1")
+        .resources(group("g", monitored(primitive("db"), "interval=10s"), primitive("app")))
+        .ran("n1", "db", "start=0 monitor/10000=1!")
+        .ran("n1", "app", "start=0");
+  }
+
+  private static CibBuilder failedPrimary() {
+    String db = monitored(primitive("db"), "interval=9s", "role=Promoted", "on-fail=demote");
+    return CibBuilder.nodes("n1")
+        .resources(
+            cloned("dbs", db, "promotable=true"), cloned("ups", promoted(), "promotable=true"))
+        .constraints(
+            "<rsc_order id='o' first='dbs' first-action='promote' then='ups' then-action='promote'/>")
+        .status("n1", "master-db", "10")
+        .status("n1", "master-up", "10")
+        .ran("n1", "db", "promote=0 monitor/9000=9!")
+        .ran("n1", "up", "promote=0");
+  }
+
+  private static String promoted() {
+    return monitored(primitive("up"), "interval=8s", "role=Promoted");
+  }
+
+  private static CibBuilder failedStopInGuest() {
+    return CibBuilder.nodes("n1")
+        .fencing()
+        .resources(primitive("vm", "remote-node=g"), primitive("db"))
+        .constraints(at("db", "g", "INFINITY"), at("vm", "n1"))
+        .ran("n1", "vm", "start=0")
+        .connected("n1", "g", "start=0")
+        .ran("g", "db", "start=0 stop=1!");
+  }
+
+  private static CibBuilder lostBase() {
+    return CibBuilder.nodes("n1")
+        .resources(primitive("fs"), primitive("db"), primitive("app"))
+        .constraints(order("fs", "db"), order("db", "app"))
+        .ran("n1", "fs", "monitor=7")
+        .ran("n1", "db", "start=0")
+        .ran("n1", "app", "start=0");
+  }
+
+  private static CibBuilder orderedStops() {
+    return CibBuilder.nodes("n1", "n2", "n3")
+        .resources(cloned("dbs", primitive("db"), "ordered=true"))
+        .to(Plans::running)
+        .set("dbs", "target-role=Stopped");
+  }
+
+  private static CibBuilder replicas() {
+    return CibBuilder.nodes("n1", "n2", "n3")
+        .resources(cloned("dbs", monitored(primitive("db"), "interval=10s"), "promotable=true"));
+  }
+
+  private static CibBuilder changedPrimary() {
+    return CibBuilder.nodes("n1", "n2")
+        .resources(cloned("dbs", primitive("db"), "promotable=true"))
+        .status("n1", "master-db", "10")
+        .to(Plans::running)
+        .status("n2", "master-db", "20")
+        .parameter("db", "port=2");
+  }
+
+  private static CibBuilder blockedPromotion() {
+    return replicas()
+        .resources(primitive("far", "target-role=Stopped"))
+        .status("n1", "master-db", "10")
+        .constraints("<rsc_order id='o' first='far' then='dbs' then-action='promote'/>");
+  }
+}
