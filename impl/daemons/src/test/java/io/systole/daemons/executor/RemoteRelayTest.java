@@ -102,6 +102,8 @@ class RemoteRelayTest {
 
       assertEquals(List.of("web started"), claims());
       orderWeb("stop");
+      // The stop has the parameters of the start, and so reads the pipe too.
+      Files.writeString(Path.of(pipe()), "\n");
       assertEquals("web stop 0:0", next());
     }
     startConnection();

@@ -29,8 +29,7 @@ final class Connections {
       running
           .filter(call -> call.operation().isProbe() && !left.unwanted())
           .ifPresent(call -> draft.act(new Kill(call.id())));
-      ManagedResource claim =
-          left.onlyClaim().withStarted(left.started().filter(_ -> left.claim() != LocalClaim.NONE));
+      ManagedResource claim = left.onlyClaim();
       draft.put(running.map(call -> claim.awaiting(call.under(event.epoch()))).orElse(claim));
     }
     return draft.step();

@@ -152,9 +152,11 @@ public record ManagedResource(
         id, agent, waiting, running, unwanted, recurring, history, started, newClaim);
   }
 
-  /** Without calls and history, so that it is probed. */
+  /** Without calls and history, so that it is probed. A claim keeps its parameters. */
   ManagedResource onlyClaim() {
-    return unknown(id, agent).with(claim);
+    return unknown(id, agent)
+        .with(claim)
+        .withStarted(started.filter(_ -> claim != LocalClaim.NONE));
   }
 
   /** This call runs, and nobody wants its result. */
