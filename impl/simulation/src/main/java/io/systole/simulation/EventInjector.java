@@ -61,8 +61,8 @@ final class EventInjector {
         || layout.has(Feature.FATAL_STARTS)) {
       cluster.awaitQuiet();
       admin.cleanUp("");
-      cluster.runFor(Duration.ofSeconds(1));
-      // A monitor that ran during the clean-up has reported its failure again.
+      // A monitor may report its failure again: it ran during the clean-up, or after an expiry.
+      cluster.runFor(Duration.ofSeconds(layout.has(Feature.FAILURE_TIMEOUT) ? 10 : 1));
       if (cluster.cib().stream()
           .flatMap(Element::descendants)
           .anyMatch(EventInjector::isFailedMonitor)) {

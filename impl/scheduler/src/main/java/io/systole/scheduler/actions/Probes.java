@@ -212,13 +212,13 @@ final class Probes {
   }
 
   private boolean wanted(Resource resource, Node node) {
-    if (known(resource, node) || resource.orphan()) {
+    if (known(resource, node)) {
       return false;
     }
-    if (node.claims(resource)) {
+    if (node.claims(resource) && !(resource.orphan() && resource.anonymousInstance())) {
       return guests.needed(resource, node);
     }
-    if (!probesAll(node)) {
+    if (resource.orphan() || !probesAll(node)) {
       return false;
     }
     if (shouldBeOff(node) && actions.assignment.location(resource) != node) {

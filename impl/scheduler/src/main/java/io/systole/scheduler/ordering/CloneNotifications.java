@@ -115,16 +115,21 @@ final class CloneNotifications {
         .filter(one -> requireNonNull(one.resource()).isPrimitive())
         .forEach(one -> fenced.put(Place.of(one), requireNonNull(one.resource()).id()));
     List<Action> announcements = notifications(orders(task), "pre").toList();
+    Set<Place> announced = shared.rounds.of(clone, task).listed(task).keySet();
     if (!fenced.isEmpty() && !announcements.isEmpty()) {
       agenda.order(
           shared.duties.oweUntil(duties(task, fenced), announcements),
           notifications(orders(task), "post"));
     } else if (clone.primitives().anyMatch(this::isUntouchable) && orders("start").isEmpty()) {
-      fenced.keySet().removeAll(shared.rounds.of(clone, task).listed(task).keySet());
+      fenced.keySet().removeAll(announced);
       shared.duties.postpone(duties(task, fenced));
     }
     shared.duties.postpone(
-        duties(task, Maps.filterKeys(toBeFenced(task), place -> !fenced.containsKey(place))));
+        duties(
+            task,
+            Maps.filterKeys(
+                toBeFenced(task),
+                place -> !fenced.containsKey(place) && !announced.contains(place))));
   }
 
   private boolean isUntouchable(Resource instance) {

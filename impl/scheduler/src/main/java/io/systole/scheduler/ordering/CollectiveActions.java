@@ -99,14 +99,27 @@ final class CollectiveActions {
       graph.flags.clear(action, Flags.OPTIONAL);
     }
     // The stops that a recovery has made count as possible ones.
-    if (!instances.anyPossible()
-        && !(action.is("stopped") && graph.actions.preferences().duties().stops(clone))) {
+    boolean possible =
+        instances.anyPossible()
+            || (action.is("stopped") && graph.actions.preferences().duties().stops(clone));
+    if (!possible || (action.is("running") && staysEmpty(clone))) {
       flags &= ~Flags.RUNNABLE;
       if (node == null) {
         graph.flags.clear(action, Flags.RUNNABLE);
       }
     }
     return flags;
+  }
+
+  /** In Pacemaker's graph, dependents start beside unmanaged containers in which nothing runs. */
+  private boolean staysEmpty(Resource collective) {
+    Resource content = collective.isBundle() ? collective.content() : null;
+    return content != null
+        && graph.actions.cluster().isForLivePlan()
+        && content
+            .primitives()
+            .allMatch(one ->
+                !graph.actions.assignment().managed(one) && one.status().running().isEmpty());
   }
 
   private Tally tally(Action action, Resource collective, @Nullable Node node) {

@@ -61,6 +61,7 @@ final class LiveRules {
     migrations.orderStops();
     begun.conclude();
     guests.awaitConnections();
+    guests.notifyAfterConnections();
     guests.connectBeforeStops();
     claims.add();
     new OwedRestarts(agenda).order();

@@ -29,7 +29,7 @@ record OwedRestarts(Agenda agenda) {
       if (restarts(order)) {
         String task = order.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
-        if (local || !hasRole(first, task)) {
+        if (local || !hasRole(first, task) || (first.isClone() && agenda.duties().stops(then))) {
           hold(
               first,
               task,

@@ -68,6 +68,18 @@ record Reconnections(Agenda agenda) {
     }
   }
 
+  /** A notification is lost if it reaches a remote node before its new connection. */
+  void notifyAfterConnections() {
+    for (Node node : agenda.cluster.nodes()) {
+      Resource connection = node.connection();
+      if (connection != null && connection.status().running().isEmpty()) {
+        agenda.hold(
+            agenda.of(connection).filter(one -> one.is("start")).toList(),
+            agenda.on(node).filter(one -> one.is("notify")));
+      }
+    }
+  }
+
   /**
    * The plan would connect such a guest only after the restart of its machine, or never. But it has
    * to stop its resources before. So the guest is connected first, and all is planned again.

@@ -52,8 +52,7 @@ record Replans(Agenda agenda) {
 
   /** They end with the guest, which may then be the best node again. */
   private boolean hasFailures(Node guest) {
-    return agenda.cluster.failCounts().anyOn(guest)
-        || guest.running().stream().anyMatch(one -> one.status().failed());
+    return agenda.cluster.failCounts().anyOn(guest);
   }
 
   /**

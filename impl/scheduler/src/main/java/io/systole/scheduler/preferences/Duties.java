@@ -419,10 +419,7 @@ public final class Duties {
     }
   }
 
-  /**
-   * An instance keeps its node if it can. The other nodes go first to those that migrate, and then
-   * to those that are active.
-   */
+  /** An instance keeps its node if it can. Those that migrate take the other nodes first. */
   private void share(Collection<Resource> instances, List<Node> nodes, Outcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
@@ -437,9 +434,8 @@ public final class Duties {
       }
     }
     others.sort(
-        Comparator.comparing((Resource one) ->
-                running(one).noneMatch(node -> binds(one, Duty.Task.MIGRATE, node)))
-            .thenComparing(one -> running(one).findAny().isEmpty()));
+        Comparator.comparing(
+            one -> running(one).noneMatch(node -> binds(one, Duty.Task.MIGRATE, node))));
     for (Resource instance : others) {
       Optional<Node> next = free.isEmpty() ? Optional.empty() : Optional.of(free.removeFirst());
       instance.primitives().forEach(one -> sendTo(one, next, outcome));

@@ -45,6 +45,12 @@ final class HistoryOwners {
     this.resources = resources;
   }
 
+  /** Whether a resource, or the instances of a clone, have the name of a history. */
+  boolean knows(String name) {
+    return cluster.resourcesById.containsKey(name)
+        || cluster.resourcesById.containsKey(NUMBER.matcher(name).replaceFirst("") + ":0");
+  }
+
   /** Null if no primitive of that name is known. */
   @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);

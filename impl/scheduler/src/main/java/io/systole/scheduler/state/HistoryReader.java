@@ -70,6 +70,9 @@ final class HistoryReader {
     List<HistoryEntry> entries = history.entries();
     if (entries.isEmpty() && history.xml().has(Sighting.CLAIM)) {
       node.claimed.add(history.name());
+      if (!owners.knows(history.name())) {
+        Resource _ = resources.addOrphan(history.xml());
+      }
       return;
     }
     Resource resource = owners.find(node, history.name());

@@ -60,7 +60,8 @@ final class SmallRecoveries {
         .constraints(at("db", "g", "INFINITY"), at("vm", "n1"))
         .ran("n1", "vm", "start=0")
         .connected("n1", "g", "start=0")
-        .ran("g", "db", "start=0 stop=1!");
+        .ran("g", "db", "start=0 stop=1!")
+        .status("g", "fail-count-db#stop_0", "INFINITY");
   }
 
   private static CibBuilder lostBase() {
