@@ -5,7 +5,7 @@ from random import Random
 from twin import fault_steps, node_steps, resource_steps
 from twin.configurations import draw_cluster
 from twin.dice import Dice
-from twin.held_steps import held
+from twin.held_steps import HALF_RESTARTED, held
 from twin.scenario import Scenario, Step
 
 STEPS = 15
@@ -40,6 +40,8 @@ def named(step: Step, before: Scenario) -> Step:
     """Adds the circumstances to the step's kind."""
     notes = sorted(fact for fact in before.facts()
                    if fact in CIRCUMSTANCES or fact.startswith(RELOADED))
+    if HALF_RESTARTED in (*before.facts(), *step.gives.split()):
+        notes.append(HALF_RESTARTED)
     if step.held():
         notes.append(f"during {step.held().replace('.', ' ')}")
     return replace(step, kind=" ".join([step.kind.split()[0], *(f"({note})" for note in notes)]))

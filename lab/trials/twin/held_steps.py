@@ -10,6 +10,7 @@ from twin.scenario import ALL, Act, Impact, Step, Verb
 ACTIONS = {"start": 1, "stop": 1, "promote": 1.5, "demote": 1.5, "migrate_to": 4, "notify": 5}
 NOTIFICATIONS = ("pre-promote", "post-promote", "pre-demote", "post-demote", "pre-stop",
                  "post-start")
+HALF_RESTARTED = "half-restarted"  # the fact that a restart of the promotable clone was held
 # None of these waits for the cluster to come to rest.
 MEANWHILE: Kinds = {
     faults.crash: 4, faults.kill_unit: 2, faults.lose: 2, nodes.start: 10, nodes.attribute: 2,
@@ -36,8 +37,9 @@ def cause(dice: Dice, name: str, action: str) -> Step:
         return dice.step(dice.command(f"crm_resource --ban -r {top}{role}"), gives=f"banned:{top}",
                          needs=f"{needs} whole !banned:{top} {dice.no('standby')}")
     port = dice.random.randint(100, 9999)
+    midway = HALF_RESTARTED if name == "db" else ""
     return dice.step(dice.command(f"crm_resource -r {name} -p port -v {port}"), needs=needs,
-                     gives=f"changed-{name}")
+                     gives=f"changed-{name} {midway}")
 
 
 def held(dice: Dice) -> Step | None:
