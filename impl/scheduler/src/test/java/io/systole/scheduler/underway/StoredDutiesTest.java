@@ -309,6 +309,12 @@ class StoredDutiesTest {
   }
 
   @Test
+  void aContainerIsTiedToItsUnmanagedContent() {
+    cib.resources(primitive("box"), primitive("db", "container=box", "is-managed=false"));
+    assertEquals(Set.of("box", "db"), family("box"));
+  }
+
+  @Test
   void theSetsOfOneOrderingAreTiedToNoOthers() {
     Stream.of("a", "b", "c", "x", "y").forEach(id -> cib.resources(primitive(id)));
     cib.constraints(anyOf("a", "b", "app"), anyOf("x", "y", "c"));
