@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which changes end the stored duties of a family. */
+/** A change ends the stored duties only of the families that it concerns. */
 class CausesTest {
   private final CibBuilder cib =
       CibBuilder.nodes("n1", "n2", "n3")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which claims get a probe, and which count as active. */
+/** The scheduler probes an unexplained claim, or counts its resource as active. */
 class ClaimSortingTest {
   private static final String PROBE = "1:1:7:00000000-0000-0000-0000-000000000000";
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a plan reads from stored duties and from the calls that have ended since. */
+/** A plan compares the stored duties with the calls that nodes have reported since. */
 class StoredDutiesTest {
   private static final String LATER = "transition-key=9:9:0:later";
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a plan may assume of the entries of the ledger. */
+/** The scheduler sorts the entries of the ledger into running calls, migrations and doubts. */
 class UnderWayTest {
   private final LedgerCib ledger = new LedgerCib(primitive("vm", "allow-migrate=true"));
   private final CibBuilder cib = ledger.cib;

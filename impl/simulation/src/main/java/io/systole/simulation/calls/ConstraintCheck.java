@@ -29,7 +29,6 @@ record ConstraintCheck(Chronicle run) {
     return Stream.concat(
             run.operations(then)
                 .filter(call -> call.is("start") && !isReady(first, call.begin()))
-                .filter(call -> !isLeftToAdministrator(first, call.begin()))
                 .map(call ->
                     Rule.START_ORDER.broken(call, "begins before " + first.id() + " is ready")),
             run.instances(first)
@@ -71,13 +70,12 @@ record ConstraintCheck(Chronicle run) {
 
   /**
    * As in Pacemaker, an instance of a clone or bundle restarts only the dependents that it takes
-   * along, and an unmanaged dependent does not hold up its base.
+   * along.
    */
   private boolean mustStop(Service first, Service then, Call call) {
     boolean takenAlong =
         !first.is(Trait.BUNDLED) && (!first.is(Trait.CLONED) || then.is(Trait.COLOCATED));
-    boolean unmanaged = run.any(Span.at(call.begin()), then.id(), Kind.MAINTENANCE);
-    return (takenAlong && !unmanaged)
+    return takenAlong
         || run.operations(then)
             .anyMatch(other ->
                 other.is("stop")
@@ -94,17 +92,6 @@ record ConstraintCheck(Chronicle run) {
         service.id(),
         Kind.DELETED,
         Kind.TURMOIL);
-  }
-
-  /** As in Pacemaker, an unmanaged resource counts as running after a failed start. */
-  private boolean isLeftToAdministrator(Service first, long moment) {
-    return run.any(Span.at(moment), first.id(), Kind.MAINTENANCE)
-        && run.operations(first)
-            .filter(call -> call.begin() < moment)
-            .reduce((_, later) -> later)
-            .filter(last -> last.is("start") && last.result() == Call.Result.FAILED)
-            .filter(last -> !last.span().contains(moment))
-            .isPresent();
   }
 
   private boolean isReady(Service first, long moment) {

@@ -46,23 +46,6 @@ class RuleTest {
   }
 
   @Test
-  void anUnmanagedDependentDoesNotHoldUpTheFirst() {
-    Run run = run(A, THEN).call("start a n1", 0, 1).call("start b n2", 2, 3);
-    Run stopped = run.call("stop a n1", 30, 31);
-    stopped.incident(Kind.MAINTENANCE, "b", 10, 20).breaks(Rule.STOP_ORDER);
-    stopped.incident(Kind.MAINTENANCE, "b", 10, 40).keeps(Rule.STOP_ORDER);
-  }
-
-  @Test
-  void aDependentMayStartAfterTheFailedStartOfAnUnmanagedFirst() {
-    Run run = run(A, THEN).call("start a n1", 0, 60, Call.Result.FAILED);
-    Run unmanaged = run.incident(Kind.MAINTENANCE, "a", 10, 90);
-    run.call("start b n2", 61, 62).breaks(Rule.START_ORDER);
-    unmanaged.call("start b n2", 30, 31).breaks(Rule.START_ORDER);
-    unmanaged.call("start b n2", 61, 62).keeps(Rule.START_ORDER);
-  }
-
-  @Test
   void aHealthyGuestIsEmptiedBeforeItStops() {
     Run run =
         run(Service.of("a", "a", Trait.GUEST).running("g1"), Service.of("b", "a", Trait.REMOTE))
@@ -290,10 +273,6 @@ class RuleTest {
   private record Run(List<Service> services, List<Call> calls, List<Incident> incidents) {
 
     Run call(String text, long from, long until) {
-      return call(text, from, until, Call.Result.OK);
-    }
-
-    Run call(String text, long from, long until, Call.Result result) {
       List<String> words = Splitter.on(' ').splitToList(text);
       Call call =
           new Call(
@@ -313,7 +292,7 @@ class RuleTest {
                   Service.NOT_RELOADABLE,
                   Long.toString(from * 1000)),
               new Span(from * 1000, until * 1000),
-              result);
+              Call.Result.OK);
       return new Run(
           services,
           Stream.concat(calls.stream(), Stream.of(call))
