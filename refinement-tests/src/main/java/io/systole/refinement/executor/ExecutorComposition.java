@@ -36,7 +36,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
   private static final String START = "start";
   private static final ImmutableList<String> OPERATIONS =
       ImmutableList.of(START, "stop", "monitor");
-  private static final int FAILED = 1;
+  static final int FAILED = 1;
 
   private final ExecutorMachine machine = new ExecutorMachine();
   private final int epochs;
@@ -211,7 +211,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
     });
   }
 
-  private static ExecutorState recalled(ExecutorState written) {
+  static ExecutorState recalled(ExecutorState written) {
     ExecutorState state = ExecutorWorld.STARTED;
     try {
       for (Element line : ExecutorJournalCodec.all(written)) {

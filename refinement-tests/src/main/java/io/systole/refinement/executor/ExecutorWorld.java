@@ -96,7 +96,7 @@ public final class ExecutorWorld {
     return resource(state).filter(resource -> resource.claim() != LocalClaim.NONE).isPresent();
   }
 
-  private static Optional<ManagedResource> resource(ExecutorState state) {
+  static Optional<ManagedResource> resource(ExecutorState state) {
     return Optional.ofNullable(state.resources().get(RESOURCE));
   }
 

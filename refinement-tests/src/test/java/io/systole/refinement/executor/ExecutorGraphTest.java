@@ -4,10 +4,12 @@ import io.systole.refinement.spec.GraphCheck;
 import io.systole.refinement.spec.GraphTests;
 import java.util.stream.Stream;
 
-/** The executor and its specification have one graph. */
+/** The executor has the graphs of its specifications. */
 class ExecutorGraphTest implements GraphTests {
   @Override
   public Stream<GraphCheck> protocols() {
-    return Stream.of(GraphCheck.of("executor", ExecutorComposition::new));
+    return Stream.of(
+        GraphCheck.of("executor", ExecutorComposition::new),
+        GraphCheck.of("parameters", ParametersComposition::new));
   }
 }

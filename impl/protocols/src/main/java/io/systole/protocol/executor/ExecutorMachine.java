@@ -203,7 +203,9 @@ public final class ExecutorMachine
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     Call call = found.get().running().orElseThrow();
     Entry entry = entry(call, event);
-    ManagedResource resource = found.get().with(found.get().claim().after(entry));
+    boolean mayRun = found.get().mayRunAsStarted(entry);
+    ManagedResource resource =
+        mayRun ? found.get() : found.get().with(found.get().claim().after(entry));
     if (resource.unwanted()) {
       boolean killed = call.operation().isMonitor() || call.operation().isRecurring();
       draft.put(killed ? resource.idle() : Connections.returnChanges(draft, resource.idle()));
@@ -214,8 +216,8 @@ public final class ExecutorMachine
     } else if (event.outcome().opStatus() == Outcome.CANCELLED) {
       draft.put(resource.idle());
       draft.act(new Tell(entry));
-    } else if (found.get().mayRunAsStarted(entry)) {
-      draft.put(found.get().probeAsStarted());
+    } else if (mayRun) {
+      draft.put(resource.probeAsStarted());
     } else {
       ManagedResource ended = resource.ended(entry);
       boolean foundStopped = call.operation().isProbe() && entry.showsStopped();

@@ -152,7 +152,11 @@ public record ManagedResource(
         id, agent, waiting, running, unwanted, recurring, history, started, newClaim);
   }
 
-  /** Without calls and history, so that it is probed. A claim keeps its parameters. */
+  /**
+   * Without calls and history, so that it is probed. A claim keeps its parameters.
+   *
+   * <p>Spec: {@code OnlyClaim} of ExecutorNode and of ParametersNode.
+   */
   ManagedResource onlyClaim() {
     return unknown(id, agent)
         .with(claim)
@@ -251,22 +255,36 @@ public record ManagedResource(
   }
 
   /**
-   * The running probe is repeated with the parameters of the last start. They are tried only once,
-   * since they may name a program that is gone.
+   * The running probe is repeated with the parameters of the last start. Its order takes the place
+   * of that start.
    */
   ManagedResource probeAsStarted() {
     Call probe = running.orElseThrow();
-    return idle()
-        .withStarted(Optional.empty())
-        .queueFirst(probe.with(probe.order().asStartedBy(started.orElseThrow())));
+    OperationOrder again = probe.order().asStartedBy(started.orElseThrow());
+    return idle().withStarted(Optional.of(again)).queueFirst(probe.with(again));
   }
 
-  /** Its running call has ended. */
+  /** Whether the running call comes from {@link #probeAsStarted}. */
+  public boolean repeatsProbe() {
+    return running
+        .filter(call -> call.operation().isProbe() && !call.isReprobe())
+        .filter(call -> started.equals(Optional.of(call.order())))
+        .isPresent();
+  }
+
+  /**
+   * Its running call has ended. The parameters of the start are given up if their probe fails,
+   * since they may name a program that is gone.
+   *
+   * <p>Spec: ParametersNode!Ended.
+   */
   ManagedResource ended(Entry entry) {
     OperationKey operation = entry.order().operation();
     ManagedResource ended = idle().with(history.with(recorded(entry)));
     boolean foundStopped = operation.isProbe() && entry.outcome().rcCode() == OcfResult.NOT_RUNNING;
-    if (foundStopped || (operation.isStop() && !entry.isFailure())) {
+    if (foundStopped
+        || (operation.isStop() && !entry.isFailure())
+        || (repeatsProbe() && !entry.outcome().findsActive())) {
       return ended.withStarted(Optional.empty());
     }
     if (operation.isProbe() && entry.outcome().findsActive() && started.isEmpty()) {
