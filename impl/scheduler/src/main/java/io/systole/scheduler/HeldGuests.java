@@ -3,6 +3,7 @@ package io.systole.scheduler;
 import io.systole.cib.history.ClaimSection;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.Inputs;
+import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
@@ -25,7 +26,8 @@ final class HeldGuests {
   static List<String> in(Plan plan) {
     ClusterState cluster = plan.cluster();
     List<Node> endangered =
-        occupied(cluster)
+        Stream.concat(occupied(cluster), withBlockedStops(plan))
+            .distinct()
             .filter(guest -> guest.machine().filter(one -> isToStop(plan, one)).isPresent())
             .toList();
     if (endangered.isEmpty()
@@ -60,9 +62,23 @@ final class HeldGuests {
     Stream<Node> active =
         cluster.nodes().stream()
             .filter(node -> node.running().stream().anyMatch(one -> !one.status().managed()));
-    return Stream.concat(active, claimed(cluster))
-        .distinct()
-        .filter(node -> node.isGuest() && !node.unclean() && !node.remoteRequiresReset());
+    return Stream.concat(active, claimed(cluster)).distinct().filter(HeldGuests::isHealthyGuest);
+  }
+
+  /** An unmanaged resource on another node can block a stop in a guest. */
+  private static Stream<Node> withBlockedStops(Plan plan) {
+    OrderedActions ordered = plan.ordered();
+    return plan.cluster().nodes().stream()
+        .filter(node -> isHealthyGuest(node) && node.online())
+        .filter(guest ->
+            guest.running().stream()
+                .flatMap(one -> ordered.actions().table().of(one, "stop", 0).stream())
+                .anyMatch(stop ->
+                    stop.node() == guest && !ordered.optional(stop) && !ordered.runnable(stop)));
+  }
+
+  private static boolean isHealthyGuest(Node node) {
+    return node.isGuest() && !node.unclean() && !node.remoteRequiresReset();
   }
 
   /** A refresh and a new connection erase the history, but not the claims. */

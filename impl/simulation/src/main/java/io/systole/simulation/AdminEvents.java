@@ -225,6 +225,10 @@ final class AdminEvents {
             () -> {
               set(Kind.EDIT, concerned, true);
               set(state, subjects, false);
+              if (state == Kind.DELETED) {
+                // The deletion removes is-managed with the other meta-attributes.
+                set(Kind.MAINTENANCE, subjects, false);
+              }
             },
             () -> {
               set(Kind.EDIT, concerned, false);

@@ -66,7 +66,8 @@ public final class Actions {
     new MigrationOrders(actions).add();
     if (cluster.isForLivePlan()) {
       histories.markOutdatedDemotions();
-      RoleOrders.addForMembers(actions);
+      histories.orderReloads();
+      RoleOrders.addForDemotions(actions);
       owed.blockWithheld();
       owed.cancelUnmanaged();
       owed.addFenced();

@@ -3,6 +3,7 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.LedgerMarks;
@@ -16,6 +17,7 @@ import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ final class HistoryChecks {
   private final ActionsBuilder actions;
   private final Digests digests;
   private final Unfencing unfencing;
+  private final List<Action> reloads = new ArrayList<>();
 
   HistoryChecks(ActionsBuilder actions) {
     this.actions = actions;
@@ -68,6 +71,23 @@ final class HistoryChecks {
         actions.table.of(resource, "demote", 0).stream()
             .filter(demote -> demote.node == node)
             .forEach(demote -> demote.addMeta(LedgerMarks.AS_STARTED, "true")));
+  }
+
+  /**
+   * The history has only the last call. A promotion before a reload would hide that the reload is
+   * due. A reload is recorded as the call that led to the role, and would hide an owed demotion.
+   */
+  void orderReloads() {
+    for (Action reload : reloads) {
+      Resource resource = requireNonNull(reload.resource);
+      for (Action demote : actions.table.of(resource, "demote", 0)) {
+        if (demote.node == reload.node) {
+          demote.addMeta(LedgerMarks.AS_STARTED, "true");
+          actions.order(Order.End.only(demote), Order.End.only(reload), ORDERED);
+        }
+      }
+      actions.order(Order.End.only(reload), Order.End.of(resource, "promote_0"), ORDERED);
+    }
   }
 
   private static <T> List<Map.Entry<Node, T>> byNode(Map<Node, T> values) {
@@ -299,7 +319,9 @@ final class HistoryChecks {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    if (!actions.assignment.managed(resource) || status.failed()) {
+    // A recovery by a demotion does not apply the new parameters.
+    boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
+    if (!actions.assignment.managed(resource) || restarts) {
       return;
     }
     if (actions.startPending[resource.index()]) {
@@ -319,9 +341,7 @@ final class HistoryChecks {
       actions.order(first, Order.End.of(resource, "stop_0"), ORDERED, THEN_CANCELS_FIRST);
     }
     if (actions.cluster.isForLivePlan()) {
-      // The entry of a change of the role would hide that the reload is still due.
-      actions.order(first, Order.End.of(resource, "demote_0"), ORDERED);
-      actions.order(first, Order.End.of(resource, "promote_0"), ORDERED);
+      reloads.add(reload);
     } else {
       actions.order(first, Order.End.of(resource, "demote_0"), ORDERED, THEN_CANCELS_FIRST);
     }

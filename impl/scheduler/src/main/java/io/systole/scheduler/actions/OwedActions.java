@@ -3,6 +3,7 @@ package io.systole.scheduler.actions;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
 import java.util.List;
 
 /**
@@ -54,7 +55,10 @@ record OwedActions(ActionsBuilder actions) {
     }
   }
 
-  /** No ordering restarts a resource that the plan may not touch, and so none of its dependents. */
+  /**
+   * No ordering restarts a resource that the plan may not touch, and so none of its dependents. If
+   * its start or promotion has failed, they cannot rely on that role.
+   */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
       Resource resource = action.resource;
@@ -63,6 +67,12 @@ record OwedActions(ActionsBuilder actions) {
           && action.optional
           && !actions.assignment.managed(resource)) {
         action.cancelled = action.activates();
+        if (action.activates()
+            && resource
+                .status()
+                .hasFailedToReach(action.is("promote") ? Role.PROMOTED : Role.STARTED)) {
+          action.runnable = false;
+        }
       }
     }
   }

@@ -339,7 +339,9 @@ final class ResourceActions {
     if (node != null) {
       unfencing.order(resource, node, start, FIRST_IMPLIES_THEN);
     }
-    if (start.runnable && !optional) {
+    // In Pacemaker's graph, the dependents of a failed, unmanaged resource restart in each plan.
+    boolean untouchable = actions.cluster.isForLivePlan() && !actions.assignment.managed(resource);
+    if (start.runnable && !optional && !untouchable) {
       start.optional = false;
     }
     if (spared(resource, way, node)) {

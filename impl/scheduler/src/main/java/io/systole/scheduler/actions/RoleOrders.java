@@ -2,8 +2,10 @@ package io.systole.scheduler.actions;
 
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static java.util.Objects.requireNonNull;
 
 import io.systole.scheduler.state.Resource;
+import java.util.stream.Stream;
 
 /** In which order a collective resource as a whole changes roles. */
 final class RoleOrders {
@@ -21,19 +23,31 @@ final class RoleOrders {
   }
 
   /**
-   * A group that is half promoted does not count as promoted. So a blocked demotion of a member has
-   * to block the promotions of its clone by itself.
+   * A blocked demotion blocks the promotions of its clone. In Pacemaker's graph it only orders
+   * them, and a group that is half promoted does not even count as promoted.
    */
-  static void addForMembers(ActionsBuilder actions) {
+  static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {
-      Resource group = member.parent();
-      if (group != null && group.isGroup() && member.top().promotable()) {
-        Order.End promotions = Order.End.of(member.top(), "promote", 0);
+      if (member.isPrimitive() && member.top().promotable()) {
         actions.table.of(member, "demote", 0).stream()
             .filter(demote -> !demote.optional)
             .forEach(demote ->
-                actions.order(Order.End.only(demote), promotions, UNRUNNABLE_FIRST_BLOCKS));
+                promotions(actions, member)
+                    .forEach(promotion ->
+                        actions.order(Order.End.only(demote), promotion, UNRUNNABLE_FIRST_BLOCKS)));
       }
     }
+  }
+
+  private static Stream<Order.End> promotions(ActionsBuilder actions, Resource member) {
+    if (requireNonNull(member.parent()).isGroup()) {
+      return Stream.of(Order.End.of(member.top(), "promote", 0));
+    }
+    return member
+        .top()
+        .primitives()
+        .flatMap(one -> actions.table.of(one, "promote", 0).stream())
+        .filter(promote -> !promote.optional)
+        .map(Order.End::only);
   }
 }

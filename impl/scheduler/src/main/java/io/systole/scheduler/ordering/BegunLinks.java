@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.history.Intent;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
  * actions wait for it that its orderings put after it.
  */
 final class BegunLinks {
+  private static final ImmutableSet<String> LEAVING =
+      ImmutableSet.of("demote", "stop", "migrate_to");
 
   private final Agenda agenda;
 
@@ -53,6 +56,23 @@ final class BegunLinks {
     inGroup(begun);
     inOrderedClone(begun);
     besideOrders(begun);
+    if (!agenda.assignment().managed(begun.resource) && !begun.task.equals("notify")) {
+      keepBases(begun);
+    }
+  }
+
+  /** The plan has no stop of an unmanaged resource, so its bases wait for the operation itself. */
+  private void keepBases(Begun begun) {
+    for (String task : List.of("demote", "stop")) {
+      Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
+      byOrders(exit, order -> takesBaseAway(begun.resource, order.then()));
+      inGroup(exit);
+    }
+  }
+
+  private static boolean takesBaseAway(Resource dependent, Order.End then) {
+    Resource base = then.resource();
+    return base != null && base.top() != dependent.top() && LEAVING.contains(then.task());
   }
 
   /**

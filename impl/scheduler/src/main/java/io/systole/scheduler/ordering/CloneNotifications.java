@@ -70,6 +70,8 @@ final class CloneNotifications {
     for (Action action : Iterables.filter(planned, one -> !one.isProbe())) {
       agenda.order(Stream.concat(earlier.stream(), probes.stream()), action);
     }
+    reconnections().forEach(agenda::replanAfter);
+    agenda.hold(reconnections(), planned.stream().filter(agenda::isOrder));
   }
 
   /**
@@ -120,7 +122,7 @@ final class CloneNotifications {
       agenda.order(
           shared.duties.oweUntil(duties(task, fenced), announcements),
           notifications(orders(task), "post"));
-    } else if (clone.primitives().anyMatch(this::isUntouchable) && orders("start").isEmpty()) {
+    } else if (!fenced.isEmpty() && hasToWait()) {
       fenced.keySet().removeAll(announced);
       shared.duties.postpone(duties(task, fenced));
     }
@@ -130,6 +132,23 @@ final class CloneNotifications {
             Maps.filterKeys(
                 toBeFenced(task),
                 place -> !fenced.containsKey(place) && !announced.contains(place))));
+  }
+
+  /** Whether an instance may be active that only a later plan can notify. */
+  private boolean hasToWait() {
+    List<Action> probes =
+        planned.stream()
+            .filter(one -> one.isProbe() && agenda.isOrder(one) && isClaimed(Place.of(one)))
+            .toList();
+    probes.forEach(agenda::replanAfter);
+    return !probes.isEmpty()
+        || !reconnections().isEmpty()
+        || (clone.primitives().anyMatch(this::isUntouchable) && orders("start").isEmpty());
+  }
+
+  private boolean isClaimed(Place place) {
+    return agenda.underWay.claims().stream()
+        .anyMatch(claim -> place.equals(new Place(claim.resource(), claim.node().value())));
   }
 
   private boolean isUntouchable(Resource instance) {
@@ -213,6 +232,8 @@ final class CloneNotifications {
     Action end = agenda.ledger.point(clone.id(), owed);
     Action release = agenda.ledger.release(clone.id(), round.entries(), owed);
     agenda.order(end, release);
+    agenda.order(reconnections().stream(), release);
+
     // The entries may be the only record of an instance that was fenced.
     shared.duties.storeBefore(release);
     awaitAll(round.entries(), end);
@@ -257,6 +278,18 @@ final class CloneNotifications {
       }
     }
     return all;
+  }
+
+  /** An instance in a guest without a connection can be notified only after these starts. */
+  private List<Action> reconnections() {
+    return clone
+        .primitives()
+        .flatMap(instance -> instance.status().running().stream())
+        .filter(Node::reconnects)
+        .flatMap(guest -> agenda.of(requireNonNull(guest.connection())))
+        .filter(one -> one.is("start"))
+        .distinct()
+        .toList();
   }
 
   private boolean staysActive(Resource instance) {

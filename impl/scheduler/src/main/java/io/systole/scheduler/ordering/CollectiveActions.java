@@ -2,8 +2,10 @@ package io.systole.scheduler.ordering;
 
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,15 +113,18 @@ final class CollectiveActions {
     return flags;
   }
 
-  /** In Pacemaker's graph, dependents start beside unmanaged containers in which nothing runs. */
+  /** In Pacemaker's graph, dependents start beside containers in which nothing runs. */
   private boolean staysEmpty(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     return content != null
         && graph.actions.cluster().isForLivePlan()
-        && content
-            .primitives()
-            .allMatch(one ->
-                !graph.actions.assignment().managed(one) && one.status().running().isEmpty());
+        && content.primitives().noneMatch(this::willRun);
+  }
+
+  private boolean willRun(Resource primitive) {
+    Assignment assignment = graph.actions.assignment();
+    return assignment.node(primitive) != null
+        && (assignment.managed(primitive) || !primitive.status().hasFailedToReach(Role.STARTED));
   }
 
   private Tally tally(Action action, Resource collective, @Nullable Node node) {

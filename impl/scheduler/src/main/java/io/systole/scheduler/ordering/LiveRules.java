@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -15,6 +16,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.Doubt;
 import io.systole.scheduler.underway.UnderWay;
 import java.util.ArrayList;
@@ -61,12 +63,14 @@ final class LiveRules {
     migrations.orderStops();
     begun.conclude();
     guests.awaitConnections();
-    guests.notifyAfterConnections();
+    guests.notifyWhileConnected();
     guests.connectBeforeStops();
     claims.add();
     new OwedRestarts(agenda).order();
     holdPromotions();
+    promoteBeforeReloads();
     holdSuccessors();
+
     new Cleanups(agenda, duties).order();
     releaseTheRest();
     agenda.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(agenda::skip);
@@ -194,6 +198,22 @@ final class LiveRules {
     }
   }
 
+  /** The reload of a primary is recorded as a promotion, and would hide that another is owed. */
+  private void promoteBeforeReloads() {
+    for (Action reload : agenda.all(one -> agenda.isOrder(one, "reload-agent"))) {
+      Resource resource = requireNonNull(reload.resource());
+      if (resource.status().role() == Role.PROMOTED
+          && !agenda.ordered.isPlanned(resource, "demote")) {
+        for (Action promote :
+            agenda.of(resource).filter(one -> agenda.isOrder(one, "promote")).toList()) {
+          agenda.free(promote, reload::equals);
+          agenda.putMeta(promote, ImmutableMap.of(LedgerMarks.AS_STARTED, "true"));
+          agenda.hold(List.of(promote), Stream.of(reload));
+        }
+      }
+    }
+  }
+
   /** A resource that was moved into a bundle or clone is an orphan where it still runs. */
   private void holdSuccessors() {
     for (Resource orphan : agenda.cluster.resources()) {
@@ -272,7 +292,7 @@ final class LiveRules {
     List<Action> protective =
         agenda.all(one ->
             one.takesDown()
-                && agenda.isOrder(one)
+                && requireNonNull(one.resource()).isPrimitive()
                 && (all || requireNonNull(one.resource()).status().lacksTicket()));
     agenda.ordered.inputs().upTo(protective).stream()
         .filter(agenda::isOrder)

@@ -114,6 +114,9 @@ final class MigrationRests {
       if (migration.change() == Digests.Change.RELOADABLE) {
         next("reload-agent", target).ifPresent(agenda::replanAfter);
       }
+      if (!complete) {
+        arrival.ifPresent(agenda::replanAfter);
+      }
       agenda.ledger.keep(migration.entries(), chain);
       Action end =
           complete

@@ -54,7 +54,7 @@ record OwedRestarts(Agenda agenda) {
     }
   }
 
-  private static boolean restarts(Order order) {
+  static boolean restarts(Order order) {
     return Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)
         && !Order.has(order.flags(), Relation.ASYMMETRIC)
         && activates(order.first().task())

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -68,14 +69,27 @@ record Reconnections(Agenda agenda) {
     }
   }
 
-  /** A notification is lost if it reaches a remote node before its new connection. */
-  void notifyAfterConnections() {
-    for (Node node : agenda.cluster.nodes()) {
-      Resource connection = node.connection();
-      if (connection != null && connection.status().running().isEmpty()) {
-        agenda.hold(
-            agenda.of(connection).filter(one -> one.is("start")).toList(),
-            agenda.on(node).filter(one -> one.is("notify")));
+  /**
+   * A notification is lost if its remote node has no connection. So it comes before the stop of the
+   * connection if it can, and after the start otherwise.
+   */
+  void notifyWhileConnected() {
+    for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
+      Resource connection = requireNonNull(node.connection());
+      List<Action> starts = agenda.of(connection).filter(one -> one.is("start")).toList();
+      List<Action> stops =
+          agenda.of(connection).filter(one -> agenda.isOrder(one, "stop")).toList();
+      boolean connected = !connection.status().running().isEmpty();
+      if (connected && (stops.isEmpty() || agenda.ordered.isPlanned(connection, "migrate_to"))) {
+        continue;
+      }
+      for (Action notify : agenda.on(node).filter(one -> one.is("notify")).toList()) {
+        if (connected
+            && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), stops)) {
+          agenda.order(notify, stops.stream());
+        } else {
+          agenda.hold(starts, Stream.of(notify));
+        }
       }
     }
   }
@@ -99,10 +113,11 @@ record Reconnections(Agenda agenda) {
 
   /** The start follows the operations that earlier plans have begun or owe. */
   private Action connect(Resource connection, Resource machine) {
+    Node place = requireNonNull(machine.status().onlyRunning());
     Action start =
         agenda.owe(
             Action.Name.of(connection, "start", 0),
-            requireNonNull(machine.status().onlyRunning()),
+            agenda.host(place).orElse(place),
             ImmutableMap.of());
     agenda.replanAfter(start);
     agenda.order(

@@ -97,7 +97,6 @@ final class Activity {
         && cluster.cib.has(ClusterState.SPARES_GUESTS)
         && connection.status.role == Role.STOPPED
         && !node.remoteRequiresReset
-        && host.isMember()
         && host.online
         && !host.unclean
         && !isOwedFencing(requireNonNull(machine), host);
@@ -134,7 +133,9 @@ final class Activity {
         status.blocked = true;
       }
       case BAN ->
-          cluster.bans.add(new Ban(resource, node, -Score.INFINITY, "a failure there bans it"));
+          cluster.bans.add(
+              new Ban(
+                  cluster.namesakes(resource), node, -Score.INFINITY, "a failure there bans it"));
       case STOP -> status.nextRole = Role.STOPPED;
       case RESTART -> {
         if (active) {

@@ -210,4 +210,13 @@ final class ClusterReader {
           new ClusterState.FailedOperation(resource, node, HistoryEntry.of(entry.xml())));
     }
   }
+
+  /** The next plan may give an anonymous instance another number, so a ban is for all of them. */
+  Resource namesakes(Resource failed) {
+    return failed.anonymousInstance()
+            && failed.top().isClone()
+            && cib.has(ClusterState.FOR_LIVE_PLAN)
+        ? failed.top()
+        : failed;
+  }
 }

@@ -5,6 +5,8 @@ import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** One entry of a resource's history on a node ({@code lrm_rsc_op}), read once. */
@@ -180,8 +182,16 @@ public record HistoryEntry(
     return Long.compare(a.transition(), b.transition());
   }
 
+  /** The last of these entries that is not of a recurring call. */
+  static Optional<HistoryEntry> lastCall(List<HistoryEntry> entries) {
+    return entries.stream()
+        .filter(entry -> entry.intervalMillis() == 0)
+        .max(Comparator.comparingInt(HistoryEntry::callId));
+  }
+
   /** Names the call, also while the entry is a projected one. */
   public String call() {
-    return xml().attribute(AWAITED, xml().attribute("transition-key", Integer.toString(callId())));
+    String key = xml().attribute("transition-key", Integer.toString(callId()));
+    return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));
   }
 }

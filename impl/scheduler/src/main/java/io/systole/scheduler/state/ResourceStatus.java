@@ -3,9 +3,10 @@ package io.systole.scheduler.state;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.OcfResult;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -186,10 +187,21 @@ public final class ResourceStatus {
 
   /** The last call on a node that was not a recurring one. */
   public Optional<HistoryEntry> lastCall(Node node) {
-    return Optional.ofNullable(histories.get(node)).stream()
-        .flatMap(history -> history.entries().stream())
-        .filter(entry -> entry.intervalMillis() == 0)
-        .max(Comparator.comparingInt(HistoryEntry::callId));
+    return Optional.ofNullable(histories.get(node))
+        .flatMap(history -> HistoryEntry.lastCall(history.entries()));
+  }
+
+  /** Whether its last call is a failed one that would have led to this role, or to a lower one. */
+  public boolean hasFailedToReach(Role goal) {
+    return failed
+        && running.stream()
+            .flatMap(node -> lastCall(node).stream())
+            .filter(last -> last.status() != OperationRecord.PENDING && last.rc() != OcfResult.OK)
+            .map(HistoryEntry::task)
+            .anyMatch(task ->
+                task.equals("start")
+                    || task.equals("migrate_from")
+                    || (task.equals("promote") && goal == Role.PROMOTED));
   }
 
   public boolean maintenance() {

@@ -1,7 +1,10 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
 import java.util.List;
@@ -105,8 +108,26 @@ final class ResultReader {
       return false;
     }
     return outcome.entries.stream()
-        .filter(later -> later.callId() > entry.callId() && isAsExpected(later))
-        .noneMatch(later -> later.intervalMillis() == 0 || later.key().equals(entry.key()));
+        .filter(later -> isAsExpected(later) && HistoryEntry.compareAge(later, entry) > 0)
+        .noneMatch(later ->
+            later.intervalMillis() == 0
+                ? later.callId() > entry.callId()
+                : later.key().equals(entry.key()) && !isOwedRecovery(outcome));
+  }
+
+  /**
+   * Whether a plan has begun a recovery, and has yet to stop or demote the resource. A monitor that
+   * succeeds again does not end that recovery.
+   */
+  private boolean isOwedRecovery(Outcome outcome) {
+    String lastCall = HistoryEntry.lastCall(outcome.entries).map(HistoryEntry::call).orElse("");
+    return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        && DutySection.read(cluster.status).stream()
+            .filter(duty -> duty.task() == Duty.Task.STOP || duty.task() == Duty.Task.DEMOTE)
+            .anyMatch(duty ->
+                duty.resource().equals(outcome.resource.nameOnNodes())
+                    && NodeName.same(duty.node().value(), outcome.node.name)
+                    && duty.lastCall().equals(lastCall));
   }
 
   private static boolean isAsExpected(HistoryEntry entry) {
@@ -237,7 +258,7 @@ final class ResultReader {
       switch (entry.task()) {
         case "monitor" -> {
           HistoryEntry last = outcome.lastFailure;
-          clears = last != null && last.key().equals(entry.key());
+          clears = last != null && last.key().equals(entry.key()) && !isOwedRecovery(outcome);
           activateIfLess(outcome);
         }
         case "start", "migrate_from" -> {
@@ -346,7 +367,7 @@ final class ResultReader {
     }
     worsen(outcome, configured);
     switch (entry.task()) {
-      case "stop" -> ban(namesakes(resource), outcome.node, "a stop failed there");
+      case "stop" -> ban(cluster.namesakes(resource), outcome.node, "a stop failed there");
       case "migrate_to" -> migrations.notSent(outcome, entry);
       case "migrate_from" -> migrations.notReceived(outcome, entry);
       case "promote" -> outcome.role(Role.PROMOTED);
@@ -396,15 +417,6 @@ final class ResultReader {
 
   private void ban(Resource resource, @Nullable Node node, String reason) {
     cluster.bans.add(new Ban(resource, node, -Score.INFINITY, reason));
-  }
-
-  /** The next plan may give an anonymous instance another number, so a ban is for all of them. */
-  private Resource namesakes(Resource failed) {
-    return failed.anonymousInstance()
-            && failed.top().isClone()
-            && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
-        ? failed.top()
-        : failed;
   }
 
   /** Instances of an anonymous clone fail alike. Unique ones and members of a group do not. */

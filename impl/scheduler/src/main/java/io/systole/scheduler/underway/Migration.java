@@ -59,6 +59,20 @@ public record Migration(
     return entries.stream().filter(one -> one.call().is(operation)).findFirst();
   }
 
+  /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
+  boolean isHalted(UnderWay underWay) {
+    return entry("migrate_from").filter(from -> from.stage() == Intent.Stage.DONE).isPresent()
+        && entry("stop").isEmpty()
+        && underWay.isReachable(source)
+        && underWay.subjects().node(source).maintenance();
+  }
+
+  /** Whether the last call on the source is a probe. */
+  boolean isSourceProbed(UnderWay underWay) {
+    Subjects subjects = underWay.subjects();
+    return subjects.last(resource, subjects.node(source)).filter(HistoryEntry::isProbe).isPresent();
+  }
+
   /** Whether the resource can still arrive on the target, or has arrived there. */
   boolean canGoOn(UnderWay underWay) {
     boolean arrives = entry("migrate_from").isPresent();

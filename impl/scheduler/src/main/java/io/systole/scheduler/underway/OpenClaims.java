@@ -65,6 +65,10 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
+    // Only a probe can end the claim of a source in maintenance.
+    underWay.migrations().stream()
+        .filter(one -> one.isHalted(underWay) && !one.isSourceProbed(underWay))
+        .forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
     return all;
@@ -95,6 +99,7 @@ public record OpenClaims(
     for (Migration migration : underWay.migrations()) {
       Stream.of(migration.source(), migration.target())
           .filter(node -> !underWay.isDown(node))
+          .filter(node -> !(node.equals(migration.source()) && migration.isHalted(underWay)))
           .forEach(node -> places.add(place(migration.resource(), node)));
     }
     for (Doubt doubt : underWay.doubts()) {
@@ -107,7 +112,7 @@ public record OpenClaims(
     return List.of(resource, NodeName.key(node.value()));
   }
 
-  private void add(Claim claim, boolean sends) {
+  private void add(Claim claim, boolean isSender) {
     Node node = underWay.present().node(claim.node().value());
     if (node == null || claim.resource().equals(Claim.ANY)) {
       return;
@@ -119,16 +124,18 @@ public record OpenClaims(
                 underWay.subjects().named(claim.resource()).stream())
             .filter(one -> !one.orphan())
             .findFirst();
-    // The history of another node can show it, but a running operation may replace that history.
-    boolean isSteady = !sends && underWay.entriesOf(claim.resource()).isEmpty();
-    if (resource.isEmpty() || (isSteady && isShown(underWay, claim, node))) {
+    if (resource.isEmpty()) {
       return;
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
-    Open open = new Open(claim, resource.get(), node, Sighting.last(history).isPresent());
-    if (!sends && isShown(underWay, claim, node) && isActive(claim, history)) {
+    boolean sends = isSender || hasSentUnseen(claim, history);
+    // The history of another node can show it, but a running operation may replace that history.
+    if (!sends
+        && isShown(underWay, claim, node)
+        && (underWay.entriesOf(claim.resource()).isEmpty() || isActive(claim, history))) {
       return;
     }
+    Open open = new Open(claim, resource.get(), node, Sighting.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
       // A fencing ends no claim that a migration may still reach.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
@@ -141,6 +148,17 @@ public record OpenClaims(
         addFailed(open, history);
       }
     }
+  }
+
+  /**
+   * Whether the history ends with a migration that the claim does not show, as after a restart of
+   * all nodes. The ledger would refuse the rest of that migration.
+   */
+  private static boolean hasSentUnseen(Claim claim, Element history) {
+    return claim.role() != Claim.Role.LEFT
+        && Sighting.last(history)
+            .filter(last -> last.operation().equals("migrate_to") && last.isAsExpected())
+            .isPresent();
   }
 
   /** A failure has left the claim. The plan ends it only if it recovers from that failure. */

@@ -130,7 +130,8 @@ public final class Projection {
 
   private void add(Migration migration) {
     Intent.Call call = migration.entries().getFirst().call();
-    if (!underWay.isDown(migration.source())) {
+    if (!underWay.isDown(migration.source())
+        && !(migration.isHalted(underWay) && migration.isSourceProbed(underWay))) {
       change(call, migration.source(), history -> after(history, "stop", migration.source()));
     }
     if (migration.entry("migrate_from").filter(from -> !from.isOpen()).isEmpty()) {

@@ -37,6 +37,7 @@ record ConstraintCheck(Chronicle run) {
                 .filter(call -> mustStop(first, then, call))
                 .flatMap(call ->
                     heldAt(then, call.begin())
+                        .filter(stay -> !isLeftAlone(then, stay.node(), call.begin()))
                         .map(stay ->
                             Rule.STOP_ORDER.broken(
                                 call, "begins while " + stay.node() + " holds " + then.id()))))
@@ -83,6 +84,19 @@ record ConstraintCheck(Chronicle run) {
                         .span()
                         .widened(-Chronicle.PROPAGATION_MILLIS, 0)
                         .contains(call.begin()));
+  }
+
+  /**
+   * The cluster may not stop an unmanaged dependent. As in Pacemaker, its base then waits only for
+   * the operation that the dependent has begun.
+   */
+  private boolean isLeftAlone(Service dependent, String node, long moment) {
+    Span ordered =
+        Span.at(moment).widened(Chronicle.PROPAGATION_MILLIS, Chronicle.PROPAGATION_MILLIS);
+    return (run.any(ordered, dependent.id(), Kind.MAINTENANCE)
+            || run.any(ordered, node, Kind.MAINTENANCE))
+        && run.operations(dependent)
+            .noneMatch(call -> call.changesState() && call.span().widened(0, -1).contains(moment));
   }
 
   /** A deletion removes the constraints, and the parts of a split cluster act on their own. */
@@ -142,10 +156,17 @@ record ConstraintCheck(Chronicle run) {
                                 && machine.guest().equals(Optional.of(stay.node()))
                                 && run.nextDown(stay.node(), stay.span().from())
                                     == stay.span().until()
-                                && !hasFailed(machine, stay.span().cutAt(stop.begin())))
+                                && !hasFailed(machine, stay.span().cutAt(stop.begin()))
+                                && !leavesWithHost(inner, stop))
                         .map(stay ->
                             Rule.STOP_ORDER.broken(
                                 stop, "ends " + stay.node() + ", which holds " + inner.id()))));
+  }
+
+  /** A resource that the cluster may not stop does not keep a node from shutting down. */
+  private boolean leavesWithHost(Service inner, Call machineStop) {
+    Span moment = Span.at(machineStop.begin());
+    return run.isHeld(inner, moment) && run.any(moment, machineStop.host(), Kind.AWAY);
   }
 
   private boolean hasFailed(Service machine, Span within) {
