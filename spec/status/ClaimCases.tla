@@ -38,6 +38,13 @@ OfLostNodes ==
      quorate \in BOOLEAN, options \in {<<>>, "no-quorum-policy" :> "freeze", "startup-fencing" :> "false"},
      state \in {NoState} \cup {State(3, facts) : facts \in {Joined, Down, [crmd |-> "offline"] @@ Joined}}}
 
+OfLeftHosts ==
+  {Case([Dc EXCEPT !.fenced = fenced],
+        [WithHistory(WithState(WithState(Three, "r", State(Remote, HeldBy(3))), "3", State(3, facts)), "3", history)
+           EXCEPT !.resources = Connection :> Configured(<<>>)],
+        Known, Asked(Some(3))) :
+     fenced \in {{}, {3}}, facts \in {Joined, Down}, history \in {<<>>, Ran(Connection, Entry("start", 0, 1))}}
+
 OfRemoteNodes ==
   {Case([Dc EXCEPT !.office[1].fencing = fencing],
         [WithHistory(WithState(Cluster, "r", state), "2", Connection :> Resource(connection)) EXCEPT
@@ -84,7 +91,7 @@ OfWitnesses ==
   {Case([Dc EXCEPT !.office[1].members = members, !.office[1].fencing = fencing], Three, Known,
         <<Of("WitnessAsked", "node", n)>>) : members \in {{1, 2}, {1, 2, 3}}, fencing \in {{}, {3}}, n \in {2, 3}}
 
-Table == OfWitnesses \cup OfHistories \cup OfEntries \cup OfLostNodes \cup OfRemoteNodes \cup OfLostJournals
+Table == OfWitnesses \cup OfHistories \cup OfEntries \cup OfLostNodes \cup OfLeftHosts \cup OfRemoteNodes \cup OfLostJournals
            \cup OfArrivals \cup OfUnseenNodes \cup OfReturns \cup OfGuests
 
 -----------------------------------------------------------------------------

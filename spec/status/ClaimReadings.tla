@@ -80,9 +80,14 @@ Unfenced(d) ==
           THEN IsExpectedUp(StateOf(d.cib, n)) /\ ~(HasController(StateOf(d.cib, n)) /\ n \in d.x.awaited)
           ELSE Option(d.cib, "startup-fencing", "true") = "true"}
 
+(* A DC writes that it may leave after all its entries. A fencing would erase its history. *)
+HasLeftInOrder(d, n) ==
+  IsExpectedDown(StateOf(d.cib, n)) /\ n \notin d.x.fenced /\ StateOf(d.cib, n).history # <<>>
+
 (* The status is new, or the last DC is lost together with the host. *)
 IsUnheard(d, writer) ==
-  /\ Has(d.cib.resources, Connection) /\ ~IsConnected(d) /\ Range(writer) \cap Members(d.x) = {}
+  /\ Has(d.cib.resources, Connection) /\ ~IsConnected(d)
+  /\ \A n \in Range(writer) : n \notin Members(d.x) /\ ~HasLeftInOrder(d, n)
   /\ IF HasState(d.cib, Remote) THEN IsReachable(StateOf(d.cib, Remote)) /\ Hosts(d) = {}
      ELSE writer = None /\ Option(d.cib, "startup-fencing", "true") # "false"
 

@@ -8,7 +8,6 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.underway.Subjects;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +94,7 @@ final class HeldGuests {
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)
-        && !mustEnd(machine)
+        && !Subjects.mustEnd(machine)
         && !plan.ordered().isPlanned(machine, "migrate_from")
         && plan.ordered().actions().table().of(machine, "stop", 0).stream()
             .anyMatch(stop -> !plan.ordered().optional(stop));
@@ -103,21 +102,6 @@ final class HeldGuests {
 
   private static boolean isRequired(Action action) {
     Resource resource = action.resource();
-    return resource != null && action.takesDown() && mustEnd(resource);
-  }
-
-  private static boolean mustEnd(Resource resource) {
-    ResourceStatus status = resource.status();
-    return resource.isPrimitive()
-        && (resource.orphan()
-            || status.failed()
-            || !status.mustStopOn().isEmpty()
-            || resource.contents().stream()
-                .anyMatch(one -> one.isConnection() && one.status().failed())
-            || status.doubted()
-            || status.lacksTicket()
-            || status.running().stream()
-                .anyMatch(
-                    node -> node.isMember() && (node.shutdown() || !Subjects.isReachable(node))));
+    return resource != null && action.takesDown() && Subjects.mustEnd(resource);
   }
 }

@@ -82,7 +82,7 @@ record Sweep(Scenario scenario, List<Scenario.Step> steps) {
   }
 
   boolean allows(Event.Type type) {
-    return !type.in(scenario.layout()).isEmpty();
+    return !type.in(scenario.layout()).isEmpty() && !(type == Event.Type.FAIL && steps.isEmpty());
   }
 
   /** Most steps are notifications and probes, but the others find more faults. */

@@ -60,7 +60,7 @@ public record ClaimReader(StatusView view) {
       status.children("node_state").stream().flatMap(this::sent).forEach(found::add);
     }
     List<NodeName> unheard =
-        writer.filter(office().members()::contains).isPresent()
+        writer.filter(dc -> office().members().contains(dc) || hasLeftInOrder(dc)).isPresent()
             ? List.of()
             : unheard(around, writer.isEmpty() && fencesUnseenNodes()).toList();
     PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
@@ -218,6 +218,13 @@ public record ClaimReader(StatusView view) {
                 .nodeState(node)
                 .map(state -> new NodeState(state).isMember() && host(state).isEmpty())
                 .orElse(unseen));
+  }
+
+  /** A DC writes that it may leave after all its entries. A fencing would erase its history. */
+  private boolean hasLeftInOrder(NodeName dc) {
+    return NodeStates.isExpectedDown(view.cib(), dc)
+        && !view.scope().nodes().tracker().isFenced(dc)
+        && view.cib().nodeState(dc).stream().flatMap(ClaimReader::histories).findAny().isPresent();
   }
 
   private boolean fencesUnseenNodes() {

@@ -30,7 +30,11 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      actions.order(container, "stop", resource.top(), "start", Order.bits(ORDERED));
+      // A deleted guest has lost its bans, and its claims show what it holds.
+      if (!(container.orphan() && actions.cluster.isForLivePlan())) {
+        actions.order(container, "stop", resource.top(), "start", Order.bits(ORDERED));
+      }
+
       return false;
     }
     return true;

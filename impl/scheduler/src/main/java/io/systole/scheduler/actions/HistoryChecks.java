@@ -57,12 +57,21 @@ final class HistoryChecks {
     for (Resource owner : actions.cluster.resources()) {
       for (Map.Entry<Node, ResourceStatus.History> entry : byNode(owner.status().histories())) {
         Node node = entry.getKey();
-        if (node.configured() && (node.maintenance() || present.available(node))) {
+        if (node.configured()
+            && (node.maintenance() || present.available(node) || mayMigrateFrom(owner, node))) {
           check(owner, node, entry.getValue());
           checkNamesakes(owner, node, entry.getValue());
         }
       }
     }
+  }
+
+  /** A migration from a node in standby would hide a changed parameter. */
+  private boolean mayMigrateFrom(Resource resource, Node node) {
+    return actions.cluster.isForLivePlan()
+        && resource.allowsMigration()
+        && resource.status().running().contains(node)
+        && actions.conditions.clean(node);
   }
 
   /** The demotion of an instance that has to restart gets the parameters of its start. */

@@ -26,6 +26,16 @@ final class Capacity {
       node.utilization().forEach((k, v) -> has.put(k, Values.integer(java.util.Optional.of(v), 0)));
       free.put(node, has);
     }
+    for (Resource resource : cluster.resources()) {
+      if (isFixed(resource)) {
+        resource.status().running().forEach(node -> change(node, resource, -1));
+      }
+    }
+  }
+
+  /** An unmanaged resource keeps its capacity, also if others are assigned before it. */
+  private boolean isFixed(Resource resource) {
+    return cluster.isForLivePlan() && resource.isPrimitive() && !resource.status().managed();
   }
 
   /** Whether utilization counts at all. */
@@ -65,14 +75,20 @@ final class Capacity {
   }
 
   void consume(Node node, Resource resource) {
-    if (counts) {
-      needs(resource).forEach((k, v) -> free(node).computeIfPresent(k, (n, has) -> has - v));
+    if (!isFixed(resource)) {
+      change(node, resource, -1);
     }
   }
 
   void release(Node node, Resource resource) {
+    if (!isFixed(resource)) {
+      change(node, resource, 1);
+    }
+  }
+
+  private void change(Node node, Resource resource, int sign) {
     if (counts) {
-      needs(resource).forEach((k, v) -> free(node).computeIfPresent(k, (n, has) -> has + v));
+      needs(resource).forEach((k, v) -> free(node).computeIfPresent(k, (n, has) -> has + sign * v));
     }
   }
 

@@ -18,6 +18,7 @@ import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.Subjects;
 import io.systole.scheduler.underway.UnderWay;
@@ -75,6 +76,14 @@ final class Agenda {
 
   List<Order> orders() {
     return graph.actions.orders();
+  }
+
+  /** Whether resources have to give up their roles for lack of quorum. */
+  boolean stopsForQuorum() {
+    Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
+    return !cluster.quorate()
+        && policy != Options.NoQuorumPolicy.IGNORE
+        && policy != Options.NoQuorumPolicy.FREEZE;
   }
 
   // Finding actions
@@ -150,8 +159,11 @@ final class Agenda {
   /** The cluster node that runs the orders of a node now; empty if there is none. */
   Optional<Node> host(Node node) {
     Resource connection = node.connection();
-    return Optional.ofNullable(connection == null ? node : connection.status().onlyRunning())
-        .filter(host -> Subjects.isReachable(host) && Subjects.isReachable(node));
+    // A lost host keeps the connection in its history until it is fenced.
+    List<Node> hosts =
+        (connection == null ? List.of(node) : connection.status().running())
+            .stream().filter(Subjects::isReachable).toList();
+    return hosts.stream().findFirst().filter(_ -> hosts.size() == 1 && Subjects.isReachable(node));
   }
 
   // Waits

@@ -15,6 +15,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -201,6 +202,16 @@ final class BegunLinks {
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Order.has(order.flags(), Relation.IF_ON_SAME_NODE)
         || (ofPrimitives && Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
+  }
+
+  /** The actions of the other resources that cannot start before a primitive. */
+  Stream<Action> dependents(Resource primitive) {
+    return Stream.iterate(primitive, Objects::nonNull, Resource::parent)
+        .flatMap(first -> after(first).stream())
+        .filter(OwedRestarts::restarts)
+        .flatMap(order -> Stream.ofNullable(order.then().resource()))
+        .filter(then -> then.outermost() != primitive.outermost())
+        .flatMap(agenda::within);
   }
 
   /** The orderings that come after a resource. */

@@ -8,7 +8,9 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.underway.OpenClaims;
 import io.systole.scheduler.underway.Subjects;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lets the activations wait until the claims in their way are known, as the ledger does. */
@@ -32,6 +34,7 @@ final class ClaimLinks {
   }
 
   void add() {
+    Set<Action> confirming = new LinkedHashSet<>();
     for (OpenClaims.Open one : claims.probed()) {
       String name = one.claim().resource();
       Node node = agenda.subjects.node(one.claim().node());
@@ -39,8 +42,19 @@ final class ClaimLinks {
       if (one.refuted()) {
         probes.forEach(agenda::replanAfter);
       }
-      agenda.holdActivations(probes.isEmpty() ? probesOfAccess(node) : probes, rivals(one.claim()));
+      List<Action> answers = probes.isEmpty() ? probesOfAccess(node) : probes;
+      agenda.holdActivations(answers, rivals(one.claim()));
+      // Only the answer shows what has to stop before the machine of a guest.
+      agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, "stop")));
+      confirming.addAll(answers);
     }
+    agenda.underWay.claims().stream()
+        .map(claim -> claim.node().value())
+        .distinct()
+        .flatMap(name -> Stream.ofNullable(agenda.cluster.node(name)))
+        .flatMap(node -> probesOfAccess(node).stream())
+        .forEach(confirming::add);
+    new RefreshedFamilies(agenda).hold(confirming);
     agenda.underWay.claims().forEach(this::awaitMachine);
     agenda.underWay.claims().forEach(this::awaitNeedlessStart);
     unheard.order();
@@ -105,11 +119,12 @@ final class ClaimLinks {
 
   /** The probes that show whether a remote node is connected. */
   private List<Action> probesOfAccess(Node node) {
-    return node.online()
-        ? List.of()
-        : Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream())
-            .flatMap(agenda::of)
-            .filter(Action::isProbe)
-            .toList();
+    return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
+  }
+
+  /** The actions of the connection and the machine of a node. */
+  private Stream<Action> accessTo(Node node) {
+    return Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream())
+        .flatMap(agenda::of);
   }
 }

@@ -280,13 +280,15 @@ final class CloneNotifications {
     return all;
   }
 
-  /** An instance in a guest without a connection can be notified only after these starts. */
+  /** An instance on a remote node without a connection can be notified only after these starts. */
   private List<Action> reconnections() {
     return clone
         .primitives()
         .flatMap(instance -> instance.status().running().stream())
-        .filter(Node::reconnects)
-        .flatMap(guest -> agenda.of(requireNonNull(guest.connection())))
+        .filter(node -> !node.isMember() && agenda.host(node).isEmpty())
+        .filter(node -> agenda.on(node).noneMatch(Action::isFencing))
+        .flatMap(node -> Stream.ofNullable(node.connection()))
+        .flatMap(agenda::of)
         .filter(one -> one.is("start"))
         .distinct()
         .toList();

@@ -135,12 +135,20 @@ final class DutyStatement {
         && Duties.lastCall(machine, host).equals(duty.lastCall());
   }
 
-  /** The duties to fence a guest, which end with any later call of its machine. */
+  /**
+   * The duties to fence a guest, which end with any later call of its machine. A guest may only
+   * seem lost, since a clean-up has hidden the connection to its host.
+   */
   private static Stream<Duty> ofGuest(Action fencing) {
-    return requireNonNull(fencing.node()).machine().stream()
+    Node guest = requireNonNull(fencing.node());
+    return guest.machine().stream()
         .flatMap(machine ->
             machine.status().running().stream()
                 .filter(host -> NodeName.isValid(host.name()))
+                .filter(host ->
+                    host.isMember()
+                        || host.online()
+                        || requireNonNull(guest.connection()).status().failed())
                 .map(host -> duty(machine, host, Duty.Task.FENCE)));
   }
 

@@ -13,7 +13,6 @@ import io.systole.kernel.OcfResult;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
@@ -62,7 +61,7 @@ final class LiveRules {
     underWay.doubts().forEach(this::resolve);
     migrations.orderStops();
     begun.conclude();
-    guests.awaitConnections();
+    guests.awaitConnections(begun);
     guests.notifyWhileConnected();
     guests.connectBeforeStops();
     claims.add();
@@ -284,11 +283,8 @@ final class LiveRules {
 
   /** Another site or partition may start these resources, so their stops can't wait for a place. */
   private void markUrgent() {
-    Options.NoQuorumPolicy policy = agenda.cluster.noQuorumPolicy();
-    boolean all =
-        !agenda.cluster.quorate()
-            && policy != Options.NoQuorumPolicy.IGNORE
-            && policy != Options.NoQuorumPolicy.FREEZE;
+    boolean all = agenda.stopsForQuorum();
+
     List<Action> protective =
         agenda.all(one ->
             one.takesDown()

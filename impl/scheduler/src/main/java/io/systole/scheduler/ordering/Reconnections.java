@@ -59,19 +59,26 @@ record Reconnections(Agenda agenda) {
     }
   }
 
-  /** Lets the orders for such a guest wait for its connection. */
-  void awaitConnections() {
+  /**
+   * Lets the orders for such a guest wait for its connection, and the dependents of its resources.
+   */
+  void awaitConnections(BegunLinks begun) {
     for (Node guest : Iterables.filter(agenda.cluster.nodes(), Node::reconnects)) {
       agenda
           .of(requireNonNull(guest.connection()))
           .filter(one -> one.is("start"))
-          .forEach(start -> agenda.hold(List.of(start), agenda.on(guest)));
+          .forEach(start -> {
+            agenda.hold(List.of(start), agenda.on(guest));
+            guest
+                .running()
+                .forEach(inner -> agenda.holdActivations(List.of(start), begun.dependents(inner)));
+          });
     }
   }
 
   /**
-   * A notification is lost if its remote node has no connection. So it comes before the stop of the
-   * connection if it can, and after the start otherwise.
+   * A notification is lost if its remote node has no connection. That of a stop or demotion goes
+   * through the old connection if it can, and any other through the new one.
    */
   void notifyWhileConnected() {
     for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
@@ -85,6 +92,7 @@ record Reconnections(Agenda agenda) {
       }
       for (Action notify : agenda.on(node).filter(one -> one.is("notify")).toList()) {
         if (connected
+            && agenda.meta(notify, "notify_operation").matches("stop|demote")
             && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), stops)) {
           agenda.order(notify, stops.stream());
         } else {

@@ -54,30 +54,32 @@ final class RepeatedRestarts {
       return false;
     }
     if (duties.isOpen(resource, action.task(), node)) {
-      return action.is("start") && isLostAgain(resource, node, ordered.actions());
+      return action.is("start") && isOvertaken(resource, node, ordered.actions());
     }
     return action.is("start")
         ? !duties.isOpen(resource, "stop", node)
         : action.takesDown() && !duties.hasDone(resource, action.task(), node);
   }
 
-  /** Whether the recovery has started a dependent, which shows that this base was up before. */
-  private static boolean isLostAgain(Resource base, Node node, Actions actions) {
+  /**
+   * Whether a dependent has started before this base. The base is then lost again, or a guest was
+   * connected ahead of the restart of its machine.
+   */
+  private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();
-    return base.status().running().isEmpty()
-        && actions.orders().stream()
-            .filter(order -> OwedRestarts.restarts(order) && order.first().task().equals("start"))
-            .anyMatch(order -> {
-              Resource first = order.first().resource();
-              Resource then = order.then().resource();
-              return first != null
-                  && then != null
-                  && base.isWithin(first)
-                  && !base.isWithin(then)
-                  && !then.isWithin(first)
-                  && then.primitives()
-                      .filter(one -> !first.isClone() || one.status().running().contains(node))
-                      .anyMatch(duties::hasStarted);
-            });
+    return actions.orders().stream()
+        .filter(order -> OwedRestarts.restarts(order) && order.first().task().equals("start"))
+        .anyMatch(order -> {
+          Resource first = order.first().resource();
+          Resource then = order.then().resource();
+          return first != null
+              && then != null
+              && base.isWithin(first)
+              && !base.isWithin(then)
+              && !then.isWithin(first)
+              && then.primitives()
+                  .filter(one -> !first.isClone() || one.status().running().contains(node))
+                  .anyMatch(duties::hasStarted);
+        });
   }
 }

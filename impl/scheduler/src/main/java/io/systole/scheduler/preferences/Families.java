@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Sorts resources into families. Constraints, collectives and remote nodes tie the members of a
  * family together, so a cause for one of them is a cause for all.
  */
-final class Families {
+public final class Families {
   private final ClusterState cluster;
   private final int[] heads;
   private final ListMultimap<String, Resource> byName =
@@ -35,10 +35,21 @@ final class Families {
     this.heads = IntStream.range(0, cluster.resources().size()).toArray();
   }
 
-  /** The families that have any of these duties. A duty of an unknown resource is left out. */
-  static List<Family> of(ClusterState cluster, Preferences preferences, Collection<Duty> duties) {
+  /** The families that the configuration and the present nodes make. */
+  public static Families of(ClusterState cluster, Preferences preferences) {
     Families families = new Families(cluster);
     families.tieByConfiguration(preferences);
+    return families;
+  }
+
+  /** The member that stands for the family of a resource. */
+  public Resource representative(Resource member) {
+    return cluster.resources().get(head(member));
+  }
+
+  /** The families that have any of these duties. A duty of an unknown resource is left out. */
+  static List<Family> of(ClusterState cluster, Preferences preferences, Collection<Duty> duties) {
+    Families families = of(cluster, preferences);
     for (Duty duty : duties) {
       families.byName.get(duty.resource()).stream()
           .findFirst()

@@ -9,6 +9,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,5 +68,20 @@ public final class Subjects {
         .flatMap(history -> history.entries().stream())
         .filter(entry -> entry.id().equals(name + "_last_0"))
         .findFirst();
+  }
+
+  /** Whether a failure, a deletion, a ticket or a shutdown requires the stop of a primitive. */
+  public static boolean mustEnd(Resource resource) {
+    ResourceStatus status = resource.status();
+    return resource.isPrimitive()
+        && (resource.orphan()
+            || status.failed()
+            || !status.mustStopOn().isEmpty()
+            || resource.contents().stream()
+                .anyMatch(one -> one.isConnection() && one.status().failed())
+            || status.doubted()
+            || status.lacksTicket()
+            || status.running().stream()
+                .anyMatch(node -> node.isMember() && (node.shutdown() || !isReachable(node))));
   }
 }

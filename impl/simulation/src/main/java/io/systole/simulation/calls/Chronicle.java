@@ -121,6 +121,19 @@ public final class Chronicle {
         .orElse(Span.OPEN);
   }
 
+  /** Whether it is the arrival of a migration, or the next call on the node that it has left. */
+  boolean completesMigration(Call call) {
+    return call.is("migrate_from")
+        || operations(service(call.resource()))
+            .filter(other ->
+                other.changesState()
+                    && other.node().equals(call.node())
+                    && other.begin() < call.begin())
+            .reduce((_, later) -> later)
+            .filter(previous -> previous.is("migrate_to") && previous.succeeded())
+            .isPresent();
+  }
+
   /** Whether the cluster may have had no way to learn a call's result. */
   boolean mayBeUnreported(Call call) {
     Span span = call.span().widened(0, PROPAGATION_MILLIS);

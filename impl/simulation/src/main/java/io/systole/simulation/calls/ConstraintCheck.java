@@ -99,13 +99,22 @@ record ConstraintCheck(Chronicle run) {
             .noneMatch(call -> call.changesState() && call.span().widened(0, -1).contains(moment));
   }
 
-  /** A deletion removes the constraints, and the parts of a split cluster act on their own. */
+  /**
+   * A deletion removes the constraints, also before it is acknowledged. The parts of a split
+   * cluster act on their own.
+   */
   private boolean binds(Service service, long moment) {
-    return !run.any(
-        Span.at(moment).widened(0, Chronicle.PROPAGATION_MILLIS),
-        service.id(),
-        Kind.DELETED,
-        Kind.TURMOIL);
+    long acknowledged =
+        run.spans(service.id(), Kind.EDIT)
+            .filter(edit -> edit.contains(moment))
+            .mapToLong(Span::until)
+            .reduce(moment, Math::max);
+    return !run.any(Span.at(acknowledged), service.id(), Kind.DELETED)
+        && !run.any(
+            Span.at(moment).widened(0, Chronicle.PROPAGATION_MILLIS),
+            service.id(),
+            Kind.DELETED,
+            Kind.TURMOIL);
   }
 
   private boolean isReady(Service first, long moment) {
@@ -136,7 +145,7 @@ record ConstraintCheck(Chronicle run) {
   private boolean endsService(Service first, Call call) {
     List<String> ready =
         ready(first).filter(stay -> asKnown(stay).contains(call.begin())).map(Stay::node).toList();
-    return ready.equals(List.of(call.node()));
+    return ready.equals(List.of(call.node())) && !run.completesMigration(call);
   }
 
   /** The stop of a guest that still holds a resource is a fencing, and needs a failure. */

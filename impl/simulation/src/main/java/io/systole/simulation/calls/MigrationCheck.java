@@ -38,7 +38,7 @@ record MigrationCheck(Chronicle run) {
             .anyMatch(one -> run.any(lately, one.id(), Kind.FAILURE, Kind.NO_QUORUM, Kind.TURMOIL))
         || Stream.concat(
                 Stream.concat(
-                    Stream.of(migration.target()),
+                    Stream.concat(Stream.of(migration.target()), machine.guest().stream()),
                     run.operations(machine)
                         .filter(call -> call.span().overlaps(lately))
                         .flatMap(call -> Stream.of(call.node(), call.host()))),

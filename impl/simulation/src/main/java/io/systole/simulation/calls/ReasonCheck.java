@@ -31,15 +31,23 @@ record ReasonCheck(Chronicle run) {
                                 call, "begins despite " + kind + " " + span))));
   }
 
-  /** An operation is under way during its {@code start-delay}. */
-  private static long ordered(Service service, Call call) {
-    return call.begin()
+  /**
+   * An operation is under way during its {@code start-delay}, and while a new executor repeats it.
+   */
+  private long ordered(Service service, Call call) {
+    long first =
+        run.operations(service)
+            .filter(cut -> cut.result() == Call.Result.INTERRUPTED && cut.end() == call.begin())
+            .filter(cut -> cut.is(call.action()) && cut.node().equals(call.node()))
+            .mapToLong(Call::begin)
+            .reduce(call.begin(), Math::min);
+    return first
         - (call.is("start") && service.is(Service.Trait.DELAYED) ? Service.DELAY_MILLIS : 0);
   }
 
   private List<Kind> obstacles(Service service, Call call) {
     if (!call.is("start", "promote", "migrate_to")) {
-      return completesMigration(service, call) ? List.of() : List.of(Kind.MAINTENANCE);
+      return run.completesMigration(call) ? List.of() : List.of(Kind.MAINTENANCE);
     }
     List<Kind> all =
         new ArrayList<>(List.of(Kind.MAINTENANCE, Kind.NO_QUORUM, Kind.DELETED, Kind.DISABLED));
@@ -50,22 +58,10 @@ record ReasonCheck(Chronicle run) {
     return all;
   }
 
-  private boolean completesMigration(Service service, Call call) {
-    return call.is("migrate_from")
-        || run.operations(service)
-            .filter(other ->
-                other.changesState()
-                    && other.node().equals(call.node())
-                    && other.begin() < call.begin())
-            .reduce((_, later) -> later)
-            .filter(previous -> previous.is("migrate_to") && previous.succeeded())
-            .isPresent();
-  }
-
   private Stream<Finding> leftBehind(Service service) {
     boolean rests = run.endsAtRest();
     return run.spans(service.id(), Kind.DELETED)
-        .filter(_ -> rests)
+        .filter(deleted -> rests && !isForgotten(service, deleted.from()))
         .flatMap(deleted ->
             run.stays(service)
                 .held()
@@ -73,6 +69,12 @@ record ReasonCheck(Chronicle run) {
                 .map(stay ->
                     Rule.DELETED_STOPS.broken(
                         deleted.from(), service.id() + " is deleted and stays on " + stay.node())));
+  }
+
+  /** As in Pacemaker, a refresh makes the cluster forget a deleted resource that still runs. */
+  private boolean isForgotten(Service service, long deleted) {
+    Span work = run.untilRest(deleted).orElse(Span.at(deleted));
+    return run.spans(service.id(), Kind.CLEANUP).anyMatch(refresh -> work.contains(refresh.from()));
   }
 
   private Stream<Finding> needlessFencings() {

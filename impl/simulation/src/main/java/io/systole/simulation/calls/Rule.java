@@ -32,6 +32,8 @@ public enum Rule {
   MIGRATION_STAYS_LIVE,
   /** A deleted resource ends up stopped. */
   DELETED_STOPS,
+  /** The refresh of a healthy cluster causes only probes. */
+  REFRESH_ONLY_PROBES,
   /** No node is fenced while nothing has failed. */
   FENCING_HAS_REASON,
   /** Promise 9: an operation delays only the actions that depend on it. */
@@ -49,6 +51,7 @@ public enum Rule {
             new NotificationCheck(run).findings(),
             new ParameterCheck(run).findings(),
             new ReasonCheck(run).findings(),
+            new RefreshCheck(run).findings(),
             new MigrationCheck(run).findings(),
             new HintCheck(run).findings(),
             new DelayCheck(run).findings())

@@ -69,6 +69,26 @@ class RuleTest {
   }
 
   @Test
+  void theBaseOfAnUnmanagedDependentWaitsOnlyForItsOperation() {
+    Run run =
+        run(A, THEN)
+            .call("start a n1", 0, 1)
+            .call("start b n2", 2, 60)
+            .incident(Kind.MAINTENANCE, "b", 10, 100);
+    run.call("stop a n1", 30, 31).breaks(Rule.STOP_ORDER);
+    run.call("stop a n1", 70, 71).keeps(Rule.STOP_ORDER);
+    run.call("stop a n1", 120, 121).breaks(Rule.STOP_ORDER);
+  }
+
+  @Test
+  void aRefreshOfAHealthyClusterOnlyProbes() {
+    Run run = run(A).call("start a n1", 0, 1).incident(Kind.CLEANUP, "a", 50, 50);
+    run.call("probe a n1", 51, 52).keeps(Rule.REFRESH_ONLY_PROBES);
+    run.call("stop a n1", 51, 52).breaks(Rule.REFRESH_ONLY_PROBES);
+    run.incident(Kind.FAILURE, "a", 5, 5).call("stop a n1", 51, 52).keeps(Rule.REFRESH_ONLY_PROBES);
+  }
+
+  @Test
   void aStoppingResourceStillFillsItsNode() {
     Run run =
         run(Service.of("a", "a", Trait.HEAVY), Service.of("b", "a", Trait.HEAVY))
