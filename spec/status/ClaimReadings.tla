@@ -88,7 +88,7 @@ HasLeftInOrder(d, n) ==
 IsUnheard(d, writer) ==
   /\ Has(d.cib.resources, Connection) /\ ~IsConnected(d)
   /\ \A n \in Range(writer) : n \notin Members(d.x) /\ ~HasLeftInOrder(d, n)
-  /\ IF HasState(d.cib, Remote) THEN IsReachable(StateOf(d.cib, Remote)) /\ Hosts(d) = {}
+  /\ IF HasState(d.cib, Remote) THEN IsReachable(StateOf(d.cib, Remote)) /\ (writer = None \/ Hosts(d) = {})
      ELSE writer = None /\ Option(d.cib, "startup-fencing", "true") # "false"
 
 (* An executor that has lost its journal may hold each resource that it has no result for. *)

@@ -62,7 +62,7 @@ public record ClaimReader(StatusView view) {
     List<NodeName> unheard =
         writer.filter(dc -> office().members().contains(dc) || hasLeftInOrder(dc)).isPresent()
             ? List.of()
-            : unheard(around, writer.isEmpty() && fencesUnseenNodes()).toList();
+            : unheard(around, writer.isEmpty()).toList();
     PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
     found.addAll(
         presumed.forgotten(
@@ -204,9 +204,9 @@ public record ClaimReader(StatusView view) {
    * The remote nodes that may hold more than the CIB shows: the status is new, or the last DC is
    * lost together with their host.
    *
-   * @param unseen whether a node without a state is among them
+   * @param isNew whether the status has no claims. A host that has restarted knows none either
    */
-  private Stream<NodeName> unheard(Surroundings around, boolean unseen) {
+  private Stream<NodeName> unheard(Surroundings around, boolean isNew) {
     return NodeDefinition.all(view.cib().configuration()).stream()
         .filter(node -> node.kind() != NodeKind.MEMBER && node.bundle().isEmpty())
         .map(NodeDefinition::name)
@@ -216,8 +216,8 @@ public record ClaimReader(StatusView view) {
         .filter(node ->
             view.cib()
                 .nodeState(node)
-                .map(state -> new NodeState(state).isMember() && host(state).isEmpty())
-                .orElse(unseen));
+                .map(state -> new NodeState(state).isMember() && (isNew || host(state).isEmpty()))
+                .orElse(isNew && fencesUnseenNodes()));
   }
 
   /** A DC writes that it may leave after all its entries. A fencing would erase its history. */

@@ -175,7 +175,9 @@ final class Assigner {
   /** A remote node will be there if the connection to it will. */
   private void settleRemoteNode(Resource connection) {
     Node remote = cluster.node(connection.id());
-    if (remote == null) {
+    // Nothing starts an unmanaged connection, so the probes of its node would fail.
+    boolean frozen = !assignment.managed(connection) && !connection.status().isHeld();
+    if (remote == null || (cluster.isForLivePlan() && frozen && !remote.online())) {
       return;
     }
     boolean connects =

@@ -2,15 +2,16 @@ package io.systole.scheduler.ordering;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.OpenClaims;
 import io.systole.scheduler.underway.Subjects;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lets the activations wait until the claims in their way are known, as the ledger does. */
@@ -34,7 +35,7 @@ final class ClaimLinks {
   }
 
   void add() {
-    Set<Action> confirming = new LinkedHashSet<>();
+    SetMultimap<Resource, Action> confirming = LinkedHashMultimap.create();
     for (OpenClaims.Open one : claims.probed()) {
       String name = one.claim().resource();
       Node node = agenda.subjects.node(one.claim().node());
@@ -46,14 +47,15 @@ final class ClaimLinks {
       agenda.holdActivations(answers, rivals(one.claim()));
       // Only the answer shows what has to stop before the machine of a guest.
       agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, "stop")));
-      confirming.addAll(answers);
+      Stream.concat(probes.stream(), accessTo(node).filter(Action::isProbe))
+          .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
     }
     agenda.underWay.claims().stream()
         .map(claim -> claim.node().value())
         .distinct()
         .flatMap(name -> Stream.ofNullable(agenda.cluster.node(name)))
         .flatMap(node -> probesOfAccess(node).stream())
-        .forEach(confirming::add);
+        .forEach(probe -> confirming.put(requireNonNull(probe.resource()), probe));
     new RefreshedFamilies(agenda).hold(confirming);
     agenda.underWay.claims().forEach(this::awaitMachine);
     agenda.underWay.claims().forEach(this::awaitNeedlessStart);

@@ -250,7 +250,7 @@ final class LiveRules {
         .flatMap(known -> known.entries().reversed().stream())
         .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
         .limit(1)
-        .anyMatch(last -> last.task().equals("demote") && last.rc() == OcfResult.OK);
+        .anyMatch(last -> last.rc() == OcfResult.OK && !last.task().equals("promote"));
   }
 
   /** The history of one node may call for a stop or demotion on another until all is done. */

@@ -117,6 +117,9 @@ final class MigrationRests {
       if (!complete) {
         arrival.ifPresent(agenda::replanAfter);
       }
+      if (source.isEmpty()) {
+        awaitFencing(agenda.subjects.node(migration.source()));
+      }
       agenda.ledger.keep(migration.entries(), chain);
       Action end =
           complete
@@ -127,6 +130,13 @@ final class MigrationRests {
       begun.addMigrated(new BegunLinks.Begun(resource, "start", target, end));
       source.ifPresent(
           node -> begun.addMigrated(new BegunLinks.Begun(resource, "stop", node, end)));
+    }
+
+    /** Without the entries, a lost source would look like a second copy until it is fenced. */
+    private void awaitFencing(Node source) {
+      List<Action> fencings = agenda.on(source).filter(Action::isFencing).toList();
+      chain.addAll(fencings);
+      complete &= !fencings.isEmpty() || !source.unclean();
     }
 
     /** Empty if the operation has ended, or may not begin now. */

@@ -84,19 +84,25 @@ record Reconnections(Agenda agenda) {
     for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
       Resource connection = requireNonNull(node.connection());
       List<Action> starts = agenda.of(connection).filter(one -> one.is("start")).toList();
-      List<Action> stops =
-          agenda.of(connection).filter(one -> agenda.isOrder(one, "stop")).toList();
+      List<Action> ends =
+          agenda
+              .of(connection)
+              .filter(one -> agenda.isOrder(one, "stop") || agenda.isOrder(one, "migrate_to"))
+              .toList();
       boolean connected = !connection.status().running().isEmpty();
-      if (connected && (stops.isEmpty() || agenda.ordered.isPlanned(connection, "migrate_to"))) {
+      if (connected && ends.isEmpty()) {
         continue;
       }
       for (Action notify : agenda.on(node).filter(one -> one.is("notify")).toList()) {
-        if (connected
-            && agenda.meta(notify, "notify_operation").matches("stop|demote")
-            && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), stops)) {
-          agenda.order(notify, stops.stream());
-        } else {
-          agenda.hold(starts, Stream.of(notify));
+        boolean early = connected && agenda.meta(notify, "notify_operation").matches("stop|demote");
+        if (early && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), ends)) {
+          agenda.order(notify, ends.stream());
+          continue;
+        }
+        agenda.hold(starts, Stream.of(notify));
+        if (early) {
+          // Only the next plan sends it through the new host.
+          agenda.of(connection).filter(one -> one.is("migrate_from")).forEach(agenda::replanAfter);
         }
       }
     }

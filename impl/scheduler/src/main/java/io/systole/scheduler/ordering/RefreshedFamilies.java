@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.Subjects;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * After a refresh, a resource counts as stopped until its probe, although its claim shows that it
@@ -22,19 +24,23 @@ record RefreshedFamilies(Agenda agenda) {
       ImmutableSet.of("stop", "demote", "migrate_to", "notify");
 
   /**
-   * @param probes those that confirm a claim, or the connection to a node with claims
+   * @param probes by the resource or connection that they will probably find
    */
-  void hold(Set<Action> probes) {
+  void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;
     }
     Families families = Families.of(agenda.cluster, agenda.ordered.actions().preferences());
+    // Where capacity counts, the place of each resource depends on all others.
+    UnaryOperator<Resource> family =
+        agenda.cluster.options().placementStrategy().equals("default")
+            ? families::representative
+            : _ -> agenda.cluster.resources().getFirst();
     ListMultimap<Resource, Action> answers =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
     ListMultimap<Resource, Action> held =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
-    probes.forEach(
-        probe -> answers.put(families.representative(requireNonNull(probe.resource())), probe));
+    probes.forEach((resource, probe) -> answers.put(family.apply(resource), probe));
     Set<Action> required =
         agenda
             .ordered
@@ -42,11 +48,11 @@ record RefreshedFamilies(Agenda agenda) {
             .upTo(agenda.all(one -> one.takesDown() && agenda.isOrder(one) && isRequired(one)));
     agenda.all(one -> agenda.isOrder(one) && DISTURBING.contains(one.task())).stream()
         .filter(one -> !required.contains(one) && !agenda.ordered.isOwed(one))
-        .forEach(one -> held.put(families.representative(requireNonNull(one.resource())), one));
-    for (Resource family : answers.keySet()) {
-      if (held.containsKey(family)) {
-        Action known = agenda.ledger.point(family.id(), answers.get(family));
-        agenda.hold(List.of(known), held.get(family).stream());
+        .forEach(one -> held.put(family.apply(requireNonNull(one.resource())), one));
+    for (Resource head : answers.keySet()) {
+      if (held.containsKey(head)) {
+        Action known = agenda.ledger.point(head.id(), answers.get(head));
+        agenda.hold(List.of(known), held.get(head).stream());
       }
     }
   }

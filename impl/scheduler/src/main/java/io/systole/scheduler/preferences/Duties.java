@@ -377,7 +377,9 @@ public final class Duties {
       case STOP ->
           (there.isPresent() || (owner.isPresent() && node.isMember() && node.online()))
               && since.stream().allMatch("demote"::equals);
-      case DEMOTE -> there.isPresent() && since.isEmpty();
+      case DEMOTE ->
+          since.isEmpty()
+              && there.filter(one -> isPromoted(one) || !one.status().doubted()).isPresent();
       case START -> there.isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isEmpty() || since.isEmpty();
       case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> false;

@@ -191,8 +191,11 @@ public final class ResourceStatus {
         .flatMap(history -> HistoryEntry.lastCall(history.entries()));
   }
 
-  /** Whether its last call is a failed one that would have led to this role, or to a lower one. */
+  /** Whether a call that leads to this role has failed as the last one, or has lost its result. */
   public boolean hasFailedToReach(Role goal) {
+    if (doubted) {
+      return true;
+    }
     return failed
         && running.stream()
             .flatMap(node -> lastCall(node).stream())

@@ -254,7 +254,12 @@ final class StatusReader {
     }
     Resource container = connection.container;
     Node host = container == null ? null : connection.status.onlyRunning();
-    node.online = connection.status.role == Role.STARTED;
+    // An unmanaged connection stays started in the history after the fencing of its node.
+    boolean off =
+        node.remoteWasFenced
+            && !connection.status.managed
+            && cluster.cib.has(ClusterState.FOR_LIVE_PLAN);
+    node.online = connection.status.role == Role.STARTED && !off;
     if (node.online && connection.status.nextRole == Role.STOPPED) {
       node.shutdown = true;
     }

@@ -128,6 +128,10 @@ public record OpenClaims(
       return;
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
+    if (underWay.hasArrivedOutdated(claim, resource.get(), history)) {
+      doubted.add(new Open(claim, resource.get(), node, true));
+      return;
+    }
     boolean sends = isSender || hasSentUnseen(claim, history);
     // The history of another node can show it, but a running operation may replace that history.
     if (!sends

@@ -225,4 +225,27 @@ public final class UnderWay {
     return new Digests(present, container -> container.status().onlyRunning())
         .compare(resource.get(), node, HistoryEntry.of(ordered));
   }
+
+  /**
+   * Whether only a probe has seen a migration arrive, and the parameters have changed since it
+   * began. That probe has recorded the new parameters, and the claim has those in use.
+   */
+  boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
+    if (!resource.allowsMigration() || claim.digest().isEmpty()) {
+      return false;
+    }
+    Digests digests = new Digests(present, container -> container.status().onlyRunning());
+    return Sighting.last(history)
+        .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.OK)
+        .map(OperationRecord::element)
+        .filter(probe -> !probe.attribute("op-digest", "").equals(claim.digest()))
+        .map(probe ->
+            HistoryEntry.of(
+                probe.with("operation", "migrate_to").with("op-digest", claim.digest())))
+        .filter(sent ->
+            present.nodes().stream()
+                .noneMatch(
+                    source -> digests.compare(resource, source, sent) == Digests.Change.SAME))
+        .isPresent();
+  }
 }

@@ -192,6 +192,14 @@ public final class Chronicle {
         calls(service).filter(Chronicle::hasFailed).map(Call::span));
   }
 
+  /** As in Pacemaker, a refresh makes the cluster forget a deleted resource that still runs. */
+  boolean isForgotten(Service service) {
+    return spans(service.id(), Kind.DELETED)
+        .flatMap(deleted -> untilRest(deleted.from()).stream())
+        .anyMatch(
+            work -> spans(service.id(), Kind.CLEANUP).map(Span::from).anyMatch(work::contains));
+  }
+
   /** Whether the run has ended at rest. */
   boolean endsAtRest() {
     return untilRest(end - REST_MILLIS).isPresent();

@@ -157,7 +157,7 @@ record ConstraintCheck(Chronicle run) {
             stop -> heldAt(machine, stop.begin()).anyMatch(stay -> stay.node().equals(stop.node())))
         .flatMap(stop ->
             run.family(machine)
-                .filter(inner -> inner.is(Trait.REMOTE))
+                .filter(inner -> inner.is(Trait.REMOTE) && !run.isForgotten(inner))
                 .flatMap(inner ->
                     heldAt(inner, stop.begin())
                         .filter(stay ->

@@ -68,7 +68,15 @@ record NotificationCheck(Chronicle run) {
     return run.untilRest(from).stream()
         .filter(work ->
             !run.isHeld(clone, work)
-                && !run.any(work, clone.id(), Kind.DELETED, Kind.NO_QUORUM, Kind.TURMOIL));
+                && !run.any(work, clone.id(), Kind.DELETED, Kind.NO_QUORUM, Kind.TURMOIL)
+                && !mayLoseStatus(work));
+  }
+
+  /** The status is only in memory. So it ends with a daemon while both other nodes are gone. */
+  private boolean mayLoseStatus(Span work) {
+    return run.spans(Kind.DAEMON_RESTART)
+        .filter(work::overlaps)
+        .anyMatch(restart -> run.any(restart, Kind.AWAY) && run.any(restart, Kind.DOWN));
   }
 
   private Stream<Stay> survivors(Service clone, Span all) {

@@ -61,7 +61,7 @@ record ReasonCheck(Chronicle run) {
   private Stream<Finding> leftBehind(Service service) {
     boolean rests = run.endsAtRest();
     return run.spans(service.id(), Kind.DELETED)
-        .filter(deleted -> rests && !isForgotten(service, deleted.from()))
+        .filter(_ -> rests && !run.isForgotten(service))
         .flatMap(deleted ->
             run.stays(service)
                 .held()
@@ -69,12 +69,6 @@ record ReasonCheck(Chronicle run) {
                 .map(stay ->
                     Rule.DELETED_STOPS.broken(
                         deleted.from(), service.id() + " is deleted and stays on " + stay.node())));
-  }
-
-  /** As in Pacemaker, a refresh makes the cluster forget a deleted resource that still runs. */
-  private boolean isForgotten(Service service, long deleted) {
-    Span work = run.untilRest(deleted).orElse(Span.at(deleted));
-    return run.spans(service.id(), Kind.CLEANUP).anyMatch(refresh -> work.contains(refresh.from()));
   }
 
   private Stream<Finding> needlessFencings() {
