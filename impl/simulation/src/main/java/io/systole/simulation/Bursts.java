@@ -136,9 +136,12 @@ final class Bursts {
 
   private void strikeByChaos(ScheduledFault fault, String node) {
     recorder.note("FAULT " + fault.kind() + " of " + node + " or of " + layout.remoteNodes());
+    Span effect = new Span(recorder.now(), recorder.now() + TURMOIL.toMillis());
     if (!CLEAN.contains(fault.kind())) {
-      recorder.happened(
-          Kind.TURMOIL, "", new Span(recorder.now(), recorder.now() + TURMOIL.toMillis()));
+      recorder.happened(Kind.TURMOIL, "", effect);
+    }
+    if (fault.kind() == FaultKind.DISK_FULL) {
+      recorder.happened(Kind.DISK_FULL, "", effect);
     }
     cluster
         .run()

@@ -27,7 +27,10 @@ final class Covering {
   private static final int EVENTS_PER_PLAY = 4;
 
   /** An event may find nothing to act on. Its pairs then get another play, in the next wave. */
-  private static final int MAX_WAVES = 8;
+  private static final int MAX_WAVES = 16;
+
+  /** Later waves try any scenario, since the event may never find a subject in the best one. */
+  private static final int GREEDY_WAVES = 8;
 
   private final long seed;
   private final Draws draws;
@@ -45,7 +48,7 @@ final class Covering {
       sweeps.forEach(sweep -> events.put(sweep, new ArrayList<>()));
       Draws order = draws.fork(wave);
       for (Event.Type type : Event.Type.values()) {
-        takers(type, order.shuffled(sweeps), tally)
+        takers(type, order.shuffled(sweeps), tally, wave < GREEDY_WAVES ? Integer.MAX_VALUE : 1)
             .forEach(sweep -> Objects.requireNonNull(events.get(sweep)).add(type));
       }
       List<Play> plays = new ArrayList<>();
@@ -76,8 +79,12 @@ final class Covering {
     return scenarios;
   }
 
-  /** Few scenarios that together have each feature that has not yet met this type of event. */
-  private static List<Sweep> takers(Event.Type type, List<Sweep> sweeps, Tally tally) {
+  /**
+   * Few scenarios that together have each feature that has not yet met this type of event.
+   *
+   * @param enough a scenario with so many of those features is as good as any other
+   */
+  private static List<Sweep> takers(Event.Type type, List<Sweep> sweeps, Tally tally, int enough) {
     List<Sweep> able = sweeps.stream().filter(sweep -> sweep.allows(type)).toList();
     Set<Feature> missing = EnumSet.noneOf(Feature.class);
     able.forEach(sweep -> missing.addAll(sweep.scenario().features()));
@@ -87,8 +94,9 @@ final class Covering {
       Sweep best =
           Collections.max(
               able,
-              Comparator.comparingInt(
-                  sweep -> Sets.intersection(missing, sweep.scenario().features()).size()));
+              Comparator.comparingInt(sweep ->
+                  Math.min(
+                      enough, Sets.intersection(missing, sweep.scenario().features()).size())));
       missing.removeAll(best.scenario().features());
       takers.add(best);
     }

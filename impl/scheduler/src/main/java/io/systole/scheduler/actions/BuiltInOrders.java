@@ -272,6 +272,14 @@ final class BuiltInOrders {
           "start",
           Order.bits(THEN_IMPLIES_FIRST, UNRUNNABLE_FIRST_BLOCKS));
     }
+    if (promotable
+        && actions.cluster.isForLivePlan()
+        && member.status().role() == Role.PROMOTED
+        && previous.status().role() != Role.PROMOTED) {
+      // The same for the promoted role. Otherwise the member would be promoted twice.
+      actions.order(member, "demote", member, "promote", Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
+      actions.order(member, "demote", previous, "promote", Order.bits(ORDERED));
+    }
     if (promotable) {
       actions.order(previous, "promote", member, "promote", RAISES);
       // In Pacemaker's graph the member is promoted again without a demotion.

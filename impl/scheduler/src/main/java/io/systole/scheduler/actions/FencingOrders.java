@@ -83,6 +83,7 @@ final class FencingOrders {
     }
     boolean known =
         guest.isReplica()
+            || resource.isConnection()
             || resource.top().status().knownOn(guest)
             || actions.preferences.discovery().mode(resource, guest) == Preferences.Discovery.NEVER;
     return known

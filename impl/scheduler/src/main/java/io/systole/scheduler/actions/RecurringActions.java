@@ -89,6 +89,10 @@ final class RecurringActions {
     Node node = start.node;
     boolean optional = start.optional && running(resource, operation, node);
     Role next = actions.stuckRoles.getOrDefault(resource, actions.nextRole(resource));
+    if (actions.cluster.isForLivePlan() && !actions.assignment.managed(resource)) {
+      // The role of a cloned group also changes for a member that cannot follow.
+      next = actions.role(resource);
+    }
     boolean otherRole = role.isPresent() ? role.get() != next : next == Role.PROMOTED;
     if (otherRole) {
       if (optional) {

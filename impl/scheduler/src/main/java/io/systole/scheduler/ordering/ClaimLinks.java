@@ -44,6 +44,8 @@ final class ClaimLinks {
         probes.forEach(agenda::replanAfter);
       }
       List<Action> answers = probes.isEmpty() ? probesOfAccess(node) : probes;
+      probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
+
       agenda.holdActivations(answers, rivals(one.claim()));
       // Only the answer shows what has to stop before the machine of a guest.
       agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, "stop")));
@@ -122,6 +124,15 @@ final class ClaimLinks {
   /** The probes that show whether a remote node is connected. */
   private List<Action> probesOfAccess(Node node) {
     return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
+  }
+
+  /** The connection to a guest that runs can be probed before its machine moves. */
+  private void freeFromRestart(Action probe, Node guest) {
+    guest
+        .machine()
+        .filter(machine -> !machine.status().running().isEmpty())
+        .ifPresent(machine ->
+            agenda.free(probe, first -> first.resource() == machine && first.is("start")));
   }
 
   /** The actions of the connection and the machine of a node. */

@@ -111,7 +111,9 @@ final class MigrationRests {
           Optional.of(migration.source()).filter(underWay::isReachable).map(agenda.subjects::node);
       source.ifPresent(
           node -> next("stop", node).ifPresent(stop -> noteStop(resource, node, stop)));
-      if (migration.change() == Digests.Change.RELOADABLE) {
+      // The target may have been fenced since the arrival.
+      if (migration.change() == Digests.Change.RELOADABLE
+          && agenda.subjects.runs(migration.resource(), target)) {
         next("reload-agent", target).ifPresent(agenda::replanAfter);
       }
       if (!complete) {

@@ -4,9 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import io.systole.cib.history.Claim;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.Subjects;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -113,7 +116,8 @@ record Reconnections(Agenda agenda) {
    * to stop its resources before. So the guest is connected first, and all is planned again.
    */
   void connectBeforeStops() {
-    for (Node guest : Iterables.filter(agenda.cluster.nodes(), Node::reconnects)) {
+    for (Node guest :
+        Iterables.filter(agenda.cluster.nodes(), one -> one.reconnects() || hasOnlyClaims(one))) {
       Resource connection = requireNonNull(guest.connection());
       Resource machine = guest.machine().orElseThrow();
       if (restartsInPlace(agenda.ordered, machine) || stopsForGood(agenda.ordered, machine)) {
@@ -123,6 +127,22 @@ record Reconnections(Agenda agenda) {
         agenda.hold(List.of(connect(connection, machine)), Stream.concat(later, agenda.on(guest)));
       }
     }
+  }
+
+  /** Only its executor knows a resource in a guest that was refreshed and then deleted. */
+  private boolean hasOnlyClaims(Node guest) {
+    return guest
+            .machine()
+            .map(one -> one.status().onlyRunning())
+            .filter(Subjects::isReachable)
+            .isPresent()
+        && requireNonNull(guest.connection()).status().running().isEmpty()
+        && agenda.on(guest).noneMatch(Action::isFencing)
+        && agenda.underWay.claims().stream()
+            .filter(claim -> NodeName.same(claim.node().value(), guest.name()))
+            .anyMatch(claim ->
+                !claim.resource().equals(Claim.ANY)
+                    && agenda.subjects.named(claim.resource()).isEmpty());
   }
 
   /** The start follows the operations that earlier plans have begun or owe. */

@@ -23,7 +23,7 @@ final class Activity {
       noteKnown(resource, node);
     }
     boolean active = status.role.compareTo(Role.STOPPED) > 0;
-    if (active && !node.online && !node.maintenance && status.managed) {
+    if (active && !node.online && ((!node.maintenance && status.managed) || isRestarted(node))) {
       lose(resource, node);
     }
     OnFail onFail = node.unclean ? OnFail.IGNORE : severest;
@@ -86,6 +86,14 @@ final class Activity {
           revocable ? FenceCause.RESOURCE_ON_LOST_REMOTE : FenceCause.RESOURCE_MAY_RUN,
           resource.id);
     }
+  }
+
+  /** The recovery of a guest's connection restarts its machine, and ends all resources in it. */
+  private boolean isRestarted(Node node) {
+    return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        && node.machine()
+            .filter(one -> one.status.managed && !one.status.mustStopOn().isEmpty())
+            .isPresent();
   }
 
   private boolean mayReconnect(Node node) {

@@ -245,6 +245,14 @@ final class StatusReader {
     return Values.leadingNumber(node.attributes.getOrDefault("shutdown", "0")).orElse(0) > 0;
   }
 
+  /** A connection that is unmanaged, or on a lost host, stays started after the fencing. */
+  private boolean isStillFenced(Node node, Resource connection) {
+    return node.remoteWasFenced
+        && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        && (!connection.status.managed
+            || connection.status.running.stream().allMatch(host -> host.unclean));
+  }
+
   /** Whether a remote node can be reached; notes it at the node. */
   private boolean connected(Node node) {
     Resource connection = node.connection;
@@ -254,12 +262,7 @@ final class StatusReader {
     }
     Resource container = connection.container;
     Node host = container == null ? null : connection.status.onlyRunning();
-    // An unmanaged connection stays started in the history after the fencing of its node.
-    boolean off =
-        node.remoteWasFenced
-            && !connection.status.managed
-            && cluster.cib.has(ClusterState.FOR_LIVE_PLAN);
-    node.online = connection.status.role == Role.STARTED && !off;
+    node.online = connection.status.role == Role.STARTED && !isStillFenced(node, connection);
     if (node.online && connection.status.nextRole == Role.STOPPED) {
       node.shutdown = true;
     }

@@ -122,7 +122,7 @@ public record OpenClaims(
         Stream.concat(
                 underWay.subjects().on(claim.resource(), node).stream(),
                 underWay.subjects().named(claim.resource()).stream())
-            .filter(one -> !one.orphan())
+            .filter(one -> !one.orphan() || (one.top().orphan() && node.claims(one)))
             .findFirst();
     if (resource.isEmpty()) {
       return;

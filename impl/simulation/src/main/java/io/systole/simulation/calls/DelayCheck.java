@@ -1,5 +1,6 @@
 package io.systole.simulation.calls;
 
+import com.google.common.collect.Streams;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service.Trait;
 import java.util.ArrayList;
@@ -193,11 +194,12 @@ record DelayCheck(Chronicle run) {
 
   /** The start of a connection is no call, but may fail whenever a remote node is out of reach. */
   private Stream<Span> failedStarts(Service service, boolean remote) {
-    return Stream.concat(
+    return Streams.concat(
             run.family(service)
                 .flatMap(run::operations)
                 .filter(call -> call.is("start") && !call.succeeded())
                 .map(Call::span),
+            run.spans(Kind.DISK_FULL),
             run.spans(Kind.DOWN, Kind.EXECUTOR_RESTART, Kind.TURMOIL)
                 .filter(span -> remote && !span.isOpen()))
         .filter(_ -> service.is(Trait.FATAL_STARTS))

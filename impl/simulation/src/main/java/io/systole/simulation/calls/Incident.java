@@ -23,6 +23,8 @@ public record Incident(Kind kind, String subject, Span span) {
     NO_QUORUM,
     /** Messages, disks or processes are held up, so no time limit applies. */
     TURMOIL,
+    /** An executor may be unable to write its journal. A start then fails without a call. */
+    DISK_FULL,
     /** A resource breaks. */
     FAILURE,
     /** A resource, or its promoted role, works on no node. */

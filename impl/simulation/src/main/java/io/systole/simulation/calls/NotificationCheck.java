@@ -40,6 +40,12 @@ record NotificationCheck(Chronicle run) {
   /** A node that boots before its fencing reports by itself that it holds nothing. */
   private Stream<Finding> missingAfterFencing(Service clone, Stay lost) {
     long down = lost.span().until();
+    // The hosts of a remote node forget its instances in a restart, and ask its daemon again.
+    if (run.spans(lost.node(), Kind.EXECUTOR_RESTART)
+        .anyMatch(ended ->
+            lost.span().contains(ended.from()) && run.any(ended, Kind.AWAY, Kind.NO_QUORUM))) {
+      return Stream.empty();
+    }
     return run.operations()
         .filter(call -> call.is("fence") && call.succeeded() && call.resource().equals(lost.node()))
         .filter(fence ->

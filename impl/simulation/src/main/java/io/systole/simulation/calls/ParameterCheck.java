@@ -10,6 +10,7 @@ record ParameterCheck(Chronicle run) {
   Stream<Finding> findings() {
     return run.services()
         .filter(one -> run.endsAtRest() && !run.isHeld(one, Span.at(run.end())))
+        .filter(one -> !run.isForgotten(one))
         .flatMap(one ->
             Stream.concat(
                 stale(one, Kind.PARAMETER, Service.NOT_RELOADABLE, "start"),
