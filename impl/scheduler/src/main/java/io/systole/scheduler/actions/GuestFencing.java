@@ -47,6 +47,12 @@ final class GuestFencing {
         actions.order(Order.End.only(close), Order.End.only(fencing), ORDERED);
       }
     }
+    if (container != null && stop == null && actions.cluster.isForLivePlan()) {
+      // After a refresh, the machine only seems to be stopped.
+      for (Action probe : actions.table.of(container, "monitor", 0)) {
+        actions.order(Order.End.only(probe), Order.End.only(fencing), ORDERED);
+      }
+    }
     orders.add(guest, fencing);
   }
 

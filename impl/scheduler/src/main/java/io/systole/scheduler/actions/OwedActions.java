@@ -68,9 +68,7 @@ record OwedActions(ActionsBuilder actions) {
           && !actions.assignment.managed(resource)) {
         action.cancelled = action.activates();
         if (action.activates()
-            && resource
-                .status()
-                .hasFailedToReach(action.is("promote") ? Role.PROMOTED : Role.STARTED)) {
+            && resource.status().mayLack(action.is("promote") ? Role.PROMOTED : Role.STARTED)) {
           action.runnable = false;
         }
       }

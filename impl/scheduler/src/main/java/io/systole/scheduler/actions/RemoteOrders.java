@@ -59,7 +59,10 @@ final class RemoteOrders {
    */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    if (!start.is("start") || resource == null) {
+    // A connection that migrates may itself wait for this stop, which frees a node's capacity.
+    boolean reached =
+        actions.cluster.isForLivePlan() && node.isRemote() && node.online() && !node.unclean();
+    if (!start.is("start") || resource == null || reached) {
       return;
     }
     for (Action stop : actions.table.of(resource, "stop", 0)) {

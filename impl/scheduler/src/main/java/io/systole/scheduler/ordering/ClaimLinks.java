@@ -43,13 +43,13 @@ final class ClaimLinks {
       if (one.refuted()) {
         probes.forEach(agenda::replanAfter);
       }
-      List<Action> answers = probes.isEmpty() ? probesOfAccess(node) : probes;
+      List<Action> answers = probes.isEmpty() ? beforeProbes(node) : probes;
       probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
 
       agenda.holdActivations(answers, rivals(one.claim()));
       // Only the answer shows what has to stop before the machine of a guest.
       agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, "stop")));
-      Stream.concat(probes.stream(), accessTo(node).filter(Action::isProbe))
+      Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
           .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
     }
     agenda.underWay.claims().stream()
@@ -124,6 +124,15 @@ final class ClaimLinks {
   /** The probes that show whether a remote node is connected. */
   private List<Action> probesOfAccess(Node node) {
     return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
+  }
+
+  /** The actions after which a further plan can probe a remote node. */
+  private List<Action> beforeProbes(Node node) {
+    List<Action> probes = probesOfAccess(node);
+    boolean runs = node.machine().filter(one -> !one.status().running().isEmpty()).isPresent();
+    return probes.isEmpty() && runs
+        ? agenda.of(requireNonNull(node.connection())).filter(one -> one.is("start")).toList()
+        : probes;
   }
 
   /** The connection to a guest that runs can be probed before its machine moves. */

@@ -124,7 +124,7 @@ final class CollectiveActions {
   private boolean willRun(Resource primitive) {
     Assignment assignment = graph.actions.assignment();
     return assignment.node(primitive) != null
-        && (assignment.managed(primitive) || !primitive.status().hasFailedToReach(Role.STARTED));
+        && (assignment.managed(primitive) || !primitive.status().mayLack(Role.STARTED));
   }
 
   private Tally tally(Action action, Resource collective, @Nullable Node node) {

@@ -66,12 +66,13 @@ record Reconnections(Agenda agenda) {
    * Lets the orders for such a guest wait for its connection, and the dependents of its resources.
    */
   void awaitConnections(BegunLinks begun) {
-    for (Node guest : Iterables.filter(agenda.cluster.nodes(), Node::reconnects)) {
+    for (Node guest :
+        Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
       agenda
           .of(requireNonNull(guest.connection()))
-          .filter(one -> one.is("start"))
+          .filter(one -> one.is("start") && (guest.reconnects() || !guest.remoteRequiresReset()))
           .forEach(start -> {
-            agenda.hold(List.of(start), agenda.on(guest));
+            agenda.hold(List.of(start), agenda.on(guest).filter(_ -> guest.reconnects()));
             guest
                 .running()
                 .forEach(inner -> agenda.holdActivations(List.of(start), begun.dependents(inner)));

@@ -53,12 +53,12 @@ final class RepeatedRestarts {
         || !ordered.inputs().inGraph(action)) {
       return false;
     }
-    if (duties.isOpen(resource, action.task(), node)) {
-      return action.is("start") && isOvertaken(resource, node, ordered.actions());
+    boolean owed = duties.isOpen(resource, action.task(), node);
+    if (action.is("start")) {
+      return !(owed || duties.isOpen(resource, "stop", node))
+          || isOvertaken(resource, node, ordered.actions());
     }
-    return action.is("start")
-        ? !duties.isOpen(resource, "stop", node)
-        : action.takesDown() && !duties.hasDone(resource, action.task(), node);
+    return !owed && action.takesDown() && !duties.hasDone(resource, action.task(), node);
   }
 
   /**

@@ -191,9 +191,12 @@ public final class ResourceStatus {
         .flatMap(history -> HistoryEntry.lastCall(history.entries()));
   }
 
-  /** Whether a call that leads to this role has failed as the last one, or has lost its result. */
-  public boolean hasFailedToReach(Role goal) {
-    if (doubted) {
+  /**
+   * Whether the resource may lack this role although it counts as active: the last call that leads
+   * there has failed or lost its result, or its remote node is to be fenced.
+   */
+  public boolean mayLack(Role goal) {
+    if (doubted || running.stream().anyMatch(Node::remoteRequiresReset)) {
       return true;
     }
     return failed

@@ -194,7 +194,7 @@ record ConstraintCheck(Chronicle run) {
 
   private Stream<Finding> capacity(Service heavy) {
     return run.operations(heavy)
-        .filter(call -> call.is("start", "migrate_to"))
+        .filter(call -> call.is("start", "migrate_to") && binds(heavy, call.begin()))
         .flatMap(call -> {
           String node = call.is("start") ? call.node() : call.target();
           return run.services()

@@ -145,12 +145,25 @@ record DelayCheck(Chronicle run) {
             run.spans(Kind.UNFENCED),
             fencings().map(this::queued),
             withoutRoom(service),
+            unheardGuests(),
             run.family(service)
                 .flatMap(one ->
                     one.is(Trait.TICKETED)
                         ? run.spans(one.id(), Kind.REVOKED, Kind.DELETED, Kind.DISABLED)
                         : run.spans(one.id(), Kind.DELETED, Kind.DISABLED)))
         .flatMap(spans -> spans);
+  }
+
+  /**
+   * A DC without the claims of a guest has to ask it or stop it. It can do neither while the
+   * machine is unmanaged. Those claims are lost with the DC, or when all nodes leave.
+   */
+  private Stream<Span> unheardGuests() {
+    return run.services()
+        .filter(one -> one.is(Trait.GUEST))
+        .flatMap(machine -> run.spans(machine.id(), Kind.MAINTENANCE))
+        .filter(held ->
+            run.any(held, Kind.DOWN) || run.spans(Kind.AWAY).filter(held::overlaps).count() > 2);
   }
 
   /**
