@@ -59,9 +59,12 @@ final class RemoteOrders {
    */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // A connection that migrates may itself wait for this stop, which frees a node's capacity.
+    // The end of the present connection may wait for this stop, which frees a node's capacity.
     boolean reached =
-        actions.cluster.isForLivePlan() && node.isRemote() && node.online() && !node.unclean();
+        actions.cluster.isForLivePlan()
+            && !actions.cluster.options().placementStrategy().equals("default")
+            && node.online()
+            && !node.unclean();
     if (!start.is("start") || resource == null || reached) {
       return;
     }

@@ -62,8 +62,8 @@ final class BegunLinks {
     }
   }
 
-  /** The plan has no stop of an unmanaged resource, so its bases wait for the operation itself. */
-  private void keepBases(Begun begun) {
+  /** Where the plan has no stop of the resource, its bases wait for the operation itself. */
+  void keepBases(Begun begun) {
     for (String task : List.of("demote", "stop")) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
       byOrders(exit, order -> takesBaseAway(begun.resource, order.then()));

@@ -136,19 +136,45 @@ final class CloneNotifications {
 
   /** Whether an instance may be active that only a later plan can notify. */
   private boolean hasToWait() {
-    List<Action> probes =
-        planned.stream()
-            .filter(one -> one.isProbe() && agenda.isOrder(one) && isClaimed(Place.of(one)))
-            .toList();
-    probes.forEach(agenda::replanAfter);
-    return !probes.isEmpty()
+    List<Place> unseen = unseen();
+    planned.stream()
+        .filter(one -> one.isProbe() && agenda.isOrder(one) && unseen.contains(Place.of(one)))
+        .forEach(agenda::replanAfter);
+    return !unseen.isEmpty()
         || !reconnections().isEmpty()
         || (clone.primitives().anyMatch(this::isUntouchable) && orders("start").isEmpty());
   }
 
-  private boolean isClaimed(Place place) {
+  /** The instances with a claim that only a probe can show, as after a refresh. */
+  private List<Place> unseen() {
+    return claimed()
+        .filter(place -> !agenda.subjects.runs(place.name(), node(place)))
+        .filter(place -> agenda.on(node(place)).noneMatch(Action::isFencing))
+        .toList();
+  }
+
+  /** A remote node only seems lost after a refresh of its connection or machine. */
+  private Stream<Action> probesOfLostNodes() {
+    return claimed()
+        .map(this::node)
+        .filter(node -> agenda.host(node).isEmpty())
+        .flatMap(
+            node -> Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream()))
+        .flatMap(agenda::of)
+        .filter(Action::isProbe);
+  }
+
+  private Stream<Place> claimed() {
+    Set<String> names = clone.primitives().map(Resource::nameOnNodes).collect(toImmutableSet());
     return agenda.underWay.claims().stream()
-        .anyMatch(claim -> place.equals(new Place(claim.resource(), claim.node().value())));
+        .filter(claim -> names.contains(claim.resource()))
+        .flatMap(claim ->
+            Stream.ofNullable(agenda.cluster.node(claim.node().value()))
+                .map(node -> new Place(claim.resource(), node.name())));
+  }
+
+  private Node node(Place place) {
+    return requireNonNull(agenda.cluster.node(place.node()));
   }
 
   private boolean isUntouchable(Resource instance) {
@@ -239,7 +265,10 @@ final class CloneNotifications {
     awaitAll(round.entries(), end);
     earlier.add(end);
     // A probe may find a further instance to notify, or that one was lost.
-    for (Action probe : Iterables.filter(planned, agenda::isFirstProbe)) {
+    for (Action probe :
+        Stream.concat(planned.stream(), probesOfLostNodes())
+            .filter(agenda::isFirstProbe)
+            .toList()) {
       agenda.replanAfter(probe);
       agenda.order(probe, end);
     }

@@ -123,7 +123,10 @@ final class CollectiveActions {
 
   private boolean willRun(Resource primitive) {
     Assignment assignment = graph.actions.assignment();
-    return assignment.node(primitive) != null
+    Node guest = assignment.node(primitive);
+    Resource connection = guest == null ? null : guest.connection();
+    return guest != null
+        && (connection == null || assignment.node(connection) != null)
         && (assignment.managed(primitive) || !primitive.status().mayLack(Role.STARTED));
   }
 

@@ -17,6 +17,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.Doubt;
+import io.systole.scheduler.underway.Subjects;
 import io.systole.scheduler.underway.UnderWay;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,10 +90,14 @@ final class LiveRules {
       resource.ifPresent(one -> begun.add(new BegunLinks.Begun(one, call.operation(), node, end)));
       foreseen =
           underWay.isForeseen(intent)
-              && (call.is("stop") || call.is("notify") || hasSameParameters(intent));
+              && (call.is("stop") || call.is("notify") || hasSameParameters(intent))
+              && !hidesParameters(call);
     } else {
       foreseen = takeOver(intent, node, end);
       resource.filter(_ -> call.recurs()).ifPresent(one -> awaitScore(one.top(), end));
+      if (!foreseen && call.isProbe() && underWay.isClaimed(call.resource(), call.node().value())) {
+        resource.ifPresent(one -> begun.keepBases(new BegunLinks.Begun(one, "monitor", node, end)));
+      }
     }
     begun.uses(node, end);
     if (!foreseen) {
@@ -110,6 +115,12 @@ final class LiveRules {
               .filter(one ->
                   one.is("promote") || agenda.meta(one, "notify_operation").equals("promote")));
     }
+  }
+
+  /** After a refresh, only the result of a demotion shows the parameters in use. */
+  private boolean hidesParameters(Intent.Call call) {
+    Subjects present = underWay.subjects();
+    return call.is("demote") && present.last(call.resource(), present.node(call.node())).isEmpty();
   }
 
   private boolean hasSameParameters(Intent intent) {

@@ -141,9 +141,14 @@ final class MigrationRests {
       complete &= !fencings.isEmpty() || !source.unclean();
     }
 
+    /** The result was lost with the host of a remote source, so the stop is repeated. */
+    private static boolean isLostStop(Intent entry) {
+      return entry.call().is("stop") && entry.stage() == Intent.Stage.LOST;
+    }
+
     /** Empty if the operation has ended, or may not begin now. */
     private Optional<Action> next(String task, Node node) {
-      Optional<Intent> entry = migration.entry(task);
+      Optional<Intent> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {
         Optional<Action> running = entry.filter(underWay::runs).map(agenda.ledger::begun);
         running.ifPresent(chain::add);

@@ -85,7 +85,7 @@ public record HistoryEntry(
   }
 
   /** Whether a look at the resource gave one of the answers that are no failure. */
-  boolean isClean() {
+  public boolean isClean() {
     return switch (rc) {
       case OcfResult.OK,
           OcfResult.NOT_RUNNING,

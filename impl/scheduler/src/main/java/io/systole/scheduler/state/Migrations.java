@@ -84,7 +84,9 @@ final class Migrations {
       if (target.online && !unknown(outcome.resource, target)) {
         activity.addRunning(outcome.resource, target, false);
       }
-    } else if (!actedSince(outcome.resource, source, to)) {
+    } else if (!(cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        ? changedSince(outcome.resource, source, to)
+        : actedSince(outcome.resource, source, to))) {
       outcome.resource.status.addDanglingMigration(outcome.node);
     }
   }

@@ -25,7 +25,7 @@ public record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries
   /** The nodes that are not down, and where no stop has a result or is sure to get one. */
   public List<NodeName> openNodes(UnderWay underWay) {
     return nodes.stream()
-        .filter(node -> !underWay.isDown(node))
+        .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
         .filter(node ->
             entries.stream()
                 .noneMatch(one ->
@@ -33,5 +33,12 @@ public record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries
                         && one.call().node().equals(node)
                         && !underWay.isInDoubt(one)))
         .toList();
+  }
+
+  /** Each operation leaves a claim. A fencing may have ended it, and the node may be back. */
+  private boolean isCleared(UnderWay underWay, NodeName node) {
+    return underWay.hasClaims()
+        && entries.stream().noneMatch(Intent::isOpen)
+        && !underWay.isClaimed(call().resource(), node.value());
   }
 }

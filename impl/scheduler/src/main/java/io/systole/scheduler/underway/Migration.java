@@ -3,10 +3,14 @@ package io.systole.scheduler.underway;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +59,20 @@ public record Migration(
     return new Migration(first.call().resource(), source, target, entries, change);
   }
 
+  /** The repetition of a lost operation takes its place. */
   public Optional<Intent> entry(String operation) {
-    return entries.stream().filter(one -> one.call().is(operation)).findFirst();
+    return entries.stream()
+        .filter(one -> one.call().is(operation))
+        .min(Comparator.comparing(one -> one.stage() == Intent.Stage.LOST));
+  }
+
+  boolean hasArrived() {
+    return entry("migrate_from").filter(from -> from.stage() == Intent.Stage.DONE).isPresent();
   }
 
   /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
   boolean isHalted(UnderWay underWay) {
-    return entry("migrate_from").filter(from -> from.stage() == Intent.Stage.DONE).isPresent()
+    return hasArrived()
         && entry("stop").isEmpty()
         && underWay.isReachable(source)
         && underWay.subjects().node(source).maintenance();
@@ -81,7 +92,20 @@ public record Migration(
         && entries.stream()
             .noneMatch(
                 one -> one.call().is("stop") && !(arrives && one.call().node().equals(source)))
-        && (arrives || (underWay.isReachable(source) && change != Digests.Change.RESTART));
+        && (arrives
+            || (underWay.isReachable(source)
+                && change != Digests.Change.RESTART
+                && !mayHaveStayed(underWay)));
+  }
+
+  /** After a new connection, a source only reports that it may hold the resource. */
+  private boolean mayHaveStayed(UnderWay underWay) {
+    return entry("migrate_to").filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
+        && Sighting.of(
+                source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
+            .flatMap(Sighting::role)
+            .filter(role -> role != Claim.Role.LEFT)
+            .isPresent();
   }
 
   /**

@@ -8,6 +8,7 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.cib.resources.IgnoredFailures;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -99,7 +100,10 @@ public record OpenClaims(
     for (Migration migration : underWay.migrations()) {
       Stream.of(migration.source(), migration.target())
           .filter(node -> !underWay.isDown(node))
-          .filter(node -> !(node.equals(migration.source()) && migration.isHalted(underWay)))
+          .filter(node ->
+              node.equals(migration.source())
+                  ? !migration.isHalted(underWay)
+                  : !migration.hasArrived())
           .forEach(node -> places.add(place(migration.resource(), node)));
     }
     for (Doubt doubt : underWay.doubts()) {
@@ -146,7 +150,9 @@ public record OpenClaims(
         doubted.add(open);
       }
     } else if (!(node.isMember() && node.unclean())) {
-      if (sends || asksForProbe(underWay, open, history)) {
+      if (hasFailedProbe(claim.resource(), sends ? Optional.of(claim.node()) : claim.sender())) {
+        doubted.add(open);
+      } else if (sends || asksForProbe(underWay, open, history)) {
         probed.add(open);
       } else {
         addFailed(open, history);
@@ -165,6 +171,14 @@ public record OpenClaims(
             .isPresent();
   }
 
+  /** If the probe of a source has failed, only a stop shows that its migration has ended. */
+  private boolean hasFailedProbe(String resource, Optional<NodeName> source) {
+    return source
+        .flatMap(node -> underWay.subjects().last(resource, underWay.subjects().node(node)))
+        .filter(last -> last.isProbe() && last.rc() != OcfResult.PENDING && !last.isClean())
+        .isPresent();
+  }
+
   /** A failure has left the claim. The plan ends it only if it recovers from that failure. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = Sighting.last(history).orElseThrow();
@@ -172,7 +186,8 @@ public record OpenClaims(
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    if (last.operation().startsWith("migrate_")
+    // An expired failure of a migration leaves nothing to recover from.
+    if ((last.operation().startsWith("migrate_") && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
     }

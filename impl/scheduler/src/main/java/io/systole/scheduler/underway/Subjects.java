@@ -63,7 +63,7 @@ public final class Subjects {
   }
 
   /** The entry of the last operation that has ended, other than a recurring one. */
-  Optional<HistoryEntry> last(String name, Node node) {
+  public Optional<HistoryEntry> last(String name, Node node) {
     return on(name, node).map(one -> one.status().histories().get(node)).stream()
         .flatMap(history -> history.entries().stream())
         .filter(entry -> entry.id().equals(name + "_last_0"))

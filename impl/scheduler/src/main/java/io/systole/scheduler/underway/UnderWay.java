@@ -102,7 +102,7 @@ public final class UnderWay {
     return present;
   }
 
-  Subjects subjects() {
+  public Subjects subjects() {
     return subjects;
   }
 
@@ -116,6 +116,17 @@ public final class UnderWay {
 
   public ImmutableList<Claim> claims() {
     return claims;
+  }
+
+  /** A DC of an older release writes none. */
+  boolean hasClaims() {
+    return present.cib().child("status").flatMap(ClaimSection::writer).isPresent();
+  }
+
+  public boolean isClaimed(String resource, String node) {
+    return claims.stream()
+        .anyMatch(
+            one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
   }
 
   /** The probes that have run or run while a forgotten migration could not be ruled out. */
@@ -231,21 +242,37 @@ public final class UnderWay {
    * began. That probe has recorded the new parameters, and the claim has those in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
-    if (!resource.allowsMigration() || claim.digest().isEmpty()) {
+    if (!resource.allowsMigration()) {
       return false;
     }
+    String inUse = claim.digest().isEmpty() ? digestOfSource(claim) : claim.digest();
     Digests digests = new Digests(present, container -> container.status().onlyRunning());
     return Sighting.last(history)
         .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.OK)
         .map(OperationRecord::element)
-        .filter(probe -> !probe.attribute("op-digest", "").equals(claim.digest()))
+        .filter(probe -> !inUse.isEmpty() && !probe.attribute("op-digest", "").equals(inUse))
         .map(probe ->
-            HistoryEntry.of(
-                probe.with("operation", "migrate_to").with("op-digest", claim.digest())))
+            HistoryEntry.of(probe.with("operation", "migrate_to").with("op-digest", inUse)))
         .filter(sent ->
             present.nodes().stream()
                 .noneMatch(
                     source -> digests.compare(resource, source, sent) == Digests.Change.SAME))
         .isPresent();
+  }
+
+  /**
+   * The ledger ends with the last cluster node. A remote node keeps its claim, and probes with the
+   * parameters of its start. Empty if no such probe has missed the resource.
+   */
+  private String digestOfSource(Claim claim) {
+    return present.nodes().stream()
+        .filter(node -> !node.isMember() && NodeName.isValid(node.name()))
+        .map(node -> StatusHistories.of(present.cib(), claim.resource(), new NodeName(node.name())))
+        .filter(history -> history.has(Sighting.CLAIM))
+        .flatMap(history -> Sighting.last(history).stream())
+        .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.NOT_RUNNING)
+        .map(last -> last.element().attribute("op-digest", ""))
+        .findFirst()
+        .orElse("");
   }
 }
