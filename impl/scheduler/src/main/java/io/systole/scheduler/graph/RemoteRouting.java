@@ -37,7 +37,11 @@ final class RemoteRouting {
   /**
    * Actions that take resources down run before the connection moves. All others run afterwards.
    */
-  private static boolean goesBeforeMove(Action action, Resource connection) {
+  private boolean goesBeforeMove(Action action, Resource connection) {
+    // Pacemaker's graph has the old host, although the arrival waits for the new connection.
+    if (action.is("migrate_from") && ordered.actions().cluster().isForLivePlan()) {
+      return false;
+    }
     boolean halfMoved =
         connection.container() == null && connection.status().partialMigrationTarget() != null;
     return !halfMoved && takesDown(taskTold(action));

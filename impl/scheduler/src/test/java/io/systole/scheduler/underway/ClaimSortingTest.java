@@ -1,15 +1,14 @@
 package io.systole.scheduler.underway;
 
+import static io.systole.scheduler.underway.LedgerCib.words;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.primitive;
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.history.Claim;
 import io.systole.scheduler.state.Node;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +131,25 @@ class ClaimSortingTest {
     assertEquals("", sorted());
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1, probes n1", "n2, ''"})
+  void aDeletedResourceIsProbedWhereAnExecutorReportsIt(String node, String wanted) {
+    cib.ran("n3", "gone", "monitor=7");
+    ledger.reported("gone", node).claim("gone", "n1", Claim.Role.STARTED);
+    assertEquals(wanted, sorted());
+  }
+
+  @Test
+  void aClaimIsOfOneResourceOnOneNode() {
+    UnderWay underWay = ledger.claim("vm", "n1", Claim.Role.STARTED).read();
+    assertEquals(
+        List.of(true, false, false),
+        List.of(
+            underWay.isClaimed("vm", "N1"),
+            underWay.isClaimed("vm", "n2"),
+            underWay.isClaimed("db", "n1")));
+  }
+
   private static String withPolicy(String task, String onFail) {
     return "<primitive id='db' class='ocf' provider='test' type='plain'>"
         + "<meta_attributes id='db-meta'></meta_attributes><operations>"
@@ -141,12 +159,5 @@ class ClaimSortingTest {
 
   private String sorted() {
     return words(OpenClaims.of(ledger.read()));
-  }
-
-  private static String words(OpenClaims claims) {
-    return Stream.concat(
-            claims.probed().stream().map(one -> "probes " + one.node().name()),
-            claims.doubted().stream().map(one -> "doubts " + one.node().name()))
-        .collect(joining(", "));
   }
 }

@@ -1,9 +1,14 @@
 package io.systole.scheduler.underway;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.base.Splitter;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
+import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
@@ -11,6 +16,8 @@ import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A cluster with the resource {@code vm}, whose ledger a test writes in a few words. */
 final class LedgerCib {
@@ -19,6 +26,7 @@ final class LedgerCib {
 
   final CibBuilder cib = CibBuilder.nodes("n1", "n2", "n3").fencing();
   private final List<Claim> claims = new ArrayList<>();
+  private final List<UnaryOperator<Element>> edits = new ArrayList<>();
 
   LedgerCib(String... resources) {
     cib.resources(resources);
@@ -42,13 +50,55 @@ final class LedgerCib {
   }
 
   LedgerCib claim(String resource, String node, Claim.Role role) {
-    claims.add(Claim.of(resource, new NodeName(node), role, ""));
+    return claim(Claim.of(resource, new NodeName(node), role, ""));
+  }
+
+  LedgerCib claim(Claim claim) {
+    claims.add(claim);
     return this;
+  }
+
+  /** The executor of a node reports that it may hold a resource. */
+  LedgerCib reported(String resource, String node) {
+    NodeName name = new NodeName(node);
+    AgentName agent =
+        StatusHistories.agentOf(
+            Element.of("primitive", "class", "ocf", "provider", "test", "type", "plain"));
+    Intent.Call call = new Intent.Call(resource, agent, "start", 0, name, name);
+    edits.add(
+        whole -> StatusHistories.edit(whole, call, one -> one.with(Sighting.CLAIM, "started")));
+    return this;
+  }
+
+  /** The claims name their DC, so a missing claim has ended. */
+  LedgerCib complete() {
+    edits.add(whole ->
+        StatusHistories.changed(
+            whole,
+            "status",
+            status ->
+                StatusHistories.changed(
+                    status,
+                    "ledger",
+                    ledger ->
+                        StatusHistories.changed(ledger, "claims", all -> all.with("dc", "n1")))));
+    return this;
+  }
+
+  /** The open claims in a few words, such as {@code probes n1, doubts n2}. */
+  static String words(OpenClaims claims) {
+    return Stream.concat(
+            claims.probed().stream().map(one -> "probes " + one.node().name()),
+            claims.doubted().stream().map(one -> "doubts " + one.node().name()))
+        .collect(joining(", "));
   }
 
   UnderWay read() {
     Element whole =
         StatusHistories.changed(cib.build(), "status", status -> ClaimSection.with(status, claims));
+    for (UnaryOperator<Element> edit : edits) {
+      whole = edit.apply(whole);
+    }
     return UnderWay.in(
         ClusterState.read(
             whole.with(ClusterState.FOR_LIVE_PLAN, "true"), PlayedCluster.NOW, Origin.LIVE));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.Streams;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
@@ -79,7 +80,8 @@ class UnderWayTest {
       textBlock =
           """
           true  | start=0      | ''                  | ''
-          true  | monitor=0    | ''                  | migrates [migrate_to] SAME
+          true  | monitor=7    | ''                  | migrates [migrate_to] SAME
+          true  | monitor=0    | ''                  | doubt [migrate_to] on [n1, n2]
           true  | migrate_to=0 | ''                  | migrates [migrate_to] SAME
           true  | stop=0       | ; stop n1 done kept | doubt [migrate_to, stop] on [n2]
           true  | stop=0       | ; stop n2 done kept | ''
@@ -91,6 +93,41 @@ class UnderWayTest {
       boolean managed, String last, String more, String wanted) {
     cib.set("vm", "is-managed=" + managed).ran("n1", "vm", last, "id=vm_last_0");
     assertEquals(wanted, sorted("migrate_to n1 done" + more));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          migrate_to n1 done                       | doubt [migrate_to] on [n1, n2]
+          migrate_to n1 open                       | migrates [migrate_to] SAME
+          migrate_to n1 done; migrate_from n2 open | migrates [migrate_to, migrate_from] SAME
+          """)
+  void noArrivalIsOrderedWhileTheSourceReportsTheResource(String entries, String wanted) {
+    ledger.reported("vm", "n1");
+    assertEquals(wanted, sorted(entries));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          migrate_to n1 failed        | doubt [migrate_to] on [n2]
+          migrate_to n1 open digest=0 | doubt [migrate_to] on [n1, n2], runs migrate_to
+          """)
+  void aDoubtEndsWithTheClaimOfItsNode(String entries, String wanted) {
+    ledger.claim("vm", "n2", Claim.Role.STARTED).complete();
+    assertEquals(wanted, sorted(entries));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop n1 lost kept; stop n1 open kept", "stop n1 open kept; stop n1 lost kept"})
+  void aRepeatedStopTakesThePlaceOfALostOne(String stops) {
+    UnderWay underWay = ledger.entries("migrate_from n2 done; " + stops).read();
+    assertEquals(
+        Intent.Stage.OPEN, underWay.migrations().getFirst().entry("stop").orElseThrow().stage());
   }
 
   @Test

@@ -33,7 +33,9 @@ final class Stays {
                         || (call.is("stop", "migrate_to") && call.succeeded())));
     this.started =
         collect(
-            call -> endIf(call, call.is("start", "migrate_from", "probe") && call.succeeded()),
+            call ->
+                endIf(
+                    call, call.is("start", "migrate_from", "probe", "monitor") && call.succeeded()),
             call -> call.is("stop") ? call.begin() : Span.OPEN);
     this.promoted =
         collect(
@@ -50,7 +52,7 @@ final class Stays {
     return held.stream();
   }
 
-  /** From the end of a successful start until the beginning of a stop. */
+  /** From the end of a successful start, probe or monitor until the beginning of a stop. */
   Stream<Stay> started() {
     return started.stream();
   }
