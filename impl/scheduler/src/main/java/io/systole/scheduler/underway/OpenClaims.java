@@ -149,14 +149,18 @@ public record OpenClaims(
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         doubted.add(open);
       }
-    } else if (!(node.isMember() && node.unclean())) {
-      if (hasFailedProbe(claim.resource(), sends ? Optional.of(claim.node()) : claim.sender())) {
+    } else if (node.isMember() && node.unclean()) {
+      // The fencing ends the claim. Only an instance that counts as active is announced then.
+      if (resource.get().top().notifies()) {
         doubted.add(open);
-      } else if (sends || asksForProbe(underWay, open, history)) {
-        probed.add(open);
-      } else {
-        addFailed(open, history);
       }
+    } else if (hasFailedProbe(
+        claim.resource(), sends ? Optional.of(claim.node()) : claim.sender())) {
+      doubted.add(open);
+    } else if (sends || asksForProbe(underWay, open, history)) {
+      probed.add(open);
+    } else {
+      addFailed(open, history);
     }
   }
 

@@ -52,6 +52,13 @@ class ClaimSortingTest {
   }
 
   @Test
+  void aLostInstanceCountsAsActiveIfItsCloneIsNotified() {
+    cib.resources(cloned("webs", primitive("web"), "notify=true")).lost("n1");
+    ledger.claim("web", "n1", Claim.Role.STARTED);
+    assertEquals("doubts n1", sorted());
+  }
+
+  @Test
   void aRunningResourceNeedsNoProbeBesideAnEntry() {
     cib.ran("n1", "vm", "start=0");
     ledger.entries("monitor n2 open").claim("vm", "n1", Claim.Role.STARTED);
