@@ -10,6 +10,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -157,7 +159,7 @@ final class Assigner {
     }
     if (!assignment.managed(resource)) {
       assignment.nextRole[index] = assignment.role[index];
-      assignment.assign(resource, AssignmentBuilder.current(resource), true, stopIfNone);
+      assignment.assign(resource, placeOfUnmanaged(resource), true, stopIfNone);
     } else if (cluster.options().is(ClusterOption.STOP_ALL_RESOURCES)
         || assignment.preferences.duties().ends(resource)) {
       assignment.assign(resource, null, true, stopIfNone);
@@ -300,5 +302,12 @@ final class Assigner {
             && assignment.available(running)
             && running.held() == best.held();
     return stays && running != null ? running : best;
+  }
+
+  /** Of several active copies, the order of the status must not choose one for a live plan. */
+  private @Nullable Node placeOfUnmanaged(Resource resource) {
+    return cluster.isForLivePlan() && resource.status().running().size() > 1
+        ? Collections.min(resource.status().running(), Comparator.comparingInt(Node::index))
+        : AssignmentBuilder.current(resource);
   }
 }

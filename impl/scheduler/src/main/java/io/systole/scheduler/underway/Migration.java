@@ -78,12 +78,6 @@ public record Migration(
         && underWay.subjects().node(source).maintenance();
   }
 
-  /** Whether the last call on the source is a probe. */
-  boolean isSourceProbed(UnderWay underWay) {
-    Subjects subjects = underWay.subjects();
-    return subjects.last(resource, subjects.node(source)).filter(HistoryEntry::isProbe).isPresent();
-  }
-
   /** Whether the resource can still arrive on the target, or has arrived there. */
   boolean canGoOn(UnderWay underWay) {
     boolean arrives = entry("migrate_from").isPresent();

@@ -68,7 +68,7 @@ public record OpenClaims(
     }
     // Only a probe can end the claim of a source in maintenance.
     underWay.migrations().stream()
-        .filter(one -> one.isHalted(underWay) && !one.isSourceProbed(underWay))
+        .filter(one -> one.isHalted(underWay))
         .forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));

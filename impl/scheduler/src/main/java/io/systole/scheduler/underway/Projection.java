@@ -130,8 +130,7 @@ public final class Projection {
 
   private void add(Migration migration) {
     Intent.Call call = migration.entries().getFirst().call();
-    if (!underWay.isDown(migration.source())
-        && !(migration.isHalted(underWay) && migration.isSourceProbed(underWay))) {
+    if (!underWay.isDown(migration.source())) {
       change(call, migration.source(), history -> after(history, "stop", migration.source()));
     }
     if (migration.entry("migrate_from").filter(from -> !from.isOpen()).isEmpty()) {

@@ -233,8 +233,11 @@ public final class UnderWay {
             .with("operation", call.operation())
             .with("interval", Long.toString(call.intervalMillis()))
             .with("op-digest", intent.details().digest());
-    return new Digests(present, container -> container.status().onlyRunning())
-        .compare(resource.get(), node, HistoryEntry.of(ordered));
+    return digests().compare(resource.get(), node, HistoryEntry.of(ordered));
+  }
+
+  private Digests digests() {
+    return new Digests(present, container -> container.status().onlyRunning());
   }
 
   /**
@@ -246,7 +249,7 @@ public final class UnderWay {
       return false;
     }
     String inUse = claim.digest().isEmpty() ? digestOfSource(claim) : claim.digest();
-    Digests digests = new Digests(present, container -> container.status().onlyRunning());
+    Digests digests = digests();
     return Sighting.last(history)
         .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.OK)
         .map(OperationRecord::element)

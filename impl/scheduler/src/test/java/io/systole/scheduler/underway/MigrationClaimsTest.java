@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.history.Claim;
 import io.systole.kernel.NodeName;
-import io.systole.scheduler.Origin;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.testing.cibs.Histories;
 import java.util.Optional;
@@ -45,19 +43,6 @@ class MigrationClaimsTest {
     cib.attribute("n1", "maintenance", "" + maintenance).ran("n1", "vm", last, "id=vm_last_0");
     ledger.entries(entries).claim("vm", "n1", Claim.Role.LEFT);
     assertEquals(wanted, sorted());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, true", "false, false"})
-  void onlyASourceInMaintenanceKeepsTheCopyThatItsProbeHasFound(boolean maintenance, boolean runs) {
-    cib.attribute("n1", "maintenance", "" + maintenance);
-    cib.ran("n1", "vm", "monitor=0", "id=vm_last_0").ran("n2", "vm", "start=0");
-    UnderWay underWay = ledger.entries("migrate_from n2 done").read();
-    Subjects planned =
-        Projection.of(OpenClaims.of(underWay), Projection.Parameters.AS_CONFIGURED)
-            .map(one -> new Subjects(ClusterState.read(one, PlayedCluster.NOW, Origin.LIVE)))
-            .orElse(underWay.subjects());
-    assertEquals(runs, planned.runs("vm", planned.node(new NodeName("n1"))));
   }
 
   @ParameterizedTest

@@ -23,9 +23,11 @@ import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.preferences.Outcome;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.CibBuilder;
@@ -78,6 +80,15 @@ class StoredDutiesTest {
     assertEquals(wanted, state);
     assertFalse(duties.isOpen(db, task, node("n2")) || duties.hasDone(db, task, node("n2")));
     assertFalse(duties.hasDone(db, task.equals("stop") ? "demote" : "stop", node("n1")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start=0, false", "promote=0, true"})
+  void anInstanceInDoubtOwesADemotionOnlyIfItMayBePromoted(String last, boolean open) {
+    promotable("clone-max=1")
+        .ran("n1", "db", last, HistoryEntry.PROJECTED + "=" + HistoryEntry.DOUBT);
+    owe("db demote n1");
+    assertEquals(open, duties().isOpen(resource("db:0"), "demote", node("n1")));
   }
 
   @Test
@@ -312,6 +323,15 @@ class StoredDutiesTest {
   void aContainerIsTiedToItsUnmanagedContent() {
     cib.resources(primitive("box"), primitive("db", "container=box", "is-managed=false"));
     assertEquals(Set.of("box", "db"), family("box"));
+  }
+
+  @Test
+  void oneMemberStandsForAFamily() {
+    cib.resources(primitive("box"), primitive("db", "container=box"));
+    cluster = read();
+    Families families = Families.of(cluster, Preferences.of(cluster));
+    assertEquals(families.representative(resource("box")), families.representative(resource("db")));
+    assertEquals(resource("app"), families.representative(resource("app")));
   }
 
   @Test

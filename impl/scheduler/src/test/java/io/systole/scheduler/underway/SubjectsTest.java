@@ -1,6 +1,7 @@
 package io.systole.scheduler.underway;
 
 import static io.systole.testing.cibs.Resources.group;
+import static io.systole.testing.cibs.Resources.monitored;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -36,6 +37,19 @@ class SubjectsTest {
   void theFailureOfTheConnectionToItsGuest() {
     cib.ran("n2", "g", "monitor/30000=1!");
     assertEquals(List.of("vm", "g"), mustEnd());
+  }
+
+  @Test
+  void aFailedStartOfTheConnectionToItsGuest() {
+    cib.ran("n2", "g", "stop=0 start=1!");
+    assertEquals(List.of("vm", "g"), mustEnd());
+  }
+
+  @Test
+  void notTheFailureOfOtherContents() {
+    cib.resources(monitored(primitive("app", "container=vm"), "interval=10s", "on-fail=restart"));
+    cib.ran("n2", "app", "start=0 monitor/10000=7!");
+    assertEquals(List.of("app"), mustEnd());
   }
 
   @Test

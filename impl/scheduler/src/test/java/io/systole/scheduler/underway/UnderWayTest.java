@@ -131,6 +131,12 @@ class UnderWayTest {
   }
 
   @Test
+  void aSourceWhoseProbeHasFailedMayStillHaveTheResource() {
+    cib.ran("n1", "vm", "monitor=1", "transition-key=1:1:7:dc", "transition-magic=0:1;1:1:7:dc");
+    assertEquals("doubt [migrate_to] on [n1, n2]", sorted("migrate_to n1 done"));
+  }
+
+  @Test
   void aSourceThatIsDownNeedsNoStopAndShowsNoRefresh() {
     cib.set("vm", "is-managed=false").state("n1", LedgerCib.DOWN);
     assertEquals("doubt [migrate_to] on [n2]", sorted("migrate_to n1 done"));
