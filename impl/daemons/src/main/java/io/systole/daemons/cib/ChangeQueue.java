@@ -183,8 +183,11 @@ final class ChangeQueue {
         return;
       }
       if (result instanceof EditResult.Applied applied
-          && applied.kind() == EditResult.Kind.CONFIGURATION) {
+          && applied.kind() != EditResult.Kind.STATUS) {
         proposer.expect(what.request(), applied.cib());
+      }
+      if (result instanceof EditResult.Applied applied
+          && applied.kind() == EditResult.Kind.CONFIGURATION) {
         change =
             change.signed(
                 cib, applied.cib(), isSignable(applied.cib()) ? signature(state, what) : date());

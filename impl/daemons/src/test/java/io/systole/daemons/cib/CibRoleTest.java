@@ -338,6 +338,24 @@ final class CibRoleTest {
     }
   }
 
+  /** Many agents write the same value in each call. */
+  @Test
+  void theOutcomeOfAChangeWithoutAnEffectIsKnownInTheNextTerm() throws Exception {
+    MemoryCluster group = new MemoryCluster(1);
+    try (CibNode one = start("n1", group);
+        IpcClient client = one.connect(ClientListener.NONE)) {
+      one.awaitView(1);
+      one.synchronise(1);
+      one.ask(ADD_NODE);
+      Element same =
+          RoleNode.xml(
+              "<change><modify section='nodes'><node id='1' uname='n1'/></modify></change>");
+      Element acknowledged = client.request(same);
+      one.synchronise(2);
+      assertEquals(acknowledged, client.request(Element.of("change-outcome")));
+    }
+  }
+
   @Test
   void aReplicaThatMakesAnotherCibJoinsAgain() throws Exception {
     MemoryCluster group = new MemoryCluster(2);
