@@ -38,7 +38,7 @@ record MigrationCheck(Chronicle run) {
             .anyMatch(one -> run.any(lately, one.id(), Kind.FAILURE, Kind.NO_QUORUM, Kind.TURMOIL))
         || Stream.concat(
                 Stream.concat(
-                    Stream.concat(Stream.of(migration.target()), machine.guest().stream()),
+                    Stream.concat(targetAndItsHost(migration), machine.guest().stream()),
                     run.operations(machine)
                         .filter(call -> call.span().overlaps(lately))
                         .flatMap(call -> Stream.of(call.node(), call.host()))),
@@ -47,5 +47,18 @@ record MigrationCheck(Chronicle run) {
                     .filter(stay -> stay.span().overlaps(lately))
                     .map(Stays.Stay::node))
             .anyMatch(node -> run.any(lately, node, Kind.DOWN, Kind.AWAY, Kind.EXECUTOR_RESTART));
+  }
+
+  /** The host of a remote target can be lost before the order of the arrival reaches an agent. */
+  private Stream<String> targetAndItsHost(Call migration) {
+    return Stream.concat(
+        Stream.of(migration.target()),
+        run
+            .operations()
+            .filter(
+                call -> call.node().equals(migration.target()) && call.begin() < migration.end())
+            .reduce((_, later) -> later)
+            .map(Call::host)
+            .stream());
   }
 }
