@@ -137,10 +137,9 @@ public record OpenClaims(
       return;
     }
     boolean sends = isSender || hasSentUnseen(claim, history);
-    // The history of another node can show it, but a running operation may replace that history.
     if (!sends
         && isShown(underWay, claim, node)
-        && (underWay.entriesOf(claim.resource()).isEmpty() || isActive(claim, history))) {
+        && (!mayLoseWitness(claim) || isActive(claim, history))) {
       return;
     }
     Open open = new Open(claim, resource.get(), node, Sighting.last(history).isPresent());
@@ -162,6 +161,20 @@ public record OpenClaims(
     } else {
       addFailed(open, history);
     }
+  }
+
+  /**
+   * The history of another node can show a claim. A running operation may replace that history, or
+   * stop the machine of that node.
+   */
+  private boolean mayLoseWitness(Claim claim) {
+    Stream<String> machine =
+        claim.sender().stream()
+            .flatMap(source -> Stream.ofNullable(underWay.present().node(source.value())))
+            .flatMap(source -> source.machine().stream())
+            .map(Resource::nameOnNodes);
+    return Stream.concat(Stream.of(claim.resource()), machine)
+        .anyMatch(name -> !underWay.entriesOf(name).isEmpty());
   }
 
   /**

@@ -67,6 +67,20 @@ class MigrationClaimsTest {
     assertEquals(wanted, sorted());
   }
 
+  @ParameterizedTest
+  @CsvSource({"box, 'probes n2, probes g'", "other, probes g"})
+  void theTargetIsProbedIfTheHistoryOfItsSourceEndsWithAMachine(String stopping, String wanted) {
+    cib.resources(primitive("box", "remote-node=g"), primitive("other"));
+    cib.ran("n1", "box", "start=0")
+        .connected("n1", "g", "start=0")
+        .underWay("n1", stopping, "stop");
+    cib.ran("n2", "vm", "monitor=7@1").ran("g", "vm", "migrate_to:g>n2=1@2");
+    ledger.claim(
+        Claim.of("vm", TARGET, Claim.Role.STARTED, "")
+            .delivered(Optional.of(new NodeName("g")), Claim.Arrival.SETTLED));
+    assertEquals(wanted, sorted());
+  }
+
   @Test
   void anExpiredFailureOfAMigrationLeavesAClaimToProbe() {
     cib.set("vm", "failure-timeout=1s").ran("n1", "vm", "migrate_to:n1>n2=1@100");
