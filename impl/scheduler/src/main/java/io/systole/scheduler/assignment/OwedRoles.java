@@ -2,6 +2,7 @@ package io.systole.scheduler.assignment;
 
 import static java.util.Objects.requireNonNull;
 
+import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Outcome;
@@ -54,7 +55,11 @@ final class OwedRoles {
   }
 
   void notePlace(Resource primitive) {
+    // A resource whose copies cannot stop has no goal, and so cannot miss it.
+    boolean staysOnSeveral =
+        primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Task.STOP);
     if (duties.bind(primitive)
+        && !staysOnSeveral
         && assignment.managed(primitive)
         && !duties.goal(primitive).equals(Optional.ofNullable(assignment.location(primitive)))) {
       diverted.add(duties.family(primitive));

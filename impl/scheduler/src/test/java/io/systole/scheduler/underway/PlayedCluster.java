@@ -125,8 +125,20 @@ final class PlayedCluster {
   List<Runnable> steps() {
     List<Runnable> steps = new ArrayList<>();
     ready().forEach(one -> steps.add(() -> begin(one)));
-    running.values().forEach(one -> steps.add(() -> end(one)));
+    running.values().stream()
+        .filter(one -> !isBehindMonitor(one))
+        .forEach(one -> steps.add(() -> end(one)));
     return steps;
+  }
+
+  /** An executor runs one call of a resource at a time, so no monitor ends after its stop. */
+  private boolean isBehindMonitor(Ordered order) {
+    Intent.Call call = order.intent().call();
+    return call.is("stop")
+        && running.values().stream()
+            .takeWhile(one -> !one.equals(order))
+            .map(one -> one.intent().call())
+            .anyMatch(one -> one.recurs() && one.sharesInstance(call));
   }
 
   /** Runs the probes, and then one call with an effect that waits for nothing else. */

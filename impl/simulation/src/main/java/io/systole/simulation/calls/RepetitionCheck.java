@@ -49,12 +49,12 @@ record RepetitionCheck(Chronicle run) {
     return switch (later.action()) {
       case "reload-agent" ->
           run.any(between.widened(Chronicle.PROPAGATION_MILLIS, 0), later.resource(), Kind.EDIT);
-      case "stop" -> mayHaveArrived(later, between);
+      case "stop", "demote" -> mayHaveArrived(later, between);
       default -> false;
     };
   }
 
-  /** A lost node or executor leaves it open whether an ordered start or migration has begun. */
+  /** A lost node or executor leaves it open whether an ordered activation has begun. */
   private boolean mayHaveArrived(Call stop, Span within) {
     Service service = run.service(stop.resource());
     return ((service.is(Service.Trait.MIGRATES) || stop.isRemote())
