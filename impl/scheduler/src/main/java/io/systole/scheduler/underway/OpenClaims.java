@@ -66,10 +66,8 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // Only a probe can end the claim of a source in maintenance.
-    underWay.migrations().stream()
-        .filter(one -> one.isHalted(underWay))
-        .forEach(one -> senders.add(place(one.resource(), one.source())));
+    // If maintenance holds the stop on a source back, only a probe can end its claim.
+    underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
     return all;
