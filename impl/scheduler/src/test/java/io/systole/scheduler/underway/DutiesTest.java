@@ -323,7 +323,7 @@ class DutiesTest {
       next =
           cluster.beginnings() > 0
               ? 0
-              : Iterables.indexOf(cluster.running(), one -> !one.name().startsWith("slow start"));
+              : Iterables.indexOf(cluster.endable(), one -> !one.name().startsWith("slow start"));
     }
     assertEquals(1, cluster.running().size());
     assertEquals("c start n1", cluster.log().getLast().order().name());

@@ -125,10 +125,13 @@ final class PlayedCluster {
   List<Runnable> steps() {
     List<Runnable> steps = new ArrayList<>();
     ready().forEach(one -> steps.add(() -> begin(one)));
-    running.values().stream()
-        .filter(one -> !isBehindMonitor(one))
-        .forEach(one -> steps.add(() -> end(one)));
+    endable().forEach(one -> steps.add(() -> end(one)));
     return steps;
+  }
+
+  /** The calls that may end next, in the order of their steps. */
+  List<Ordered> endable() {
+    return running.values().stream().filter(one -> !isBehindMonitor(one)).toList();
   }
 
   /** An executor runs one call of a resource at a time, so no monitor ends after its stop. */

@@ -208,7 +208,7 @@ final class RestLaws {
     int count = 0;
     for (List<Runnable> steps = cluster.steps(); !steps.isEmpty(); steps = cluster.steps()) {
       assertTrue(count++ < MAX_STEPS, "the plans do not end");
-      int quick = Iterables.indexOf(cluster.running(), one -> !one.intent().call().recurs());
+      int quick = Iterables.indexOf(cluster.endable(), one -> !one.intent().call().recurs());
       steps.get(cluster.beginnings() > 0 ? 0 : Math.max(0, quick)).run();
       afterStep.accept(cluster);
     }

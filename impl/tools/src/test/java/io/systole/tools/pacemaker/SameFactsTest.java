@@ -48,7 +48,8 @@ final class SameFactsTest {
           "failcount-block.xml, steps",
           "group-dependents.xml, steps",
           "load-stopped-loop-2.xml, steps",
-          "load-stopped-loop.xml, steps");
+          "load-stopped-loop.xml, steps",
+          "migrate-1.xml, steps");
 
   private final List<String> differences = new ArrayList<>();
   private final Multiset<String> compared = TreeMultiset.create();
