@@ -1,9 +1,12 @@
 package io.systole.scheduler.preferences;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.Set;
 
 /** A resource that failed too often on a node is banned from it. */
 final class ThresholdRule {
@@ -20,12 +23,27 @@ final class ThresholdRule {
       if (!cluster.failCounts().anyOn(node)) {
         continue;
       }
+      Set<String> cleared = clearedNames(node);
       for (Resource resource : cluster.resources()) {
-        if (resource.isPrimitive() && !cluster.clearsFailCount(resource, node)) {
+        if (resource.isPrimitive()
+            && !cluster.clearsFailCount(resource, node)
+            && !cleared.contains(resource.nameOnNodes())) {
           apply(resource, node);
         }
       }
     }
+  }
+
+  /**
+   * The names whose fail counts a live plan clears on a node. The instances of an anonymous clone
+   * share one name and one count, and the number of the failed instance differs between plans.
+   */
+  private Set<String> clearedNames(Node node) {
+    ClusterState cluster = builder.cluster;
+    return cluster.resources().stream()
+        .filter(one -> cluster.isForLivePlan() && cluster.clearsFailCount(one, node))
+        .map(Resource::nameOnNodes)
+        .collect(toImmutableSet());
   }
 
   private void apply(Resource resource, Node node) {
