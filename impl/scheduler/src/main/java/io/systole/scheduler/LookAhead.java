@@ -96,6 +96,7 @@ final class LookAhead {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
         && (hasBlockedStart(plan)
+            || strandsDependent(plan)
             || !cluster.options().placementStrategy().equals("default")
             || cluster.resources().stream()
                 .flatMap(one -> plan.preferences().dependsOn(one).stream())
@@ -114,6 +115,23 @@ final class LookAhead {
         .flatMap(one -> Stream.of(one, one.top()))
         .flatMap(one -> plan.preferences().dependsOn(one).stream())
         .anyMatch(one -> plan.assignment().location(one.primary()) != null);
+  }
+
+  /**
+   * The assignment ignores wishes that would leave a primary no node, so a dependent may get none.
+   * The stickiness of the started primary lets the next plan hear those wishes.
+   */
+  private static boolean strandsDependent(Plan plan) {
+    Set<Resource> started =
+        steps(plan)
+            .filter(Action::activates)
+            .map(one -> requireNonNull(one.resource()).top())
+            .collect(toImmutableSet());
+    return plan.cluster().resources().stream()
+        .filter(one -> one.isPrimitive() && plan.assignment().node(one) == null)
+        .flatMap(one -> Stream.of(one, one.top()))
+        .flatMap(one -> plan.preferences().dependsOn(one).stream())
+        .anyMatch(one -> started.contains(one.primary().top()));
   }
 
   /**

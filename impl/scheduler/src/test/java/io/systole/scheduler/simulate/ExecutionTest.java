@@ -3,9 +3,11 @@ package io.systole.scheduler.simulate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.PastFindings;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Trait;
@@ -36,8 +38,13 @@ class ExecutionTest {
     return Execution.of(plan(cib), ImmutableList.of());
   }
 
+  /** The plan of a DC. That of {@code crm_simulate} may leave work, as Pacemaker's does. */
+  private static Plan live(Element cib) {
+    return LivePlan.ofHistories(ClusterState.read(cib, NOW, Origin.LIVE));
+  }
+
   private static List<String> work(Element cib) {
-    return plan(cib).graph().synapses().stream()
+    return live(cib).graph().synapses().stream()
         .filter(s -> !s.action().is("pseudo_event"))
         .map(s -> s.action().attribute("operation_key", ""))
         .toList();
@@ -71,10 +78,11 @@ class ExecutionTest {
   }
 
   private static void assertComesToRest(Element cib) {
-    Execution.Result started = execute(cib);
+    Execution.Result started = Execution.of(live(cib), ImmutableList.of());
     assertEquals(GraphRunner.End.COMPLETE, started.end());
     assertEquals(List.of(), work(started.cib()), "after the first start");
-    Execution.Result emptied = execute(withStandby(started.cib(), "n1"));
+    Execution.Result emptied =
+        Execution.of(live(withStandby(started.cib(), "n1")), ImmutableList.of());
     assertEquals(List.of(), work(emptied.cib()), "after a node went to standby");
   }
 

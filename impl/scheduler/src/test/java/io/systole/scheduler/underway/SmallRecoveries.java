@@ -2,6 +2,7 @@ package io.systole.scheduler.underway;
 
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.group;
 import static io.systole.testing.cibs.Resources.monitored;
@@ -26,7 +27,23 @@ final class SmallRecoveries {
         .put("first scores", replicas().build())
         .put("former primary with old parameters", changedPrimary().build())
         .put("blocked promotion", blockedPromotion().build())
+        .put("dependents that get no node", strandedDependents().build())
         .buildOrThrow();
+  }
+
+  /**
+   * The wishes of {@code fs} leave no node for {@code ip}, so those of {@code db} are not heard.
+   */
+  private static CibBuilder strandedDependents() {
+    return CibBuilder.nodes("n1", "n2")
+        .also("<rsc_defaults><meta resource-stickiness='1000'/></rsc_defaults>")
+        .resources(primitive("ip"), primitive("fs"), primitive("db"))
+        .constraints(
+            at("ip", "n2", "-10"),
+            at("fs", "n1", "-100"),
+            at("db", "n2", "INFINITY"),
+            with("fs", "ip"),
+            with("db", "fs"));
   }
 
   private static CibBuilder hungDatabase() {
