@@ -66,5 +66,11 @@
       <artifactId>systole-daemons</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-admin</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

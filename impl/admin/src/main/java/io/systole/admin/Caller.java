@@ -1,5 +1,6 @@
 package io.systole.admin;
 
+import io.systole.cib.Author;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -16,6 +17,27 @@ public record Caller(
     UnaryOperator<String> environment,
     boolean takesAdvice,
     Consumer<String> notices) {
+
+  /**
+   * The author of this caller's changes. The executor names the resource to an agent, and {@code
+   * drbdadm} names one to its handlers.
+   */
+  public Author author() {
+    if (!environment.apply("DRBD_RESOURCE").isEmpty()) {
+      return new Author.Program("DRBD");
+    }
+    if (!agentsResource().isEmpty()) {
+      return new Author.Agent(agentsResource());
+    }
+    return command.equals("systole") || command.equals("console")
+        ? Author.ADMINISTRATOR
+        : Author.SCRIPT;
+  }
+
+  /** The resource whose agent has started the caller; empty if none has. */
+  public String agentsResource() {
+    return environment.apply("OCF_RESOURCE_INSTANCE");
+  }
 
   /** A variable of the process's environment; empty if it is not set. */
   public static String ofProcess(String variable) {

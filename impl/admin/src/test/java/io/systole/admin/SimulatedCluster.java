@@ -17,7 +17,9 @@ import io.systole.admin.plan.Forecast;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.QuestionCodec;
+import io.systole.cib.Author;
 import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibEdits;
@@ -25,6 +27,7 @@ import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
+import io.systole.cib.configuration.Authors;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
@@ -220,6 +223,12 @@ public class SimulatedCluster extends Session {
     return new Manager();
   }
 
+  private Cib withAuthors(CibChange change, Cib after) {
+    Optional<Author> author = change.author().or(() -> Optional.of(Author.ADMINISTRATOR));
+    EditResult recorded = CibEdits.apply(after, Authors.edits(cib.root(), after.root(), author));
+    return assertInstanceOf(EditResult.Applied.class, recorded).cib().withVersion(after.version());
+  }
+
   private static Cib read(Element root) {
     try {
       return Cib.of(root);
@@ -244,13 +253,13 @@ public class SimulatedCluster extends Session {
         changing();
       }
       try {
+        CibChange asked = CibEditCodec.readChange(change).by(user);
         Cib after =
-            switch (SchemaGuard.judged(
-                cib, CibEditCodec.readChange(change).by(user).applyTo(cib))) {
+            switch (SchemaGuard.judged(cib, asked.applyTo(cib))) {
               case EditResult.Refused refused ->
                   throw new AdminException(
                       CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
-              case EditResult.Applied applied -> applied.cib();
+              case EditResult.Applied applied -> withAuthors(asked, applied.cib());
             };
         boolean configures = !after.configuration().equals(cib.configuration());
         cib = real ? after : cib;

@@ -3,11 +3,13 @@ package io.systole.cib;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.kernel.Epoch;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param dryRun whether to report the result without applying it
  * @param user whose rights count, by the lists of the CIB that is changed; empty for an
  *     unrestricted caller
+ * @param author empty if the client states none
  * @param outcome empty until the change is proposed; older versions send none
  */
 public record CibChange(
@@ -29,6 +32,7 @@ public record CibChange(
     Optional<Epoch> epoch,
     boolean dryRun,
     Optional<CibUser> user,
+    Optional<Author> author,
     Optional<Outcome> outcome) {
 
   /**
@@ -46,7 +50,7 @@ public record CibChange(
       Optional<Epoch> epoch,
       boolean dryRun,
       Optional<CibUser> user) {
-    this(edits, ifVersion, epoch, dryRun, user, Optional.empty());
+    this(edits, ifVersion, epoch, dryRun, user, Optional.empty(), Optional.empty());
   }
 
   public static CibChange of(CibEdit... edits) {
@@ -59,51 +63,68 @@ public record CibChange(
 
   /** This change, made by a coordinator in office. */
   public CibChange under(Epoch coordinator) {
-    return new CibChange(edits, ifVersion, Optional.of(coordinator), dryRun, user);
+    return new CibChange(
+        edits, ifVersion, Optional.of(coordinator), dryRun, user, author, Optional.empty());
   }
 
   /** This change, asked for by somebody. */
   public CibChange by(Optional<CibUser> newUser) {
-    return new CibChange(edits, ifVersion, epoch, dryRun, newUser);
+    return new CibChange(edits, ifVersion, epoch, dryRun, newUser, author, Optional.empty());
+  }
+
+  /** This change, with its author. */
+  public CibChange from(Author writer) {
+    return new CibChange(
+        edits, ifVersion, epoch, dryRun, user, Optional.of(writer), Optional.empty());
   }
 
   /** This change, only for a configuration that it was judged on, if it is for none yet. */
   public CibChange boundTo(CibVersion version) {
     return ifVersion.isPresent()
         ? this
-        : new CibChange(edits, Optional.of(version), epoch, dryRun, user);
+        : new CibChange(edits, Optional.of(version), epoch, dryRun, user, author, Optional.empty());
   }
 
   /**
-   * This change with attributes of {@code <cib>} about itself. A user with access lists may not
-   * write them. The lists have allowed that user's change for this configuration, so its result is
-   * proposed in its place, without the user.
+   * This change with the record of its authors, and with attributes of {@code <cib>} about itself.
+   * A user with access lists may write neither. The lists have allowed that user's change for this
+   * configuration, so its result is proposed in its place, without the user.
    *
    * @param after the result of the change
+   * @param record the edits of the record
    */
-  public CibChange signed(Cib before, Cib after, Element signature) {
-    CibEdit note = new CibEdit.Modify("", signature, false);
-    if (user.flatMap(known -> Acl.of(before, known)).isEmpty()) {
-      return edits.size() >= CibEdits.MAX_EDITS
-          ? this
-          : new CibChange(
-              ImmutableList.<CibEdit>builder().addAll(edits).add(note).build(),
-              ifVersion,
-              epoch,
-              dryRun,
-              user);
+  public CibChange signed(Cib before, Cib after, List<CibEdit> record, Element signature) {
+    List<CibEdit> notes =
+        ImmutableList.<CibEdit>builder()
+            .addAll(record)
+            .add(new CibEdit.Modify("", signature, false))
+            .build();
+    boolean restricted = user.flatMap(known -> Acl.of(before, known)).isPresent();
+    if (!restricted && edits.size() + notes.size() <= CibEdits.MAX_EDITS) {
+      return with(Iterables.concat(edits, notes), user);
     }
     CibEdit result = new CibEdit.Replace("configuration", after.configuration());
-    return signature.has("update-user")
+    return (signature.has("update-user") || !record.isEmpty())
             && CibChange.of(result).applyTo(before) instanceof EditResult.Applied same
             && same.cib().equals(after)
-        ? new CibChange(ImmutableList.of(result, note), ifVersion, epoch, dryRun, Optional.empty())
+        ? with(Iterables.concat(List.of(result), notes), Optional.empty())
             .boundTo(before.version().ofConfiguration())
         : this;
   }
 
+  private CibChange with(Iterable<CibEdit> newEdits, Optional<CibUser> newUser) {
+    return new CibChange(
+        ImmutableList.copyOf(newEdits),
+        ifVersion,
+        epoch,
+        dryRun,
+        newUser,
+        author,
+        Optional.empty());
+  }
+
   /** The name of the user, or the name in the signature. */
-  public Optional<String> author() {
+  public Optional<String> userName() {
     return user.map(CibUser::name)
         .or(() ->
             !edits.isEmpty() && edits.getLast() instanceof CibEdit.Modify note
@@ -118,7 +139,7 @@ public record CibChange(
             || edits.stream().anyMatch(CibChange::mayDependOnStatus);
     CibVersion from = meetsStatus ? before.version() : before.version().ofConfiguration();
     Outcome known = new Outcome(from, configuration(before, result));
-    return new CibChange(edits, ifVersion, epoch, dryRun, user, Optional.of(known));
+    return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
   }
 
   /** Whether this build has made something else of the change than that of its proposer. */

@@ -13,12 +13,15 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Changes as XML: {@code <change if-version="" dry-run="" epoch="" coordinator="" user=""
- * groups="">} with one child an edit.
+ * Changes as XML: {@code <change if-version="" dry-run="" epoch="" coordinator="" user="" groups=""
+ * author="">} with one child an edit.
  */
 public final class CibEditCodec {
 
   public static final String CHANGE = "change";
+
+  /** The attribute of a change that has its {@link Author}. */
+  public static final String AUTHOR = "author";
 
   private CibEditCodec() {}
 
@@ -34,6 +37,7 @@ public final class CibEditCodec {
             written
                 .attribute("makes-from", known.from().toString())
                 .attribute("makes", known.configuration().toString()));
+    written.attribute(AUTHOR, change.author().map(Author::text));
     if (change.dryRun()) {
       written.attribute("dry-run", "true");
     }
@@ -89,6 +93,7 @@ public final class CibEditCodec {
         epoch(change),
         flag(change, "dry-run"),
         user(change),
+        change.attribute(AUTHOR).flatMap(Author::parse),
         outcome(change));
   }
 

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import io.systole.cib.Author;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.TransitionKey;
@@ -101,7 +102,10 @@ final class Handovers {
   private static Optional<List<Object>> taken(Object event) {
     return Optional.ofNullable(
         switch (event) {
-          case CibEvent.ChangeProposed e -> change(e.change().edits(), e.change().epoch());
+          // The CIB manager undoes an abandoned change by itself.
+          case CibEvent.ChangeProposed e
+              when !e.change().author().equals(Optional.of(Author.CLUSTER)) ->
+              change(e.change().edits(), e.change().epoch());
           case CibEvent.SynchroniseOrdered e ->
               List.of("round", e.epoch(), e.source(), e.replicas(), e.quorate(), e.keepers());
           case ExecutorEvent.Ordered e -> List.of("order", e.epoch(), e.order().key());

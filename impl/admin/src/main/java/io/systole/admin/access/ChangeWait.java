@@ -6,6 +6,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.agents.Pauses;
+import io.systole.cib.Author;
+import io.systole.cib.CibEditCodec;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -57,7 +59,11 @@ final class ChangeWait implements AutoCloseable {
    * @param resource whose agent has called the command; empty if none has
    * @param notices receives the reason of a wait for a term
    */
-  record Settings(Optional<Duration> timeout, String resource, Consumer<String> notices) {}
+  record Settings(
+      Optional<Duration> timeout,
+      String resource,
+      Optional<Author> author,
+      Consumer<String> notices) {}
 
   ChangeWait(ClusterClient client, Settings settings) {
     this.client = client;
@@ -68,15 +74,22 @@ final class ChangeWait implements AutoCloseable {
 
   /** After an error with one of the {@code passing} codes, the request is sent again. */
   Element send(Element request, ImmutableSet<String> passing) throws AdminException, IpcException {
-    Element named = operation.map(name -> request.with("operation", name)).orElse(request);
+    Element plain = request.without(CibEditCodec.AUTHOR);
+    Element authored =
+        settings
+            .author()
+            .filter(_ -> request.is(CibEditCodec.CHANGE) && !request.has(CibEditCodec.AUTHOR))
+            .map(author -> request.with(CibEditCodec.AUTHOR, author.text()))
+            .orElse(request);
+    Element named = operation.map(name -> authored.with("operation", name)).orElse(authored);
     while (true) {
       try {
         return client.client("cib").request(named);
       } catch (IpcException e) {
         String code = ClusterClient.code(e);
-        if (code.equals("bad-request") && !named.equals(request)) {
-          // The host of a remote node may run an older version, which refuses the attribute.
-          named = request;
+        if (code.equals("bad-request") && !named.equals(plain)) {
+          // The host of a remote node may run an older version, which refuses these attributes.
+          named = named.has(CibEditCodec.AUTHOR) ? named.without(CibEditCodec.AUTHOR) : plain;
           continue;
         }
         if (code.equals(AWAITS_FENCING)) {

@@ -49,7 +49,8 @@ public final class ClusterClient implements AutoCloseable {
   private final String command;
   private final Optional<String> user;
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
-  private ChangeWait.Settings waits = new ChangeWait.Settings(Optional.empty(), "", _ -> {});
+  private ChangeWait.Settings waits =
+      new ChangeWait.Settings(Optional.empty(), "", Optional.empty(), _ -> {});
 
   /**
    * @param run the folder in which the daemons' sockets lie
@@ -70,11 +71,13 @@ public final class ClusterClient implements AutoCloseable {
     this.command = command;
   }
 
-  /** Sets how long a change waits for a fencing, and who receives the reason meanwhile. */
+  /**
+   * Sets how long a change waits for a fencing. The caller is its author, and receives the reason.
+   */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     waits =
         new ChangeWait.Settings(
-            timeout, caller.environment().apply("OCF_RESOURCE_INSTANCE"), caller.notices());
+            timeout, caller.agentsResource(), Optional.of(caller.author()), caller.notices());
   }
 
   /** The CIB, or a section of it where {@code section} is not empty. */

@@ -1,21 +1,25 @@
 package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.file.Apply;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
+import io.systole.cib.configuration.ChangeUndo;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * Goes back to a configuration of this node's history. The version rises, and the status and the
- * values of agents stay.
+ * Goes back to a configuration of this node's history, or takes back one change. The version rises,
+ * and the status and the parts that programs keep stay.
+ *
+ * @param only whether the change with that number is taken back, and all others stay
  */
-public record Revert(String number) implements Action<Revert.Reverted> {
+public record Revert(String number, boolean only) implements Action<Revert.Reverted> {
 
   /** The version afterwards, and whether it is a new one. */
   public record Reverted(CibVersion version, boolean changed) {}
@@ -23,8 +27,10 @@ public record Revert(String number) implements Action<Revert.Reverted> {
   @Override
   public Reverted perform(Target target) throws AdminException {
     Element now = target.cib();
-    Element then = ConfigurationLog.revision(target.session(), number).cib();
-    Element configuration = Apply.merged(target, then).child("configuration").orElseThrow();
+    ConfigurationLog.Revision revision = ConfigurationLog.revision(target.session(), number);
+    Element merged = Apply.merged(target, only ? without(revision, target) : revision.cib());
+    Element then = only ? merged : revision.cib();
+    Element configuration = merged.child("configuration").orElseThrow();
     then =
         then.withChildren(
             then.children().stream()
@@ -39,6 +45,27 @@ public record Revert(String number) implements Action<Revert.Reverted> {
         target.applyIfUnchanged(List.of(new CibEdit.Replace("", then), PendingRevert.removal()));
     return new Reverted(
         version, !Long.toString(version.epoch()).equals(now.attribute("epoch", "0")));
+  }
+
+  private Element without(ConfigurationLog.Revision change, Target target) throws AdminException {
+    ConfigurationLog.Entry earlier =
+        ConfigurationLog.of(target.session())
+            .before(change.entry().number())
+            .orElseThrow(() ->
+                new AdminException(
+                    Kind.NO_SUCH,
+                    "the history of this node lacks the configuration before entry " + number,
+                    "Nothing was changed. Try another node."));
+    Element before =
+        ConfigurationLog.revision(target.session(), Long.toString(earlier.number())).cib();
+    ChangeUndo undo = ChangeUndo.of(before, change.cib(), target.cib());
+    if (!undo.conflicts().isEmpty()) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          "a later change has altered " + String.join(", ", undo.conflicts()) + " again",
+          "Nothing was changed. Take back the later change first. See: systole cib log");
+    }
+    return undo.cib();
   }
 
   @Override

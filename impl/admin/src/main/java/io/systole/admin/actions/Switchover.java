@@ -55,8 +55,8 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
             .map(Resource::configId)
             .collect(toImmutableSet());
     ChangeStep.Hold hold =
-        target.hold(
-            "temporary ban",
+        target.holdFor(
+            route.to(),
             "Ban the promoted role of "
                 + id
                 + " from "
@@ -64,8 +64,7 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
                 + " for at most "
                 + limit.toSeconds()
                 + " s",
-            route.held(target.cib(), TemporaryStop.lasting(before.now(), limit)),
-            target.cib());
+            route.held(target.cib(), TemporaryStop.lasting(before.now(), limit)));
     List<Element> exchange = PromotionScores.exchange(target.cib(), route.scores());
     target.assume(exchange);
     if (!exchange.isEmpty()) {

@@ -53,6 +53,8 @@ public final class ClusterEdits {
       ActionField.flag("force", "Accept unknown names and values, and fencing without a device.");
   private static final ActionField NUMBER =
       ActionField.argument("number", Shape.REQUIRED, "NUMBER", "An entry of the history.");
+  private static final ActionField ONLY =
+      ActionField.flag("only", "Take back the change of that entry, and keep the later ones.");
 
   public static final ActionDescription<AddConstraint> ADD_CONSTRAINT =
       new ActionDescription<>(
@@ -105,8 +107,8 @@ public final class ClusterEdits {
           "revert",
           "cib revert",
           "Go back to an earlier configuration",
-          List.of(NUMBER),
-          values -> new Revert(values.one(NUMBER)));
+          List.of(NUMBER, ONLY),
+          values -> new Revert(values.one(NUMBER), values.has(ONLY)));
 
   private ClusterEdits() {}
 

@@ -1,11 +1,10 @@
 package io.systole.admin.change;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.plan.Fencing;
-import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -24,24 +23,23 @@ public sealed interface ChangeStep {
   record Attribute(String node, String name, Optional<String> value) implements ChangeStep {}
 
   /**
-   * Makes a temporary change. It is undone if the action ends before its {@link Release}.
+   * Makes a temporary change. It is undone if the action ends before its {@link Release}. The
+   * cluster does that if the action cannot.
    *
    * @param name for people, such as "temporary stop"
    * @param purpose for people
-   * @param marks the ids that the configuration has only during the hold
+   * @param marks the ids of the temporary elements
    */
-  record Hold(
-      String name,
-      String purpose,
-      Element change,
-      ImmutableList<CibEdit> undo,
-      ImmutableSet<String> marks)
+  record Hold(String name, String purpose, Element change, ImmutableSet<String> marks)
       implements ChangeStep {
 
+    /** Whether a CIB has all elements of the hold. */
     boolean isIn(Element cib) {
-      return cib.child("configuration").stream()
-          .flatMap(Element::descendants)
-          .anyMatch(one -> marks.contains(one.id()));
+      return TemporaryChanges.ids(cib).containsAll(marks);
+    }
+
+    Element undone(Element cib) {
+      return TemporaryChanges.undone(cib, marks::contains);
     }
   }
 

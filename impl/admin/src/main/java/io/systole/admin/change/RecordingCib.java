@@ -112,15 +112,6 @@ final class RecordingCib implements CibAccess {
     return recorded.stream().flatMap(one -> one.edits().stream()).toList();
   }
 
-  /** A CIB without a hold. */
-  static Element released(Element cib, ChangeStep.Hold hold) throws AdminException {
-    try {
-      return accepted(CibEdits.applyToPart(Cib.of(cib), hold.undo())).root();
-    } catch (CibException e) {
-      throw unreadable(e);
-    }
-  }
-
   private static Cib accepted(EditResult result) throws AdminException {
     return switch (result) {
       case EditResult.Refused refused ->

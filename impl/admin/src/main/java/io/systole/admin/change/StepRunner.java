@@ -1,5 +1,6 @@
 package io.systole.admin.change;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -8,9 +9,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.status.Running;
-import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -116,6 +115,7 @@ final class StepRunner {
     Element cib = session.settled(Sets.union(wait.primitives(), interrupted), wait.limit());
     Optional<String> missed = Goal.missed(wait.goals(), session, cib).stream().findFirst();
     if (missed.isPresent()) {
+      requireHold(cib);
       throw new AdminException(Kind.ERROR, missed.get(), "See: systole status");
     }
     interrupted.addAll(
@@ -126,7 +126,8 @@ final class StepRunner {
   private void release(ChangeStep.Release release) throws AdminException {
     for (int tries = 1; held.isPresent(); tries++) {
       Element now = access.query("");
-      Element free = RecordingCib.released(now, release.hold());
+      requireHold(now);
+      Element free = release.hold().undone(now);
       Element edited = release.edit().of(free);
       if (!ConfigurationDiff.between(free, edited).equals(release.difference())) {
         throw Changes.overtaken();
@@ -145,6 +146,16 @@ final class StepRunner {
     }
   }
 
+  /** Resources may have started again without the hold, so the action must not go on. */
+  private void requireHold(Element cib) throws AdminException {
+    if (held.isPresent() && !held.get().isIn(cib)) {
+      throw new AdminException(
+          Kind.ERROR,
+          "the " + held.get().name() + " has ended early: a node was lost, or somebody removed it",
+          "Nothing else was changed. See: systole cib log");
+    }
+  }
+
   private void end() {
     if (!Uninterruptibles.tryLockUninterruptibly(changing, LAST_ANSWER)) {
       warnOfHold("the cluster does not answer");
@@ -152,15 +163,24 @@ final class StepRunner {
     }
     try {
       ended = true;
-      if (held.isPresent() && held.get().isIn(access.query(""))) {
-        send(CibEditCodec.write(CibChange.of(held.get().undo())));
-        session.caller().notices().accept("note: the " + held.get().name() + " is undone");
+      if (held.isPresent()) {
+        undo(held.get());
       }
       held = Optional.empty();
     } catch (AdminException e) {
       warnOfHold(e.getMessage());
     } finally {
       changing.unlock();
+    }
+  }
+
+  private void undo(ChangeStep.Hold hold) throws AdminException {
+    Element now = access.query("");
+    ImmutableList<CibEdit> edits = ConfigurationEdits.between(now, hold.undone(now));
+    if (!edits.isEmpty()) {
+      // If another change comes first, the cluster undoes the hold when this connection ends.
+      send(Target.boundTo(now, edits));
+      session.caller().notices().accept("note: the " + hold.name() + " is undone");
     }
   }
 
@@ -173,6 +193,6 @@ final class StepRunner {
                 + held.map(ChangeStep.Hold::name).orElse("temporary change")
                 + " may still hold: "
                 + reason
-                + ". 'systole resource clear' ends it.");
+                + ". The cluster undoes it as soon as it can, and so does 'systole resource clear'.");
   }
 }

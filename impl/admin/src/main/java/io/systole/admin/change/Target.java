@@ -1,8 +1,7 @@
 package io.systole.admin.change;
 
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
@@ -11,6 +10,7 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.plan.Fencing;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.view.CibQuestion;
+import io.systole.cib.Author;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
@@ -18,6 +18,7 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.Finding;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Collection;
@@ -115,28 +116,36 @@ public final class Target {
   }
 
   /**
-   * Changes the configuration for a time.
+   * Stops resources for a time.
    *
    * @param held the CIB during the hold
    * @param free the CIB after it
    */
   public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
-    return hold("temporary stop", purpose, held, free);
+    return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** The same for a hold that messages call by another name. */
-  public ChangeStep.Hold hold(String name, String purpose, Element held, Element free)
+  /** Keeps a role from other nodes for a time. The cluster ends that if {@code node} is lost. */
+  public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
+    return hold("temporary ban", purpose, change(held, node), marks(held, cib));
+  }
+
+  private ChangeStep.Hold hold(
+      String name, String purpose, Element change, ImmutableSet<String> marks)
       throws AdminException {
     session.requireOwnCluster();
-    ChangeStep.Hold hold =
-        new ChangeStep.Hold(
-            name,
-            purpose,
-            boundTo(cib, ConfigurationEdits.between(cib, held)),
-            ConfigurationEdits.between(held, free),
-            Sets.difference(ids(held), ids(free)).immutableCopy());
-    copy.record(hold, hold.change().children());
+    ChangeStep.Hold hold = new ChangeStep.Hold(name, purpose, change, marks);
+    copy.record(hold, change.children());
     return hold;
+  }
+
+  private Element change(Element held, String node) {
+    return boundTo(cib, ConfigurationEdits.between(cib, held))
+        .with(CibEditCodec.AUTHOR, new Author.Command("", "", node).text());
+  }
+
+  private static ImmutableSet<String> marks(Element held, Element free) {
+    return Sets.difference(TemporaryChanges.ids(held), TemporaryChanges.ids(free)).immutableCopy();
   }
 
   public void await(ChangeStep.Wait wait) throws AdminException {
@@ -145,7 +154,7 @@ public final class Target {
 
   /** Ends a hold, and makes an edit in the same change. */
   public CibVersion release(ChangeStep.Hold hold, ChangeStep.Rewrite edit) throws AdminException {
-    Element free = RecordingCib.released(copy.root(), hold);
+    Element free = hold.undone(copy.root());
     Element edited = edit.of(free);
     copy.record(
         new ChangeStep.Release(hold, edit, ConfigurationDiff.between(free, edited)),
@@ -244,12 +253,5 @@ public final class Target {
   private static Optional<CibVersion> seen(Element cib) {
     return CibVersion.parse(
         cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", "") + ".0");
-  }
-
-  private static Set<String> ids(Element cib) {
-    return cib.child("configuration").stream()
-        .flatMap(Element::descendants)
-        .map(Element::id)
-        .collect(toImmutableSet());
   }
 }

@@ -2,7 +2,7 @@ package io.systole.admin.edits;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
-import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps resources stopped while an action works. The stop has an end, so that a caller that is
- * killed meanwhile does not leave a service stopped for good.
+ * Keeps resources stopped while an action works. The cluster undoes the stop if its command is
+ * gone. The stop also has an end, for a command that hangs.
  */
 public record TemporaryStop(Instant end) {
 
-  private static final String PREFIX = PendingRevert.TEMPORARY;
+  private static final String PREFIX = TemporaryChanges.PREFIX;
 
   /**
    * Bans a resource from one node or from all. The ban of a cloned resource means its whole clone.
@@ -76,6 +76,7 @@ public record TemporaryStop(Instant end) {
       content =
           List.of(
               Element.of(container.name(), "id", draft.freeId(PREFIX + container.id()))
+                  .with(TemporaryChanges.ORIGINAL, container.id())
                   .withChildren(Stream.concat(sets, content.stream()).toList()));
     }
     ids.forEach(id -> draft.replaceResource(id, List.of()));

@@ -11,7 +11,7 @@ import io.systole.admin.status.Running;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
-import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.configuration.ConfigurationMerge;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
@@ -85,10 +85,12 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     return new Applied(version, planned.changes(), planned.foreignNodes(), planned.revert());
   }
 
-  /** The target's CIB with another whole configuration. The values of agents stay. */
+  /** The target's CIB with another whole configuration. The parts that programs keep stay. */
   public static Element merged(Target target, Element wanted) {
-    Element merged = ConfigurationFile.merged(target.cib(), wanted, !target.access().isLive());
-    ConfigurationFile.keptValues(merged, wanted).forEach(target::note);
+    ConfigurationMerge merge =
+        new ConfigurationMerge(target.cib(), wanted, !target.access().isLive());
+    Element merged = merge.merged();
+    merge.notes(merged).forEach(target::note);
     target.concerns(CibFragments.resourceIds(merged));
     return merged;
   }

@@ -1,17 +1,14 @@
 package io.systole.admin.plan;
 
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-
-import io.systole.admin.status.Running;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Plans as the DC does: for the cluster as it will be when the running operations have succeeded.
@@ -46,14 +43,7 @@ public final class Forecast {
    * The configured ids of the primitives with a running or planned operation in a running cluster.
    */
   public static Set<String> busy(Element cib, long nowEpochSeconds) {
-    Stream<String> planned =
-        live(cib, nowEpochSeconds, Origin.LIVE).graph().synapses().stream()
-            .flatMap(synapse -> synapse.action().child("primitive").stream())
-            .map(Element::id);
-    return Stream.concat(
-            RunningOperations.in(cib).stream().map(one -> one.call().resource()), planned)
-        .map(Running::configuredId)
-        .collect(toImmutableSet());
+    return Services.busy(cib, live(cib, nowEpochSeconds, Origin.LIVE));
   }
 
   /** The digests in a saved CIB may be those of masked parameters. */

@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.cib.Author;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +19,8 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
    * @param number names the entry on this node
    * @param user who changed it; empty, like the node, if it came from another node as a whole
    * @param changes how many changes its patchset has
+   * @param author such as "the agent of db"; empty if the client has stated none
+   * @param summary names the first objects that differ; empty in an entry of version 0.2.0 or older
    */
   public record Entry(
       long number,
@@ -25,7 +28,9 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
       Instant time,
       Optional<String> user,
       Optional<String> node,
-      long changes) {}
+      long changes,
+      Optional<String> author,
+      Optional<String> summary) {}
 
   /**
    * One configuration with its content.
@@ -39,6 +44,11 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
         session.cluster().query(Element.of("history")).children().stream()
             .map(ConfigurationLog::entry)
             .collect(toImmutableList()));
+  }
+
+  /** The newest entry before a number. Only automatic changes can be missing between the two. */
+  public Optional<Entry> before(long number) {
+    return entries.stream().filter(one -> one.number() < number).findFirst();
   }
 
   /**
@@ -62,7 +72,9 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
         entry.attribute("time").map(Instant::parse).orElse(Instant.EPOCH),
         entry.attribute("user").filter(user -> !user.isEmpty()),
         entry.attribute("node").filter(node -> !node.isEmpty()),
-        Long.parseLong(entry.attribute("changes", "0")));
+        Long.parseLong(entry.attribute("changes", "0")),
+        entry.attribute("author").flatMap(Author::parse).map(Author::words),
+        entry.attribute("summary").filter(summary -> !summary.isEmpty()));
   }
 
   private static Element part(Element entry, String name) throws AdminException {

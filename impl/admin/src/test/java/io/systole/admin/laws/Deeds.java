@@ -355,7 +355,7 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.setting("drain", drain(true, false), one, "attribute:standby=true"),
         Deed.setting("forced drain", drain(true, true), one, "attribute:standby=true"),
         Deed.setting("undrain", undrain(), one, "attribute:standby=false"),
-        Deed.setting("revert", new Revert("1"), one, "attribute:standby=true"),
+        Deed.setting("revert", new Revert("1", false), one, "attribute:standby=true"),
         Deed.setting(
             "restore",
             target -> new ConfigurationRestore(target.session(), backup).action().perform(target),

@@ -1,5 +1,6 @@
 package io.systole.cib.configuration;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
@@ -26,6 +27,11 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
           "op_defaults",
           "operation defaults");
 
+  /** How many objects a summary names, and how many settings of each. */
+  private static final int SUMMARIZED = 3;
+
+  private static final int MAX_SUMMARY_CHARS = 160;
+
   /** The fate of an object. */
   public enum Kind {
     ADDED,
@@ -48,8 +54,8 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
 
   /** Compares the configurations of two CIBs. */
   public static ConfigurationDiff between(Element before, Element after) {
-    Element was = ConfigurationFile.configuration(before);
-    Element is = ConfigurationFile.configuration(after);
+    Element was = Authors.without(ConfigurationFile.configuration(before));
+    Element is = Authors.without(ConfigurationFile.configuration(after));
     Equivalence equivalence = new Equivalence(was, is);
     Map<Name, Element> old = objects(was);
     Map<Name, Element> young = objects(is);
@@ -88,16 +94,38 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
   public ImmutableList<String> lines() {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     for (Item item : items) {
-      String sign =
-          switch (item.kind()) {
-            case ADDED -> "+ ";
-            case REMOVED -> "- ";
-            case CHANGED -> "~ ";
-          };
-      lines.add((sign + item.type() + " " + item.id()).strip());
+      lines.add(heading(item));
       item.details().forEach(detail -> lines.add("    " + text(detail)));
     }
     return lines.build();
+  }
+
+  /** One short line with the first objects and the names of their settings. It has no values. */
+  public String summary() {
+    return abridged(items.stream().map(ConfigurationDiff::summary).toList(), "; ");
+  }
+
+  private static String summary(Item item) {
+    List<String> settings = item.details().stream().map(Detail::name).toList();
+    return heading(item) + (item.kind() == Kind.CHANGED ? ": " + abridged(settings, ", ") : "");
+  }
+
+  private static String abridged(List<String> parts, String separator) {
+    return parts.stream()
+            .limit(SUMMARIZED)
+            .map(part -> Ascii.truncate(part, MAX_SUMMARY_CHARS, "..."))
+            .collect(Collectors.joining(separator))
+        + (parts.size() > SUMMARIZED ? separator + (parts.size() - SUMMARIZED) + " more" : "");
+  }
+
+  private static String heading(Item item) {
+    String sign =
+        switch (item.kind()) {
+          case ADDED -> "+ ";
+          case REMOVED -> "- ";
+          case CHANGED -> "~ ";
+        };
+    return (sign + item.type() + " " + item.id()).strip();
   }
 
   private static String text(Detail detail) {

@@ -1,24 +1,23 @@
 package io.systole.cib.configuration;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.Author;
+import io.systole.cib.configuration.Parts.Part;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Separates the values that the cluster and its agents write from those of administrators. The CIB
- * does not record who wrote a value, so its name and its use decide.
+ * Separates the parts of administrators from those that the cluster, agents and other programs
+ * keep. The recorded author decides. Pacemaker and older versions record none, so the name of a
+ * part decides for what they have written.
  */
 final class Ownership {
 
@@ -33,9 +32,9 @@ final class Ownership {
           "have-watchdog",
           "last-lrm-refresh");
 
-  /** The attributes of the agents for SAP HANA and RabbitMQ, and of Systole itself. */
+  /** The attributes of the agents and hooks for SAP HANA and RabbitMQ. */
   private static final ImmutableList<String> AGENT_PREFIXES =
-      ImmutableList.of("hana_", "lpa_", "rmq-node-attr-", "systole-");
+      ImmutableList.of("hana_", "lpa_", "rmq-node-attr-");
 
   /** The states of replication that the agents for PostgreSQL, MySQL and Redis keep. */
   private static final ImmutableList<String> AGENT_SUFFIXES =
@@ -46,39 +45,31 @@ final class Ownership {
       ImmutableList.of("attribute", "score-attribute", "node-attribute", "target-attribute");
   private static final String SCORE = "master-";
 
-  /** The writer of a value. */
+  /** Begins the id of the constraint by which DRBD keeps an outdated node from the primary role. */
+  private static final String DRBD_FENCE = "drbd-fence-by-handler";
+
+  /** The owner of a part. */
   enum Owner {
     ADMINISTRATOR,
     /**
-     * An administrator: a rule tests the value. Its name is like an agent's, so older exports lack
-     * it.
+     * Probably an administrator: a rule tests the value. Its name is like an agent's, so older
+     * exports lack it.
      */
     RULE,
     /** The name is like an agent's, but an administrator may have chosen it. */
     UNKNOWN,
-    AGENT
+    /** The cluster, an agent, an outside program or a running command. */
+    PROGRAM
   }
-
-  /**
-   * A cluster property or a node attribute.
-   *
-   * @param node in lower case; empty for a property
-   */
-  record Name(String node, String name) {}
 
   private final Set<String> primitives = new TreeSet<>();
   private final Set<String> tested = new TreeSet<>();
-  private final BiPredicate<Owner, Name> leftToCluster;
+  private final ImmutableSortedMap<String, Author> recorded;
 
-  /**
-   * @param leftToCluster selects the values that count as the cluster's
-   * @param configurations have the resources after which agents name their attributes, and the
-   *     rules
-   */
-  Ownership(BiPredicate<Owner, Name> leftToCluster, Element... configurations) {
-    this.leftToCluster = leftToCluster;
-    Stream.of(configurations)
-        .flatMap(Element::descendants)
+  Ownership(Element configuration) {
+    recorded = Authors.of(configuration);
+    configuration
+        .descendants()
         .forEach(element -> {
           if (element.is("primitive")) {
             primitives.add(element.id());
@@ -87,89 +78,94 @@ final class Ownership {
         });
   }
 
-  /** The properties and node attributes of a configuration. */
-  static Map<Name, String> values(Element configuration) {
-    Map<Name, String> values = new LinkedHashMap<>();
-    for (Element object :
-        Iterables.concat(
-            ConfigurationFile.objects(configuration, "crm_config"),
-            ConfigurationFile.objects(configuration, "nodes"))) {
-      for (Element set :
-          object.is("node") ? object.children(SetKind.PARAMETERS.tag()) : List.of(object)) {
-        set.children("nvpair")
-            .forEach(pair -> values.putIfAbsent(name(object, pair), pair.attribute("value", "")));
-      }
+  Owner of(Part part) {
+    return author(part)
+        .filter(_ -> !isReserved(part))
+        .map(author -> author.isAdministrator() ? Owner.ADMINISTRATOR : Owner.PROGRAM)
+        .orElseGet(() -> byName(part));
+  }
+
+  /** The recorded author. */
+  Optional<Author> author(Part part) {
+    return recorded.isEmpty() ? Optional.empty() : Optional.ofNullable(recorded.get(part.key()));
+  }
+
+  /** The owner of a part without a recorded author. */
+  Owner byName(Part part) {
+    String name = part.name();
+    if (isReserved(part)) {
+      return Owner.PROGRAM;
     }
-    return values;
-  }
-
-  /** A set of cluster options or a node without the values of the cluster and its agents. */
-  Element ofAdministrator(Element object) {
-    return filtered(object, false);
-  }
-
-  /** A set of cluster options or a node with those values alone. */
-  Element ofCluster(Element object) {
-    return filtered(object, true);
-  }
-
-  private Element filtered(Element object, boolean ofCluster) {
-    if (object.is("cluster_property_set")) {
-      return pairs(object, object, ofCluster);
-    }
-    if (!object.is("node")) {
-      return object;
-    }
-    return object.withChildren(
-        object.children().stream()
-            .map(set -> pairs(object, set, ofCluster))
-            .filter(set -> !set.children().isEmpty() || (!ofCluster && !set.has("id")))
-            .toList());
-  }
-
-  private Element pairs(Element object, Element set, boolean ofCluster) {
-    return set.withoutChildren(child ->
-        leftToCluster.test(owner(set, child.attribute("name", "")), name(object, child))
-            != ofCluster);
-  }
-
-  private Owner owner(Element set, String name) {
-    if (name.isEmpty() || name.equals("#site-name") || set.is(SetKind.UTILIZATION.tag())) {
+    if (!isAttribute(part) || name.equals("#site-name")) {
       return Owner.ADMINISTRATOR;
     }
-    boolean property = set.is(SetKind.CLUSTER_OPTIONS.tag());
-    if (isOfAgent(name) || (property && OF_CLUSTER.contains(name))) {
-      return Owner.AGENT;
+    if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
+      return Owner.PROGRAM;
     }
     // Agents keep cluster-wide values in sets of their own, under names that are no options.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
-            || (property
-                ? !set.id().equals(BOOTSTRAP) && OptionScope.CLUSTER.find(name).isEmpty()
-                : beginsWithPrimitive(name));
+            || (part.isOfNode()
+                ? followsPrimitive(name, _ -> true)
+                : !part.parent().id().equals(BOOTSTRAP)
+                    && OptionScope.CLUSTER.find(name).isEmpty());
     if (!likeAgent) {
       return Owner.ADMINISTRATOR;
     }
-    return tested.contains(name) ? Owner.RULE : Owner.UNKNOWN;
+    return isTested(part) ? Owner.RULE : Owner.UNKNOWN;
   }
 
-  private boolean isOfAgent(String name) {
-    return AGENT_PREFIXES.stream().anyMatch(name::startsWith)
-        || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)
+  /** Whether the cluster or DRBD defines the name. Such a part is never an administrator's. */
+  boolean isReserved(Part part) {
+    String name = part.name();
+    if (!isAttribute(part)) {
+      return part.holder().equals(Parts.CONSTRAINTS) && name.startsWith(DRBD_FENCE);
+    }
+    return name.startsWith("systole-")
+        || part.parent().id().equals(Authors.SET)
+        || (!part.isOfNode() && OF_CLUSTER.contains(name))
         || (name.startsWith(SCORE)
             && primitives.contains(name.substring(SCORE.length()).replaceFirst(":[0-9]+$", "")));
   }
 
-  private boolean beginsWithPrimitive(String name) {
-    return IntStream.range(0, name.length())
-        .filter(at -> name.charAt(at) == '-' || name.charAt(at) == '_')
-        .anyMatch(at -> primitives.contains(name.substring(0, at)));
+  /**
+   * Whether the part is an agent's state that hooks and repairs write too. They use Pacemaker's
+   * commands outside the agent.
+   */
+  boolean isWrittenByHooks(Part part) {
+    return isAttribute(part)
+        && (hasAgentPrefix(part.name())
+            || followsPrimitive(
+                part.name(), rest -> AGENT_SUFFIXES.stream().anyMatch(rest::endsWith)));
   }
 
-  private static Name name(Element object, Element pair) {
-    return new Name(
-        object.is("node") ? Ascii.toLowerCase(object.attribute("uname", object.id())) : "",
-        pair.attribute("name", ""));
+  /** Whether a rule, a colocation or a fencing level uses the value. */
+  boolean isTested(Part part) {
+    return tested.contains(part.name());
+  }
+
+  boolean hasResources() {
+    return !primitives.isEmpty();
+  }
+
+  /** Whether it is a cluster property or a node attribute. */
+  private static boolean isAttribute(Part part) {
+    return part.isPair()
+        && (part.isOfNode()
+            ? !part.parent().is(SetKind.UTILIZATION.tag())
+            : part.holder().equals(Parts.PROPERTIES));
+  }
+
+  private static boolean hasAgentPrefix(String name) {
+    return AGENT_PREFIXES.stream().anyMatch(name::startsWith);
+  }
+
+  /** Whether a name has the id of a primitive, and then a rest that begins with a separator. */
+  private boolean followsPrimitive(String name, Predicate<String> rest) {
+    return IntStream.range(0, name.length())
+        .filter(at -> name.charAt(at) == '-' || name.charAt(at) == '_')
+        .anyMatch(
+            at -> primitives.contains(name.substring(0, at)) && rest.test(name.substring(at)));
   }
 }

@@ -17,9 +17,6 @@ import java.util.function.Predicate;
  */
 public record PendingRevert(long deadline, ImmutableList<String> services) {
 
-  /** Begins the id of each element by which a command stops a resource for a time. */
-  public static final String TEMPORARY = "cli-restart-";
-
   private static final String SET = "systole-revert";
   private static final String DEADLINE = SET + "-deadline";
   private static final String SERVICES = SET + "-services";
@@ -62,11 +59,11 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
    * Whether an administrator has changed the configuration under one order. A restart is no change.
    */
   public static boolean isCancelled(Element before, Element after) {
-    Predicate<Element> temporary = one -> one.id().startsWith(TEMPORARY);
     return of(before).isPresent()
         && of(before).equals(of(after))
         && !before.child("configuration").equals(after.child("configuration"))
-        && !ConfigurationFile.same(pruned(before, temporary), pruned(after, temporary));
+        && !ConfigurationFile.same(
+            TemporaryChanges.undone(before, _ -> true), TemporaryChanges.undone(after, _ -> true));
   }
 
   private static Element pruned(Element element, Predicate<Element> unwanted) {

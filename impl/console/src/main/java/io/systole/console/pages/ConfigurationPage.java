@@ -170,14 +170,19 @@ final class ConfigurationPage {
                         Links.with("/configuration", "revision", Long.toString(entry.number())),
                         entry.version()),
                     " ",
-                    author(entry)),
+                    author(entry),
+                    entry.summary().map(summary -> tag("div.quiet", summary))),
                 tag("span.quiet", Parts.time(entry.time()))));
   }
 
   private static String author(ConfigurationLog.Entry entry) {
     return entry
         .user()
-        .map(user -> "by " + user + entry.node().map(node -> " on " + node).orElse(""))
+        .map(user ->
+            "by "
+                + user
+                + entry.node().map(node -> " on " + node).orElse("")
+                + entry.author().map(author -> " (" + author + ")").orElse(""))
         .orElse("from another node");
   }
 
@@ -185,9 +190,8 @@ final class ConfigurationPage {
     ConfigurationLog.Revision revision = ConfigurationLog.revision(visit.session(), number);
     ConfigurationLog.Entry entry = revision.entry();
     Optional<String> earlier =
-        ConfigurationLog.of(visit.session()).entries().stream()
-            .filter(one -> one.number() < entry.number())
-            .findFirst()
+        ConfigurationLog.of(visit.session())
+            .before(entry.number())
             .map(one -> Long.toString(one.number()));
     Html difference = Parts.empty("The history has no earlier version.");
     if (earlier.isPresent()) {
@@ -202,6 +206,10 @@ final class ConfigurationPage {
             "Version " + entry.version() + " " + author(entry) + ".",
             Parts.time(entry.time()),
             all(
+                earlier.map(_ ->
+                    Parts.button(
+                        Links.action("revert", "number", number, "only", "true"),
+                        "Take back this change")),
                 earlier.map(one ->
                     Parts.button(
                         Links.action("revert", "number", one), "Revert to the version before")),

@@ -20,7 +20,7 @@ import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
 import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
-import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
@@ -299,7 +299,7 @@ final class ServicePage {
     boolean moved =
         own.stream()
             .anyMatch(
-                one -> one.id().startsWith("cli-") || one.id().startsWith(PendingRevert.TEMPORARY));
+                one -> one.id().startsWith("cli-") || one.id().startsWith(TemporaryChanges.PREFIX));
     return Parts.cardWith(
         "Constraints",
         when(moved, Parts.button(Links.onResource("clear", id), "Clear moves")),

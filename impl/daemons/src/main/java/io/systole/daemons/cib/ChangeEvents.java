@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.node.journal.ClusterEvent;
 import java.util.List;
 
@@ -18,11 +19,11 @@ final class ChangeEvents {
 
   private ChangeEvents() {}
 
-  static ClusterEvent.ConfigurationChanged of(String user, String origin, Cib before, Cib after) {
+  static ClusterEvent.ConfigurationChanged of(
+      CibHistory.Source source, Cib before, Cib after, ConfigurationDiff difference) {
     ImmutableList.Builder<ConfigurationDiff.Item> kept = ImmutableList.builder();
     int lines = 0;
-    for (ConfigurationDiff.Item item :
-        ConfigurationDiff.between(before.root(), after.root()).items()) {
+    for (ConfigurationDiff.Item item : difference.items()) {
       if (lines < MAX_LINES) {
         kept.add(shortened(item, MAX_LINES - lines - 1));
       }
@@ -30,9 +31,11 @@ final class ChangeEvents {
     }
     return new ClusterEvent.ConfigurationChanged(
         after.version().ofConfiguration().toString(),
-        user,
-        origin,
-        ConfigurationFile.same(before.root(), after.root()),
+        source.user(),
+        source.node(),
+        ConfigurationFile.same(before.root(), after.root())
+            && TemporaryChanges.byCommand(before.root())
+                .equals(TemporaryChanges.byCommand(after.root())),
         new ConfigurationDiff(kept.build()),
         Math.max(0, lines - MAX_LINES));
   }

@@ -3,10 +3,12 @@ package io.systole.daemons.cib;
 import com.google.common.base.Suppliers;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
 import io.systole.cib.EditFault;
 import io.systole.cib.EditResult;
 import io.systole.cib.SizeBudget;
 import io.systole.cib.acl.CibUser;
+import io.systole.cib.configuration.Authors;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
@@ -20,6 +22,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -80,6 +83,9 @@ final class ChangeQueue {
    * @param tries how often it has been proposed
    */
   private record Waiting(IpcRequest request, CibChange change, int tries) {}
+
+  /** A change as it is proposed, and its effect on the configuration. */
+  private record Signed(CibChange change, EditResult result) {}
 
   private record Proposed(long number, Waiting what) {}
 
@@ -183,14 +189,16 @@ final class ChangeQueue {
         return;
       }
       if (result instanceof EditResult.Applied applied
-          && applied.kind() != EditResult.Kind.STATUS) {
-        proposer.expect(what.request(), applied.cib());
+          && applied.kind() == EditResult.Kind.CONFIGURATION) {
+        Peer client = what.request().peer();
+        String user = change.user().map(CibUser::name).orElse(client.credentials().user());
+        Signed signed = signed(change, applied, client.role(), user);
+        change = signed.change();
+        result = signed.result();
       }
       if (result instanceof EditResult.Applied applied
-          && applied.kind() == EditResult.Kind.CONFIGURATION) {
-        change =
-            change.signed(
-                cib, applied.cib(), isSignable(applied.cib()) ? signature(state, what) : date());
+          && applied.kind() != EditResult.Kind.STATUS) {
+        proposer.expect(what.request(), applied.cib());
       }
       change = change.boundTo(cib.version().ofConfiguration()).withOutcome(cib, result);
     }
@@ -204,15 +212,31 @@ final class ChangeQueue {
             : Optional.empty();
   }
 
-  private Element signature(CibState state, Waiting what) {
-    Peer client = what.request().peer();
-    return date().toBuilder()
-        .attribute("update-origin", state.self().value())
-        .attribute("update-client", client.role())
-        .attribute(
-            "update-user",
-            what.change().user().map(CibUser::name).orElse(client.credentials().user()))
-        .build();
+  /** Prepares a change that the CIB manager itself makes; empty if the CIB would refuse it. */
+  Optional<CibChange> own(CibChange change) {
+    Cib cib = replica.get().copy().cib();
+    if (!(change.applyTo(cib) instanceof EditResult.Applied applied)) {
+      return Optional.empty();
+    }
+    Signed signed = signed(change, applied, CibRole.NAME, "hacluster");
+    return Optional.of(
+        signed.change().boundTo(cib.version().ofConfiguration()).withOutcome(cib, signed.result()));
+  }
+
+  private Signed signed(CibChange change, EditResult.Applied result, String client, String user) {
+    CibState state = replica.get();
+    Cib cib = state.copy().cib();
+    Element signature =
+        isSignable(result.cib())
+            ? date().toBuilder()
+                .attribute("update-origin", state.self().value())
+                .attribute("update-client", client)
+                .attribute("update-user", user)
+                .build()
+            : date();
+    List<CibEdit> record = Authors.edits(cib.root(), result.cib().root(), change.author());
+    CibChange signed = change.signed(cib, result.cib(), record, signature);
+    return new Signed(signed, record.isEmpty() ? result : signed.applyTo(cib));
   }
 
   private Element date() {

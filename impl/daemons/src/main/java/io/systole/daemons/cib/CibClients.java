@@ -65,6 +65,11 @@ final class CibClients {
     return lastNumber;
   }
 
+  /** The number for a change whose outcome no client awaits. */
+  long unawaitedChange() {
+    return ++lastNumber;
+  }
+
   /** The change is going to be proposed under another number. */
   void forgetChange(long number) {
     changes.remove(number);

@@ -2,10 +2,12 @@ package io.systole.daemons.cib;
 
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Longs;
+import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
+import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.store.FileLayer;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -25,10 +27,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -45,10 +50,14 @@ import java.util.zip.GZIPOutputStream;
  */
 final class CibHistory implements AutoCloseable {
 
-  /** How many are kept. */
+  /** How many changes of administrators are kept, and how many of other authors. */
   static final int MAX_COUNT = 50;
 
   private static final String SUFFIX = ".xml.gz";
+
+  /** Precedes {@link #SUFFIX} for a change that no administrator has made. */
+  private static final String AUTOMATIC = ".automatic";
+
   private static final int LONGEST_LINE = 1 << 14;
 
   private final RoleContext context;
@@ -60,40 +69,58 @@ final class CibHistory implements AutoCloseable {
   private long last;
 
   /**
+   * The origin of a change.
+   *
+   * @param node on which the user asked for it; empty if it came from another replica
+   */
+  record Source(String user, String node, Optional<Author> author) {
+
+    boolean isAutomatic() {
+      return author.filter(one -> !one.isAdministrator()).isPresent();
+    }
+  }
+
+  /** The difference from the configuration before, as a patchset and as one line. */
+  private record Difference(Element patchset, Optional<String> summary) {}
+
+  /**
    * A configuration, and how it came to be.
    *
    * @param number counts this node's entries, from 1
-   * @param who asked for it, and on which node
-   * @param diff the patchset that made it of the one before
    */
   private record Entry(
-      long number, String who, String node, Instant time, Supplier<Element> diff, Cib cib) {
+      long number, Source source, Instant time, Supplier<Difference> difference, Cib cib) {
 
     /** Without what it was and is, for a list. */
     Element line() {
       return Element.builder("entry")
           .attribute("number", number)
           .attribute("version", cib.version().toString())
-          .attribute("user", who)
-          .attribute("node", node)
+          .attribute("user", source.user())
+          .attribute("node", source.node())
           .attribute("time", time.toString())
-          .attribute("changes", diff.get().children("change").size())
+          .attribute("changes", difference.get().patchset().children("change").size())
+          .attribute("author", source.author().map(Author::text))
+          .attribute("summary", difference.get().summary())
           .build();
     }
 
     Element whole() {
-      return line().plus(diff.get()).plus(cib.root());
+      return line().plus(difference.get().patchset()).plus(cib.root());
     }
 
     static Entry read(InputStream file) throws IOException, XmlException, CibException {
       Element entry = Xml.parse(file, XmlLimits.FILE);
-      Element diff = only(entry, PatchCodec.DIFF);
+      Difference difference =
+          new Difference(only(entry, PatchCodec.DIFF), entry.attribute("summary"));
       return new Entry(
           Long.parseLong(entry.attribute("number", "")),
-          entry.attribute("user", ""),
-          entry.attribute("node", ""),
+          new Source(
+              entry.attribute("user", ""),
+              entry.attribute("node", ""),
+              entry.attribute("author").flatMap(Author::parse)),
           Instant.parse(entry.attribute("time", "")),
-          () -> diff,
+          () -> difference,
           Cib.of(only(entry, "cib")));
     }
 
@@ -108,19 +135,25 @@ final class CibHistory implements AutoCloseable {
   private final class Kept {
 
     final long number;
+    final boolean automatic;
     private volatile Optional<Entry> unwritten = Optional.empty();
     private volatile Optional<Element> line = Optional.empty();
     private volatile SoftReference<Entry> remembered = new SoftReference<>(null);
 
     /** One that an earlier process has written. It is read when somebody asks. */
-    Kept(long number) {
+    Kept(long number, boolean automatic) {
       this.number = number;
+      this.automatic = automatic;
     }
 
     Kept(Entry entry) {
-      this.number = entry.number();
+      this(entry.number(), entry.source().isAutomatic());
       this.unwritten = Optional.of(entry);
       this.remembered = new SoftReference<>(entry);
+    }
+
+    String file() {
+      return number + (automatic ? AUTOMATIC : "") + SUFFIX;
     }
 
     /** From now on the memory may be had for something else. */
@@ -135,14 +168,14 @@ final class CibHistory implements AutoCloseable {
       if (known.isPresent()) {
         return known;
       }
-      line = read(file(number), CibHistory::startTag);
+      line = read(file(), CibHistory::startTag);
       return line;
     }
 
     Optional<Element> whole() {
       Optional<Entry> known = unwritten.or(() -> Optional.ofNullable(remembered.get()));
       if (known.isEmpty()) {
-        known = read(file(number), Entry::read);
+        known = read(file(), Entry::read);
         known.ifPresent(entry -> remembered = new SoftReference<>(entry));
       }
       return known.map(Entry::whole);
@@ -165,29 +198,51 @@ final class CibHistory implements AutoCloseable {
   }
 
   /** Keeps a configuration that has just come to be. */
-  void add(String who, String node, Cib before, Cib after) {
+  void add(Source source, Cib before, Cib after) {
     Cib made = after.withoutStatus();
-    journal.recordAll(() -> List.of(ChangeEvents.of(who, node, before, made)));
     // A great difference takes its time, which the loop has not got.
-    Supplier<Element> diff =
-        Suppliers.memoize(() -> PatchCodec.write(Patchset.between(before.withoutStatus(), made)));
+    Supplier<ConfigurationDiff> forPeople =
+        Suppliers.memoize(() -> ConfigurationDiff.between(before.root(), made.root()));
+    journal.recordAll(() -> List.of(ChangeEvents.of(source, before, made, forPeople.get())));
+    Supplier<Difference> difference =
+        Suppliers.memoize(() ->
+            new Difference(
+                PatchCodec.write(Patchset.between(before.withoutStatus(), made)),
+                Optional.of(forPeople.get().summary())));
     Entry entry =
         new Entry(
-            ++last, who, node, Instant.ofEpochMilli(context.platform().nowMillis()), diff, made);
+            ++last, source, Instant.ofEpochMilli(context.platform().nowMillis()), difference, made);
     Kept kept = new Kept(entry);
     entries.addLast(kept);
-    long tooOld = last - MAX_COUNT;
-    if (entries.size() > MAX_COUNT) {
-      entries.removeFirst();
-    }
+    List<String> tooOld = dropOldest();
     try {
       thread.execute(() -> {
-        write(entry, tooOld);
+        write(entry, kept.file(), tooOld);
         kept.written(entry);
       });
     } catch (RejectedExecutionException e) {
       context.log().log(Level.WARNING, "the history of the CIB is closing already", e);
     }
+  }
+
+  /**
+   * Drops the entries beyond the limits, and returns their files. An administrator's entry takes
+   * all older ones with it. So only automatic changes are missing between two entries.
+   */
+  private List<String> dropOldest() {
+    List<String> dropped = new ArrayList<>();
+    int automatic = 0;
+    int manual = 0;
+    for (Iterator<Kept> older = entries.descendingIterator(); older.hasNext(); ) {
+      Kept kept = older.next();
+      automatic += kept.automatic ? 1 : 0;
+      manual += kept.automatic ? 0 : 1;
+      if (manual > MAX_COUNT || (kept.automatic && automatic > MAX_COUNT)) {
+        dropped.add(kept.file());
+        older.remove();
+      }
+    }
+    return dropped;
   }
 
   /** All entries in short, the newest first. */
@@ -204,7 +259,7 @@ final class CibHistory implements AutoCloseable {
   /** The newest configuration that can be read. */
   Optional<Cib> newest() {
     return entries.reversed().stream()
-        .flatMap(kept -> read(file(kept.number), Entry::read).stream())
+        .flatMap(kept -> read(kept.file(), Entry::read).stream())
         .map(Entry::cib)
         .findFirst();
   }
@@ -213,7 +268,13 @@ final class CibHistory implements AutoCloseable {
   String kept() {
     return entries.isEmpty()
         ? "keeps none yet"
-        : "keeps those from " + entries.getFirst().number + " to " + last;
+        : "keeps those from "
+            + entries.getFirst().number
+            + " to "
+            + last
+            + (entries.size() > last - entries.getFirst().number
+                ? ""
+                : ", without older automatic changes");
   }
 
   /** Lets what is being written end. */
@@ -228,17 +289,16 @@ final class CibHistory implements AutoCloseable {
       return;
     }
     try {
-      List<Long> numbers =
-          disk.folder(folder).list().stream()
-              .filter(name -> name.endsWith(SUFFIX))
-              .map(name -> Longs.tryParse(name.substring(0, name.length() - SUFFIX.length())))
-              .filter(Objects::nonNull)
-              .sorted()
-              .toList();
-      for (long number : numbers.subList(Math.max(0, numbers.size() - MAX_COUNT), numbers.size())) {
-        entries.add(new Kept(number));
-        last = number;
+      SortedMap<Long, Kept> found = new TreeMap<>();
+      for (String name : disk.folder(folder).list()) {
+        boolean automatic = name.endsWith(AUTOMATIC + SUFFIX);
+        Optional.ofNullable(Longs.tryParse(name.substring(0, Math.max(0, name.indexOf('.')))))
+            .map(number -> new Kept(number, automatic))
+            .filter(kept -> kept.file().equals(name))
+            .ifPresent(kept -> found.put(kept.number, kept));
       }
+      entries.addAll(found.values());
+      last = found.isEmpty() ? 0 : found.lastKey();
     } catch (IOException e) {
       context.log().log(Level.WARNING, "the history of the CIB can't be read from " + folder, e);
     }
@@ -269,23 +329,20 @@ final class CibHistory implements AutoCloseable {
     }
   }
 
-  private void write(Entry entry, long tooOld) {
+  private void write(Entry entry, String file, List<String> tooOld) {
     try {
       ByteArrayOutputStream packed = new ByteArrayOutputStream();
       try (OutputStream out = new GZIPOutputStream(packed)) {
         out.write(Xml.write(entry.whole()).getBytes(StandardCharsets.UTF_8));
       }
       FileLayer files = disk.folder(folder);
-      String file = file(entry.number());
       files.write(file + ".new", packed.toByteArray());
       files.rename(file + ".new", file);
-      files.delete(file(tooOld));
+      for (String old : tooOld) {
+        files.delete(old);
+      }
     } catch (IOException e) {
       context.log().log(Level.WARNING, "an entry of the CIB's history can't be stored: " + e, e);
     }
-  }
-
-  private static String file(long number) {
-    return number + SUFFIX;
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
@@ -87,6 +88,7 @@ public final class CibRole implements Role {
       CibWriter writer,
       DiskWatch disk,
       CibHistory history,
+      AbandonedChanges abandoned,
       EngineLink engine) {
 
     CibState state() {
@@ -133,6 +135,7 @@ public final class CibRole implements Role {
                 new CibWriter(context, store, copies, this::publishNotices),
                 new DiskWatch(context, this::diskChanged),
                 history,
+                new AbandonedChanges(context, this::state, this::proposeOwn),
                 join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
@@ -174,10 +177,10 @@ public final class CibRole implements Role {
         }
         case "change" -> {
           lastChanges.forget(request.peer());
-          desk.take(
-              request,
+          CibChange change =
               CibEditCodec.readChange(request.body())
-                  .by(Optional.of(SystemGroups.withinLists(user, cib))));
+                  .by(Optional.of(SystemGroups.withinLists(user, cib)));
+          desk.take(request, now.abandoned().tied(change, request.peer()));
         }
         case "change-outcome" -> {
           lastChanges.ask(request, now.state());
@@ -212,6 +215,7 @@ public final class CibRole implements Role {
   public void closed(Peer peer) {
     clients.closed(peer);
     lastChanges.forget(peer);
+    running.ifPresent(now -> now.abandoned().closed(peer));
     if (held.release(peer)) {
       publishNotices();
     }
@@ -240,6 +244,7 @@ public final class CibRole implements Role {
       now.engine().close();
       now.writer().close();
       now.disk().close();
+      now.abandoned().close();
       now.history().close();
     });
     running = Optional.empty();
@@ -274,8 +279,14 @@ public final class CibRole implements Role {
       publishNotices();
     }
     lastChanges.follow(now.state());
+    now.abandoned().follow();
     desk.advance();
     return result.step();
+  }
+
+  private void proposeOwn(CibChange change) {
+    desk.own(change)
+        .ifPresent(own -> feed(new CibEvent.ChangeProposed(clients.unawaitedChange(), own)));
   }
 
   /** Notes who has changed the configuration. */
@@ -287,11 +298,14 @@ public final class CibRole implements Role {
     }
     if (event instanceof CibEvent.Delivered delivered
         && delivered.message() instanceof CibMessage.Propose propose) {
-      String user = propose.change().author().orElse("hacluster");
-      now.history().add(user, delivered.sender().value(), old, cib);
+      CibChange change = propose.change();
+      // Only a coordinator names its epoch.
+      Optional<Author> author = change.author().or(() -> change.epoch().map(_ -> Author.CLUSTER));
+      String user = change.userName().orElse("hacluster");
+      now.history().add(new CibHistory.Source(user, delivered.sender().value(), author), old, cib);
     } else {
       // From another replica, which has the history of how it came to be.
-      now.history().add("hacluster", "", old, cib);
+      now.history().add(new CibHistory.Source("hacluster", "", Optional.empty()), old, cib);
     }
   }
 
@@ -379,6 +393,7 @@ public final class CibRole implements Role {
                 now.writer(),
                 now.disk(),
                 now.history(),
+                now.abandoned(),
                 join(now.context())));
   }
 

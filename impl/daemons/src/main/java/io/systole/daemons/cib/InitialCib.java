@@ -37,7 +37,10 @@ final class InitialCib {
     StoredCib wanted =
         new ChangedCibFile(checkpoints.get(), store, aside, context.log()).obey(stored);
     if (!wanted.equals(stored)) {
-      history.add("cib.xml", context.node().value(), stored.cib(), wanted.cib());
+      history.add(
+          new CibHistory.Source("cib.xml", context.node().value(), Optional.empty()),
+          stored.cib(),
+          wanted.cib());
     }
     return ofNewCluster(folder(context), checkpoints.get(), store, wanted);
   }

@@ -9,18 +9,27 @@ import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
-import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.configuration.ConfigurationMerge;
 import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.values.Values;
 import io.systole.node.journal.ClusterEvent.RevertDecided;
 import io.systole.node.journal.ClusterEvent.RevertOutcome;
+import io.systole.scheduler.LivePlan;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.RevivedFailure;
 import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -45,11 +54,12 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   private record Step(Cib before, Cib after, Instant time) {}
 
   /**
-   * Returns the decision, or empty if this node leaves it to another.
+   * Returns the decision, or empty if it is postponed or left to another node.
    *
    * @param lastResort whether to remove the order if this node's history lacks the change
+   * @param interrupted whether a command has made a temporary change since the order
    */
-  Optional<RevertDecided> run(PendingRevert order, boolean lastResort)
+  Optional<RevertDecided> run(PendingRevert order, boolean lastResort, boolean interrupted)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
     if (!has(cib, order)) {
@@ -58,6 +68,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     ImmutableList<String> down = down(cib, order);
     if (down.isEmpty()) {
       return commit(cib, List.of(), new RevertDecided(RevertOutcome.KEPT, down));
+    }
+    if (hasTemporaryChange(cib) || (interrupted && areReturning(cib, down))) {
+      return Optional.empty();
     }
     Optional<Step> step = step(cib, order);
     if (step.isEmpty()) {
@@ -68,7 +81,8 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     if (PendingRevert.isCancelled(step.get().after().root(), cib.root())) {
       return commit(cib, List.of(), new RevertDecided(RevertOutcome.SUPERSEDED, down));
     }
-    Element restored = ConfigurationFile.merged(cib.root(), step.get().before().root(), false);
+    Element restored =
+        new ConfigurationMerge(cib.root(), step.get().before().root(), false).merged();
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     // Nobody is there to clean up first, as a command would ask.
     for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
@@ -98,7 +112,28 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Goes back from the present version. A gap could hide that the order was stored anew. */
+  /** Whether a running command stops a resource or moves a role. */
+  static boolean hasTemporaryChange(Cib cib) {
+    return !TemporaryChanges.byCommand(cib.root()).isEmpty();
+  }
+
+  /** Whether the cluster still works on one of these services, and none of them has failed. */
+  private static boolean areReturning(Cib cib, List<String> down) {
+    ClusterState now = Services.present(cib.root());
+    List<Resource> parts =
+        now.resources().stream().filter(one -> down.contains(one.outermost().id())).toList();
+    Plan plan =
+        LivePlan.of(
+            EffectiveCib.of(cib.root()), read -> ClusterState.read(read, now.now(), Origin.LIVE));
+    Set<String> busy = Services.busy(cib.root(), plan);
+    return parts.stream().noneMatch(one -> one.status().failed())
+        && parts.stream().anyMatch(one -> busy.contains(one.configId()));
+  }
+
+  /**
+   * Goes back from the present version. The history drops old automatic changes, which leaves an
+   * equal gap in numbers and versions. Any other gap could hide that the order was stored anew.
+   */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();
     List<Element> entries =
@@ -108,8 +143,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     Cib after = cib;
     for (int at = 1; at < entries.size(); at++) {
       Element entry = entries.get(at);
+      long steps = number(entries.get(at - 1)) - number(entry);
       Optional<CibVersion> next =
-          version(entry).map(one -> one.afterConfigurationChange().ofConfiguration());
+          version(entry).map(one -> new CibVersion(one.adminEpoch(), one.epoch() + steps, 0));
       if (!next.equals(Optional.of(after.version().ofConfiguration()))) {
         return Optional.empty();
       }
@@ -143,5 +179,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
 
   private static Optional<CibVersion> version(Element entry) {
     return CibVersion.parse(entry.attribute("version", "")).map(CibVersion::ofConfiguration);
+  }
+
+  private static long number(Element entry) {
+    return Values.strictNumber(entry.attribute("number", "")).orElse(0L);
   }
 }

@@ -50,6 +50,10 @@ public final class RevertWatch implements AutoCloseable {
 
   private CibVersion configured = CibVersion.ZERO;
   private boolean cancelled;
+
+  /** Whether a command has made a temporary change under the pending order. */
+  private boolean interrupted;
+
   private boolean hasSeenCib;
   private long dueMillis;
   private boolean attempting;
@@ -68,6 +72,7 @@ public final class RevertWatch implements AutoCloseable {
     if (now.equals(pending)) {
       if (now.isPresent() && !configured.equals(cib.version().ofConfiguration())) {
         configured = cib.version().ofConfiguration();
+        interrupted |= RevertAttempt.hasTemporaryChange(cib);
         cancelled = PendingRevert.isCancelled(applied.root(), cib.root());
         if (cancelled && isDc.getAsBoolean()) {
           begin(-1);
@@ -77,6 +82,7 @@ public final class RevertWatch implements AutoCloseable {
     }
     applied = cib;
     cancelled = false;
+    interrupted = RevertAttempt.hasTemporaryChange(cib);
     close();
     pending = now;
     if (now.isPresent()) {
@@ -110,14 +116,15 @@ public final class RevertWatch implements AutoCloseable {
       attempting = true;
       PendingRevert order = pending.orElseThrow();
       Optional<Cib> overtaken = Optional.of(applied).filter(_ -> lateMillis < 0);
-      context
-          .platform()
-          .aside("revert", () -> attempt(order, overtaken, lateMillis >= GRACE.toMillis()));
+      boolean lastResort = lateMillis >= GRACE.toMillis();
+      boolean byCommand = interrupted;
+      context.platform().aside("revert", () -> attempt(order, overtaken, lastResort, byCommand));
     }
   }
 
   /** Each attempt has its own connection, because the CIB manager holds a change until its end. */
-  private void attempt(PendingRevert order, Optional<Cib> overtaken, boolean lastResort) {
+  private void attempt(
+      PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {
     String failure = "";
     try (Conversation cib = context.platform().connect("cib", ClientListener.NONE)) {
       RevertAttempt attempt =
@@ -125,7 +132,7 @@ public final class RevertWatch implements AutoCloseable {
               request -> ask(cib, request), (since, down) -> clearFailures(cib, since, down));
       (overtaken.isPresent()
               ? attempt.dropIfCancelled(order, overtaken.get())
-              : attempt.run(order, lastResort))
+              : attempt.run(order, lastResort, byCommand))
           .ifPresent(this::report);
     } catch (IOException | IpcException | CibException | RuntimeException | StackOverflowError e) {
       failure = String.valueOf(e.getMessage());

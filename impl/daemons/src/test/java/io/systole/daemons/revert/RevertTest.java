@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
+import io.systole.cib.configuration.Authors;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.PlayedRole;
@@ -40,6 +42,7 @@ final class RevertTest {
 
   private final List<String> cleared = new ArrayList<>();
   private final List<Cib> history = new ArrayList<>();
+  private boolean interrupted;
 
   @BeforeEach
   void begin() throws Exception {
@@ -105,6 +108,44 @@ final class RevertTest {
   }
 
   @Test
+  void aRunningCommandPostponesTheRevert() throws Exception {
+    apply(ORDER, "bad");
+    Cib before = history.getLast();
+    change(List.of(location("cli-restart-db")));
+    Optional<Author> command = Optional.of(new Author.Command("n1", "1", ""));
+    change(Authors.edits(before.root(), history.getLast().root(), command));
+    assertEquals(Optional.empty(), attempt(ORDER, true));
+    assertEquals(Optional.of(ORDER), PendingRevert.of(history.getLast().root()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, stop, 0, ", "true, start, 1, REVERTED", "false, stop, 0, REVERTED"})
+  void theStartAfterACommandsStopIsAwaitedUnlessItFails(
+      boolean byCommand, String last, int status, RevertOutcome outcome) throws Exception {
+    Element options =
+        Xml.parse(
+            "<cluster_property_set id='o'><nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set>");
+    Element state =
+        Xml.parse(
+            """
+            <node_state id='1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'>
+            <lrm id='1'><lrm_resources><lrm_resource id='db' class='ocf' provider='test' type='spy'>
+            <lrm_rsc_op id='db_last_0' operation='%s' interval='0' call-id='1' rc-code='%d' op-status='0' transition-key='1:1:0:dc'/>
+            </lrm_resource></lrm_resources></lrm></node_state>
+            """
+                .formatted(last, status));
+    change(
+        List.of(
+            new CibEdit.Create("crm_config", options),
+            new CibEdit.Create("nodes", Element.of("node", "id", "1", "uname", "n1")),
+            new CibEdit.Modify("", Element.of("cib", "have-quorum", "1"), false),
+            new CibEdit.Create("status", state)));
+    apply(ORDER, "good");
+    interrupted = byCommand;
+    assertEquals(Optional.ofNullable(outcome), attempt(ORDER, false));
+  }
+
+  @Test
   void aLaterChangeIsNotUndone() throws Exception {
     apply(ORDER, "bad");
     change(List.of(location("later")));
@@ -144,7 +185,7 @@ final class RevertTest {
               return answer(request);
             },
             (_, _) -> {});
-    assertThrows(IOException.class, () -> overtaken.run(ORDER, false));
+    assertThrows(IOException.class, () -> overtaken.run(ORDER, false, false));
     assertEquals(Optional.of(ORDER), PendingRevert.of(history.getLast().root()));
   }
 
@@ -172,7 +213,7 @@ final class RevertTest {
   private Optional<RevertOutcome> attempt(PendingRevert order, boolean lastResort)
       throws Exception {
     return new RevertAttempt(this::answer, (_, down) -> cleared.addAll(down))
-        .run(order, lastResort)
+        .run(order, lastResort, interrupted)
         .map(RevertDecided::outcome);
   }
 

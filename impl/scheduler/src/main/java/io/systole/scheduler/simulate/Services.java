@@ -1,9 +1,12 @@
 package io.systole.scheduler.simulate;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.history.RunningOperations;
+import io.systole.cib.resources.Allowances;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
@@ -11,6 +14,7 @@ import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The services of a cluster: its configured resources that are part of no other one. */
 public final class Services {
@@ -46,6 +50,18 @@ public final class Services {
         .map(Resource::id)
         .filter(id -> !later.getOrDefault(id, true))
         .toList();
+  }
+
+  /** The configured ids of the primitives with a running operation, or with one in a plan. */
+  public static ImmutableSet<String> busy(Element cib, Plan plan) {
+    Stream<String> planned =
+        plan.graph().synapses().stream()
+            .flatMap(synapse -> synapse.action().child("primitive").stream())
+            .map(Element::id);
+    return Stream.concat(
+            RunningOperations.in(cib).stream().map(one -> one.call().resource()), planned)
+        .map(Allowances::configuredId)
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   /** Whether a resource is a fence device, or a group or clone of nothing else. */

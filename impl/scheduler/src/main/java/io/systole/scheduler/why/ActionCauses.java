@@ -6,7 +6,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
-import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.assignment.Promotion;
@@ -201,7 +201,7 @@ public final class ActionCauses {
         against.get().get(resource).stream()
             .filter(one -> one.node() == node && scores.get(node.index()) < 0)
             .min(Comparator.comparingInt(Contribution::score));
-    if (worst.filter(one -> one.element().startsWith(PendingRevert.TEMPORARY)).isPresent()) {
+    if (worst.filter(one -> one.element().startsWith(TemporaryChanges.PREFIX)).isPresent()) {
       return Optional.of(StopRequest.TEMPORARY.clause());
     }
     if (node.unclean()) {

@@ -1,6 +1,6 @@
 package io.systole.scheduler.why;
 
-import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
@@ -26,7 +26,7 @@ enum StopRequest {
     List<StopRequest> found = new ArrayList<>();
     if (resource.meta("target-role").flatMap(Role::parse).equals(Optional.of(Role.STOPPED))) {
       if (resource.xml().children().stream()
-          .anyMatch(set -> set.id().startsWith(PendingRevert.TEMPORARY))) {
+          .anyMatch(set -> set.id().startsWith(TemporaryChanges.PREFIX))) {
         found.add(TEMPORARY);
       }
       found.add(TARGET_ROLE);

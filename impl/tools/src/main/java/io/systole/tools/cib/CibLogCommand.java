@@ -21,8 +21,9 @@ public final class CibLogCommand implements ReadingCommand<ConfigurationLog> {
         "cib log",
         "",
         "Show who changed the configuration, and when",
-        "The last 50 configurations that this node has had, the newest first. One that came from"
-            + " another node, as when this one joined, has no user and node.",
+        "The last 50 changes of administrators, and the last 50 of agents and other programs, the"
+            + " newest first. One that came from another node, as when this one joined, has no"
+            + " user and node.",
         ImmutableList.of(
             new Example("systole cib log", "lists them"),
             new Example("systole cib log --output-as=xml", "lists them for a program")),
@@ -60,12 +61,14 @@ public final class CibLogCommand implements ReadingCommand<ConfigurationLog> {
         .attribute("node", entry.node().orElse(""))
         .attribute("time", entry.time().toString())
         .attribute("changes", entry.changes())
+        .attribute("author", entry.author())
+        .attribute("summary", entry.summary())
         .build();
   }
 
   private static String text(ConfigurationLog.Entry entry) {
     return Strings.lenientFormat(
-        "%s  version %s  %s  %s  (%s changes)",
+        "%s  version %s  %s  %s  (%s changes)%s%s",
         entry.number(),
         entry.version(),
         entry.time(),
@@ -73,6 +76,8 @@ public final class CibLogCommand implements ReadingCommand<ConfigurationLog> {
             .node()
             .map(node -> entry.user().orElse("") + " on " + node)
             .orElse("from another node"),
-        entry.changes());
+        entry.changes(),
+        entry.author().map(author -> "  by " + author).orElse(""),
+        entry.summary().map(summary -> "  " + summary).orElse(""));
   }
 }

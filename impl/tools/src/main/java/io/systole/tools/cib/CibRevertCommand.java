@@ -22,6 +22,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
             "The configuration becomes what it was, as a change of its own: the version rises, and"
                 + " the status and the values of agents stay.")
         .example("7", "makes entry 7 the configuration again")
+        .example("7 --only", "takes back change 7, and keeps the later ones")
         .example("7 --dry-run", "shows the difference and the plan")
         .build();
   }

@@ -14,6 +14,7 @@ import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.Cib;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.configuration.ConfigurationMerge;
 import io.systole.testing.cibs.Suites;
 import io.systole.testing.seeds.Seeds;
 import io.systole.tools.ExitCode;
@@ -117,6 +118,6 @@ final class RoundTripTest {
     }
     Invocation.Answer check = Invocation.answer(environment, "apply", "--check", file.toString());
     assertEquals(ExitCode.OK, check.code(), check::text);
-    assertEquals(cib, ConfigurationFile.merged(cib, exported, false));
+    assertEquals(cib, new ConfigurationMerge(cib, exported, false).merged());
   }
 }

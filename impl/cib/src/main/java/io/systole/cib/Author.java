@@ -1,0 +1,106 @@
+package io.systole.cib;
+
+import com.google.common.base.Splitter;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The kind of writer from which a change of the configuration comes. A client states it, so it
+ * grants no right. See docs/adr/0067.
+ */
+public sealed interface Author {
+
+  Author ADMINISTRATOR = new Administrator();
+  Author SCRIPT = new Script();
+  Author CLUSTER = new Cluster();
+
+  /** Uses Systole's own commands, the console or the API. */
+  record Administrator() implements Author {}
+
+  /** Uses Pacemaker's commands. Administrators do that, and so do the hooks of some databases. */
+  record Script() implements Author {}
+
+  /** A daemon of the cluster. */
+  record Cluster() implements Author {}
+
+  /** The agent of a resource, or a process that the agent has started. */
+  record Agent(String resource) implements Author {}
+
+  /** An outside program that keeps state in the configuration, such as {@code DRBD}. */
+  record Program(String name) implements Author {}
+
+  /**
+   * A running command that makes a temporary change.
+   *
+   * @param node has the CIB manager to which the command is connected; empty in a request
+   * @param connection differs between all connections that this node ever has; empty in a request
+   * @param target the node without which the change is pointless; empty if there is none
+   */
+  record Command(String node, String connection, String target) implements Author {}
+
+  /** The form in messages and in the CIB. */
+  default String text() {
+    return switch (this) {
+      case Administrator _ -> "administrator";
+      case Script _ -> "script";
+      case Cluster _ -> "cluster";
+      case Agent agent -> "agent " + agent.resource();
+      case Program program -> "program " + program.name();
+      case Command command ->
+          "command"
+              + field("node", command.node())
+              + field("connection", command.connection())
+              + field("target", command.target());
+    };
+  }
+
+  /** The author as part of a sentence. */
+  default String words() {
+    return switch (this) {
+      case Administrator _, Script _ -> "an administrator";
+      case Cluster _ -> "the cluster";
+      case Agent agent -> "the agent of " + agent.resource();
+      case Program program -> program.name();
+      case Command _ -> "a running command";
+    };
+  }
+
+  default boolean isAdministrator() {
+    return this instanceof Administrator || this instanceof Script;
+  }
+
+  /** Reads {@link #text}. A kind that this version does not know counts as no author. */
+  static Optional<Author> parse(String text) {
+    List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
+    Optional<String> name = words.stream().skip(1).findFirst().filter(Author::isShort);
+    return switch (words.isEmpty() ? "" : words.getFirst()) {
+      case "administrator" -> Optional.of(ADMINISTRATOR);
+      case "script" -> Optional.of(SCRIPT);
+      case "cluster" -> Optional.of(CLUSTER);
+      case "agent" -> name.map(Agent::new);
+      case "program" -> name.map(Program::new);
+      case "command" ->
+          Optional.of(
+              new Command(
+                  value("node", words), value("connection", words), value("target", words)));
+      default -> Optional.empty();
+    };
+  }
+
+  private static String field(String name, String value) {
+    return value.isEmpty() ? "" : " " + name + "=" + value;
+  }
+
+  private static String value(String name, List<String> words) {
+    return words.stream()
+        .filter(word -> word.startsWith(name + "=") && isShort(word))
+        .map(word -> word.substring(name.length() + 1))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Has room for the longest id of a resource, and for the longest name of a node. */
+  private static boolean isShort(String word) {
+    return word.length() <= 300;
+  }
+}

@@ -1,0 +1,88 @@
+package io.systole.cib.configuration;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.configuration.Parts.Part;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Fits the constraints of programs to a new configuration. If a group or clone goes and its
+ * primitives stay, a constraint names the resource that has them now. If the primitives go too, so
+ * does the constraint.
+ */
+final class KeptConstraints {
+
+  private static final ImmutableList<String> REFERENCES =
+      ImmutableList.of("rsc", "with-rsc", "first", "then");
+
+  private final Element before;
+
+  /** The top-level element of each resource, template and tag of the new configuration. */
+  private final Map<String, String> outermost = new TreeMap<>();
+
+  private KeptConstraints(Element before, Element after) {
+    this.before = before;
+    for (String section : List.of("resources", "tags")) {
+      for (Element top : ConfigurationFile.objects(after, section)) {
+        top.descendants()
+            .filter(one -> Equivalence.isResource(one) || one.is("tag"))
+            .forEach(one -> outermost.put(one.id(), top.id()));
+      }
+    }
+  }
+
+  /** The new configuration, in which the kept constraints refer to nothing that is missing. */
+  static Element fitted(Element before, Element after, List<Part> kept) {
+    Set<String> ids = new TreeSet<>();
+    kept.stream()
+        .filter(part -> part.holder().equals(Parts.CONSTRAINTS))
+        .forEach(part -> ids.add(part.name()));
+    if (ids.isEmpty()) {
+      return after;
+    }
+    KeptConstraints fitting = new KeptConstraints(before, after);
+    List<Element> constraints = new ArrayList<>();
+    for (Element one : ConfigurationFile.objects(after, Parts.CONSTRAINTS)) {
+      (ids.contains(one.id()) ? fitting.fitted(one) : Optional.of(one)).ifPresent(constraints::add);
+    }
+    return after.withChildren(
+        after.children().stream()
+            .map(one -> one.is(Parts.CONSTRAINTS) ? one.withChildren(constraints) : one)
+            .toList());
+  }
+
+  private Optional<Element> fitted(Element element) {
+    Element result = element;
+    for (String name : element.is("resource_ref") ? List.of("id") : REFERENCES) {
+      Optional<String> id = element.attribute(name).map(this::successor);
+      if (id.filter(String::isEmpty).isPresent()) {
+        return Optional.empty();
+      }
+      result = id.isPresent() ? result.with(name, id.get()) : result;
+    }
+    List<Element> children =
+        element.children().stream().flatMap(child -> fitted(child).stream()).toList();
+    return children.isEmpty() && !element.children().isEmpty()
+        ? Optional.empty()
+        : Optional.of(result.withChildren(children));
+  }
+
+  /** The id that takes the place of another; empty if nothing of that resource is left. */
+  private String successor(String id) {
+    return outermost.containsKey(id)
+        ? id
+        : ConfigurationFile.objects(before, "resources").stream()
+            .flatMap(Element::descendants)
+            .filter(one -> one.id().equals(id))
+            .flatMap(Element::descendants)
+            .flatMap(one -> Optional.ofNullable(outermost.get(one.id())).stream())
+            .findFirst()
+            .orElse("");
+  }
+}

@@ -1,0 +1,188 @@
+package io.systole.cib.configuration;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The parts of a configuration that have an author of their own: the pairs of all sets, the
+ * constraints, and the elements of temporary changes. Everything else is the administrators'.
+ */
+final class Parts {
+
+  /** The holder of the cluster's properties. */
+  static final String PROPERTIES = "crm_config";
+
+  static final String CONSTRAINTS = "constraints";
+
+  /**
+   * One part.
+   *
+   * @param holder names the section, node, resource or other element that has the part
+   * @param parent the set of a pair; the holder's element for any other part
+   */
+  record Part(String holder, Element parent, Element element) {
+
+    boolean isPair() {
+      return element.is("nvpair");
+    }
+
+    boolean isOfNode() {
+      return holder.startsWith("node/");
+    }
+
+    /** The name of a pair, or the id of any other part. */
+    String name() {
+      return isPair() ? element.attribute("name", "") : element.id();
+    }
+
+    /**
+     * Identifies the part. Front ends choose different ids for the same pair, so ids are no help.
+     */
+    String key() {
+      if (!isPair()) {
+        return element.name() + "/" + name();
+      }
+      return holder.equals(PROPERTIES)
+          ? holder + "/" + name()
+          : holder + "/" + parent.name() + "/" + name();
+    }
+
+    /** The part as the subject of a sentence. */
+    String words() {
+      if (!isPair()) {
+        return "the constraint " + name();
+      }
+      String kind =
+          switch (parent.name()) {
+            case "cluster_property_set" -> "the property ";
+            case "utilization" -> "the utilization ";
+            case "meta_attributes" -> "the option ";
+            default -> isOfNode() ? "the attribute " : "the parameter ";
+          };
+      return kind
+          + name()
+          + (holder.equals(PROPERTIES) ? "" : " of " + holder.substring(holder.indexOf('/') + 1));
+    }
+  }
+
+  private final ListMultimap<String, Part> byKey =
+      MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
+
+  Parts(Element configuration) {
+    collect(configuration, "");
+  }
+
+  Collection<Part> all() {
+    return byKey.values();
+  }
+
+  Set<String> keys() {
+    return byKey.keySet();
+  }
+
+  /** Sets with rules can have several pairs of one name. They count as one part. */
+  List<Part> get(String key) {
+    return byKey.get(key);
+  }
+
+  /** The content of a part, without the ids of pairs; empty if there is no such part. */
+  List<Element> content(String key) {
+    return get(key).stream()
+        .map(part -> part.isPair() ? part.element().without("id") : part.element())
+        .toList();
+  }
+
+  private void collect(Element element, String outer) {
+    String holder = holder(element, outer);
+    for (Element child : element.children()) {
+      Part part = new Part(holder, element, child);
+      if (isPart(part)) {
+        byKey.put(part.key(), part);
+      }
+      if (!isPart(part) || Equivalence.isResource(child)) {
+        collect(child, holder);
+      }
+    }
+  }
+
+  /** A configuration without some parts, and without the sets that have nothing else. */
+  static Element without(Element configuration, Predicate<Part> unwanted) {
+    return without(configuration, "", unwanted, new Equivalence(configuration));
+  }
+
+  private static Element without(
+      Element element, String outer, Predicate<Part> unwanted, Equivalence equivalence) {
+    String holder = holder(element, outer);
+    List<Element> kept = new ArrayList<>();
+    for (Element child : element.children()) {
+      Part part = new Part(holder, element, child);
+      if (!isPart(part)) {
+        Element rest = without(child, holder, unwanted, equivalence);
+        if (!equivalence.isEmpty(rest) || (rest.equals(child) && !element.is("node"))) {
+          kept.add(rest);
+        }
+      } else if (!unwanted.test(part)) {
+        kept.add(child);
+      }
+    }
+    return kept.equals(element.children()) ? element : element.withChildren(kept);
+  }
+
+  /** A configuration with further parts. A part whose holder is missing is left out. */
+  static Element with(Element configuration, List<Part> parts) {
+    ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();
+    parts.forEach(part -> byHolder.put(part.holder(), part));
+    Element sections = configuration;
+    for (String section : List.of("rsc_defaults", "op_defaults")) {
+      if (byHolder.containsKey(section) && configuration.child(section).isEmpty()) {
+        sections = sections.plus(Element.of(section));
+      }
+    }
+    return parts.isEmpty() ? configuration : with(sections, byHolder);
+  }
+
+  private static Element with(Element element, ListMultimap<String, Part> byHolder) {
+    if (Equivalence.isSet(element)) {
+      return element;
+    }
+    List<Element> children = new ArrayList<>();
+    element.children().forEach(child -> children.add(with(child, byHolder)));
+    for (Part part : byHolder.get(holder(element, ""))) {
+      Element set = part.parent();
+      int at = Iterables.indexOf(children, one -> one.is(set.name()) && one.id().equals(set.id()));
+      if (!part.isPair()) {
+        children.add(part.element());
+      } else if (at >= 0) {
+        children.set(at, children.get(at).plus(part.element()));
+      } else {
+        children.add(set.withoutChildren(one -> one.is("nvpair")).plus(part.element()));
+      }
+    }
+    return element.withChildren(ImmutableList.copyOf(children));
+  }
+
+  private static boolean isPart(Part part) {
+    return part.isPair()
+        ? part.element().has("name")
+        : part.parent().is(CONSTRAINTS) || TemporaryChanges.isTemporary(part.element());
+  }
+
+  private static String holder(Element element, String outer) {
+    if (element.is("node")) {
+      return "node/" + Ascii.toLowerCase(element.attribute("uname", element.id()));
+    }
+    if (Equivalence.isSet(element)) {
+      return outer;
+    }
+    return element.has("id") ? element.name() + "/" + element.id() : element.name();
+  }
+}

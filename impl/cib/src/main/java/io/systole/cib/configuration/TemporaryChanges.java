@@ -1,0 +1,121 @@
+package io.systole.cib.configuration;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.cib.Author;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The elements by which a command stops a resource or moves a role for a time. Such an element is a
+ * constraint, a set of options, or a copy of a group that holds members of that group. The command
+ * and the cluster undo them in the same way.
+ */
+public final class TemporaryChanges {
+
+  /** Begins the id of each such element. */
+  public static final String PREFIX = "cli-restart-";
+
+  /** The attribute of a group's copy that has the id of the group. */
+  public static final String ORIGINAL = "description";
+
+  private final Predicate<String> ids;
+  private final Set<String> groups = new TreeSet<>();
+
+  /** By the id of a group, the members that return to it. */
+  private final ListMultimap<String, Element> returning =
+      MultimapBuilder.treeKeys().arrayListValues().build();
+
+  private TemporaryChanges(Element configuration, Predicate<String> ids) {
+    this.ids = ids;
+    configuration.descendants().filter(one -> one.is("group")).forEach(one -> groups.add(one.id()));
+  }
+
+  /** By the command that has made them, the ids of the temporary elements in a CIB. */
+  public static ImmutableSetMultimap<Author.Command, String> byCommand(Element cib) {
+    ImmutableSetMultimap.Builder<Author.Command, String> ids = ImmutableSetMultimap.builder();
+    Authors.of(ConfigurationFile.configuration(cib))
+        .forEach((key, author) -> {
+          if (author instanceof Author.Command command) {
+            ids.put(command, key.substring(key.indexOf('/') + 1));
+          }
+        });
+    return ids.build();
+  }
+
+  /** The ids of all temporary elements in a CIB, also of those without a recorded command. */
+  public static ImmutableSet<String> ids(Element cib) {
+    return ConfigurationFile.configuration(cib)
+        .descendants()
+        .filter(TemporaryChanges::isTemporary)
+        .map(Element::id)
+        .collect(ImmutableSet.toImmutableSet());
+  }
+
+  /**
+   * A CIB without some temporary elements. Members whose group has gone stay stopped in its copy,
+   * because they must not start outside their group.
+   */
+  public static Element undone(Element cib, Predicate<String> ids) {
+    if (ids(cib).stream().noneMatch(ids)) {
+      return cib;
+    }
+    Element configuration = ConfigurationFile.configuration(cib);
+    TemporaryChanges changes = new TemporaryChanges(configuration, ids);
+    return ConfigurationFile.withConfiguration(
+        cib, changes.regrouped(changes.without(configuration)));
+  }
+
+  static boolean isTemporary(Element element) {
+    return element.id().startsWith(PREFIX)
+        && (Equivalence.isSet(element)
+            || Equivalence.isResource(element)
+            || element.is("rsc_location"));
+  }
+
+  private Element without(Element element) {
+    List<Element> kept = new ArrayList<>();
+    for (Element child : element.children()) {
+      if (!isTemporary(child) || !ids.test(child.id())) {
+        kept.add(without(child));
+      } else if (Equivalence.isResource(child) && !returnMembers(child)) {
+        kept.add(child);
+      }
+    }
+    return kept.equals(element.children()) ? element : element.withChildren(kept);
+  }
+
+  /** The copy of a cloned group stands in a copy of its clone. */
+  private boolean returnMembers(Element copy) {
+    Element group = copy.child("group").orElse(copy);
+    String original = group.attribute(ORIGINAL, "");
+    if (!groups.contains(original)) {
+      return false;
+    }
+    for (Element member : group.children("primitive")) {
+      returning.put(original, member.withoutChildren(TemporaryChanges::isTemporary));
+    }
+    return true;
+  }
+
+  private Element regrouped(Element element) {
+    if (returning.isEmpty()) {
+      return element;
+    }
+    List<Element> children = new ArrayList<>();
+    element.children().forEach(child -> children.add(regrouped(child)));
+    if (element.is("group")) {
+      List<Element> members = element.children("primitive");
+      children.addAll(
+          members.isEmpty() ? 0 : children.indexOf(members.getLast()) + 1,
+          returning.get(element.id()));
+    }
+    return element.withChildren(children);
+  }
+}

@@ -1,0 +1,138 @@
+package io.systole.daemons.cib;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSetMultimap;
+import io.systole.cib.Author;
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.NodeState;
+import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.Peer;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.cib.CibState;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Undoes the temporary change of a command that has ended, or that has lost its node or its target.
+ * A command's connection shows its own CIB manager that it runs. The other CIB managers see only
+ * whether that one is a member. Several nodes may propose the same undoing. Each proposal is bound
+ * to one version, so one succeeds.
+ *
+ * <p>For the loop of the CIB manager alone.
+ */
+final class AbandonedChanges {
+
+  /** The pause between attempts. Another change may overtake one, or its term may end. */
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private final RoleContext context;
+  private final Supplier<CibState> replica;
+  private final Consumer<CibChange> proposer;
+
+  /** The open connections that have sent a temporary change. */
+  private final Set<String> connections = new TreeSet<>();
+
+  private Optional<EventLoop.Timer> attempt = Optional.empty();
+  private Element configuration = Element.of("configuration");
+  private ImmutableSetMultimap<Author.Command, String> changes = ImmutableSetMultimap.of();
+
+  AbandonedChanges(RoleContext context, Supplier<CibState> replica, Consumer<CibChange> proposer) {
+    this.context = context;
+    this.replica = replica;
+    this.proposer = proposer;
+  }
+
+  /** Ties a temporary change to its connection. Any other change stays as it is. */
+  CibChange tied(CibChange change, Peer client) {
+    if (!(change.author().orElse(Author.ADMINISTRATOR) instanceof Author.Command command)) {
+      return change;
+    }
+    if (client.isOpen()) {
+      connections.add(name(client));
+    }
+    return change.from(new Author.Command(context.node().value(), name(client), command.target()));
+  }
+
+  void closed(Peer client) {
+    if (connections.remove(name(client))) {
+      follow();
+    }
+  }
+
+  /** To be called after each step of the replica. */
+  void follow() {
+    Cib cib = replica.get().copy().cib();
+    if (!cib.configuration().equals(configuration)) {
+      configuration = cib.configuration();
+      changes = TemporaryChanges.byCommand(cib.root());
+    }
+    if (attempt.isEmpty() && !abandoned().isEmpty()) {
+      schedule(Duration.ZERO);
+    }
+  }
+
+  void close() {
+    attempt.ifPresent(EventLoop.Timer::cancel);
+  }
+
+  private void schedule(Duration pause) {
+    attempt = Optional.of(context.loop().after(pause, "abandoned change", this::undo));
+  }
+
+  private void undo() {
+    Set<String> ids = abandoned();
+    Element cib = replica.get().copy().cib().root();
+    ImmutableList<CibEdit> edits =
+        ConfigurationEdits.between(cib, TemporaryChanges.undone(cib, ids::contains));
+    attempt = Optional.empty();
+    if (!edits.isEmpty()) {
+      context.log().info("undoing " + ids + ": its command has ended, or has lost a node");
+      schedule(RETRY);
+      proposer.accept(CibChange.of(edits).from(Author.CLUSTER));
+    }
+  }
+
+  /** The ids of the elements to remove. Without a term, no change is possible. */
+  private Set<String> abandoned() {
+    Set<String> ids = new TreeSet<>();
+    if (!changes.isEmpty() && replica.get().hasTerm()) {
+      changes.keySet().stream()
+          .filter(command -> !runs(command) || hasLostTarget(command))
+          .forEach(command -> ids.addAll(changes.get(command)));
+    }
+    return ids;
+  }
+
+  private boolean runs(Author.Command command) {
+    return command.node().equals(context.node().value())
+        ? connections.contains(command.connection())
+        : replica.get().view().stream()
+            .flatMap(view -> view.members().stream())
+            .anyMatch(member -> member.value().equals(command.node()));
+  }
+
+  private boolean hasLostTarget(Author.Command command) {
+    return NodeName.isValid(command.target())
+        && replica
+            .get()
+            .copy()
+            .cib()
+            .nodeState(new NodeName(command.target()))
+            .filter(state -> new NodeState(state).memberSince() != 0)
+            .isEmpty();
+  }
+
+  private String name(Peer client) {
+    return Long.toHexString(context.incarnation()) + "-" + client.number();
+  }
+}
