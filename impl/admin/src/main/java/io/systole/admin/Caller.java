@@ -30,8 +30,8 @@ public record Caller(
       return new Author.Agent(agentsResource());
     }
     return command.equals("systole") || command.equals("console")
-        ? Author.ADMINISTRATOR
-        : Author.SCRIPT;
+        ? Author.Simple.ADMINISTRATOR
+        : Author.Simple.SCRIPT;
   }
 
   /** The resource whose agent has started the caller; empty if none has. */

@@ -224,7 +224,7 @@ public class SimulatedCluster extends Session {
   }
 
   private Cib withAuthors(CibChange change, Cib after) {
-    Optional<Author> author = change.author().or(() -> Optional.of(Author.ADMINISTRATOR));
+    Optional<Author> author = change.author().or(() -> Optional.of(Author.Simple.ADMINISTRATOR));
     EditResult recorded = CibEdits.apply(after, Authors.edits(cib.root(), after.root(), author));
     return assertInstanceOf(EditResult.Applied.class, recorded).cib().withVersion(after.version());
   }

@@ -10,18 +10,15 @@ import java.util.Optional;
  */
 public sealed interface Author {
 
-  Author ADMINISTRATOR = new Administrator();
-  Author SCRIPT = new Script();
-  Author CLUSTER = new Cluster();
-
-  /** Uses Systole's own commands, the console or the API. */
-  record Administrator() implements Author {}
-
-  /** Uses Pacemaker's commands. Administrators do that, and so do the hooks of some databases. */
-  record Script() implements Author {}
-
-  /** A daemon of the cluster. */
-  record Cluster() implements Author {}
+  /** The authors without a name. */
+  enum Simple implements Author {
+    /** Uses Systole's own commands, the console or the API. */
+    ADMINISTRATOR,
+    /** Uses Pacemaker's commands. Administrators do that, and so do the hooks of some databases. */
+    SCRIPT,
+    /** A daemon of the cluster. */
+    CLUSTER
+  }
 
   /** The agent of a resource, or a process that the agent has started. */
   record Agent(String resource) implements Author {}
@@ -41,9 +38,9 @@ public sealed interface Author {
   /** The form in messages and in the CIB. */
   default String text() {
     return switch (this) {
-      case Administrator _ -> "administrator";
-      case Script _ -> "script";
-      case Cluster _ -> "cluster";
+      case Simple.ADMINISTRATOR -> "administrator";
+      case Simple.SCRIPT -> "script";
+      case Simple.CLUSTER -> "cluster";
       case Agent agent -> "agent " + agent.resource();
       case Program program -> "program " + program.name();
       case Command command ->
@@ -57,8 +54,8 @@ public sealed interface Author {
   /** The author as part of a sentence. */
   default String words() {
     return switch (this) {
-      case Administrator _, Script _ -> "an administrator";
-      case Cluster _ -> "the cluster";
+      case Simple.ADMINISTRATOR, Simple.SCRIPT -> "an administrator";
+      case Simple.CLUSTER -> "the cluster";
       case Agent agent -> "the agent of " + agent.resource();
       case Program program -> program.name();
       case Command _ -> "a running command";
@@ -66,7 +63,7 @@ public sealed interface Author {
   }
 
   default boolean isAdministrator() {
-    return this instanceof Administrator || this instanceof Script;
+    return equals(Simple.ADMINISTRATOR) || equals(Simple.SCRIPT);
   }
 
   /** Reads {@link #text}. A kind that this version does not know counts as no author. */
@@ -74,9 +71,9 @@ public sealed interface Author {
     List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     Optional<String> name = words.stream().skip(1).findFirst().filter(Author::isShort);
     return switch (words.isEmpty() ? "" : words.getFirst()) {
-      case "administrator" -> Optional.of(ADMINISTRATOR);
-      case "script" -> Optional.of(SCRIPT);
-      case "cluster" -> Optional.of(CLUSTER);
+      case "administrator" -> Optional.of(Simple.ADMINISTRATOR);
+      case "script" -> Optional.of(Simple.SCRIPT);
+      case "cluster" -> Optional.of(Simple.CLUSTER);
       case "agent" -> name.map(Agent::new);
       case "program" -> name.map(Program::new);
       case "command" ->

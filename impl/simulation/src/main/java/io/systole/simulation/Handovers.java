@@ -104,7 +104,7 @@ final class Handovers {
         switch (event) {
           // The CIB manager undoes an abandoned change by itself.
           case CibEvent.ChangeProposed e
-              when !e.change().author().equals(Optional.of(Author.CLUSTER)) ->
+              when !e.change().author().equals(Optional.of(Author.Simple.CLUSTER)) ->
               change(e.change().edits(), e.change().epoch());
           case CibEvent.SynchroniseOrdered e ->
               List.of("round", e.epoch(), e.source(), e.replicas(), e.quorate(), e.keepers());

@@ -40,21 +40,28 @@ final class InterruptedCommandsTest {
       new RecordedAgents.Pace(Duration.ofSeconds(4), true, RecordedAgents.Pace.AT_THE_END);
 
   enum Command {
-    RESTART("follower", _ -> new Restart("app", Optional.empty(), LIMIT, _ -> {})),
-    RESTART_IN_CLONE("clone,group", _ -> new Restart("app2", Optional.empty(), LIMIT, _ -> {})),
-    SWITCHOVER(
-        "promotable,notifies,companion",
-        layout -> new Switchover("app-clone", Optional.of(layout.target()), LIMIT)),
-    DELETE("follower", _ -> delete("front")),
-    DELETE_LAST_MEMBER("group,follower", _ -> delete("app2")),
-    RENAME("follower", _ -> new StopFirst(new RenameResource("front", "back"), false, LIMIT));
+    RESTART("follower"),
+    RESTART_IN_CLONE("clone,group"),
+    SWITCHOVER("promotable,notifies,companion"),
+    DELETE("follower"),
+    DELETE_LAST_MEMBER("group,follower"),
+    RENAME("follower");
 
     private final String features;
-    private final Function<Layout, Action<?>> action;
 
-    Command(String features, Function<Layout, Action<?>> action) {
+    Command(String features) {
       this.features = features;
-      this.action = action;
+    }
+
+    Action<?> in(Layout layout) {
+      return switch (this) {
+        case RESTART -> new Restart("app", Optional.empty(), LIMIT, _ -> {});
+        case RESTART_IN_CLONE -> new Restart("app2", Optional.empty(), LIMIT, _ -> {});
+        case SWITCHOVER -> new Switchover("app-clone", Optional.of(layout.target()), LIMIT);
+        case DELETE -> delete("front");
+        case DELETE_LAST_MEMBER -> delete("app2");
+        case RENAME -> new StopFirst(new RenameResource("front", "back"), false, LIMIT);
+      };
     }
 
     private static Action<?> delete(String id) {
@@ -124,8 +131,7 @@ final class InterruptedCommandsTest {
     private final RecordedCluster cluster;
     private final Layout layout;
     private final SimNode node;
-    private SimulatedCommand session;
-    private Element before;
+    private Element before = Element.of("configuration");
     private String failure = "";
     private int steps;
 
@@ -154,9 +160,9 @@ final class InterruptedCommandsTest {
       Scenario.prepare(cluster, new EventInjector(cluster));
       before = configured();
       cluster.agents().pace(call -> call.is("monitor") ? RecordedAgents.Pace.QUICK : SLOW);
-      session = new SimulatedCommand(cluster, node, this::step);
+      SimulatedCommand session = new SimulatedCommand(cluster, node, this::step);
       try {
-        var _ = Changes.apply(session, command.action.apply(layout), Instant.now(), _ -> {});
+        var _ = Changes.apply(session, command.in(layout), Instant.now(), _ -> {});
       } catch (AdminException e) {
         failure = e.getMessage();
       } catch (SimulatedCommand.Stopped e) {
@@ -171,7 +177,7 @@ final class InterruptedCommandsTest {
       requireServices();
     }
 
-    private void step() {
+    private void step(SimulatedCommand session) {
       if (++steps != at) {
         return;
       }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The session of a real command on a simulated node. The simulation runs while the command waits. A
@@ -32,13 +33,13 @@ final class SimulatedCommand extends Session implements CibAccess {
   private final RecordedCluster cluster;
   private final SimNode node;
   private final Conversation connection;
-  private final Runnable step;
+  private final Consumer<SimulatedCommand> step;
   private boolean stopped;
 
   /** Leaves the code of a command that runs no more. */
   static final class Stopped extends RuntimeException {}
 
-  SimulatedCommand(RecordedCluster cluster, SimNode node, Runnable step) {
+  SimulatedCommand(RecordedCluster cluster, SimNode node, Consumer<SimulatedCommand> step) {
     super(Path.of("no-node"), new Caller("systole", _ -> "", false, _ -> {}));
     this.cluster = cluster;
     this.node = node;
@@ -86,14 +87,14 @@ final class SimulatedCommand extends Session implements CibAccess {
     if (change.has("dry-run")) {
       return ask(change);
     }
-    step.run();
+    step.accept(this);
     try {
       node.handovers().offer(CibEditCodec.readChange(change));
     } catch (CibException e) {
       throw new AssertionError(e);
     }
     Element changed = ask(change);
-    step.run();
+    step.accept(this);
     return changed;
   }
 
@@ -104,7 +105,7 @@ final class SimulatedCommand extends Session implements CibAccess {
       Element cib = query("");
       if (!running.equals(RunningOperations.in(cib))) {
         running = RunningOperations.in(cib);
-        step.run();
+        step.accept(this);
       }
       if (running.isEmpty()
           && WaitForIdle.work(cib, Optional.of(primitives)) == WaitForIdle.Work.NONE) {

@@ -1,13 +1,17 @@
 package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.access.SavedCib;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
+import io.systole.admin.plan.Course;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +43,13 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
     // An edit may ask where a resource runs, so it must not see the effects of the stop.
     ChangeStep.Rewrite afterStop =
-        cib -> withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
+        cib -> {
+          Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
+          if (!cib.child("status").equals(before.child("status"))) {
+            requireNoFurtherLoss(lost(before, after), lost(cib, edited));
+          }
+          return edited;
+        };
     return sum.stopsFirst()
         ? StopFirst.perform(target, afterStop, atOnce, new StopFirst.Manner(false, true, limit))
         : atOnce.perform(target);
@@ -69,6 +79,27 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
       }
     }
     return new Sum(cib, stopsFirst);
+  }
+
+  /** The services that would work without a change, and not with it. */
+  private static List<String> lost(Element before, Element after) {
+    long now = SavedCib.now(before);
+    return Services.lost(
+        Course.of(before, now, Origin.LIVE).rest(), Course.of(after, now, Origin.LIVE).rest());
+  }
+
+  /** A node can be lost during the stop, such as the destination of a move. */
+  private static void requireNoFurtherLoss(List<String> previewed, List<String> now)
+      throws AdminException {
+    List<String> further = now.stream().filter(id -> !previewed.contains(id)).toList();
+    if (!further.isEmpty()) {
+      throw new AdminException(
+          AdminException.Kind.UNSAFE,
+          "the cluster has changed during the stop, and "
+              + String.join(", ", further)
+              + " would now run nowhere",
+          "Nothing was changed. See: systole status");
+    }
   }
 
   private static Element withStatusOf(Element source, Element cib) {

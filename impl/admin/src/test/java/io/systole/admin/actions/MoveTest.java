@@ -10,6 +10,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.plan.Course;
 import io.systole.admin.status.Running;
+import io.systole.cib.CibEdit;
 import io.systole.scheduler.Origin;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
@@ -73,6 +74,42 @@ final class MoveTest {
         new Batch(
             List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT));
     assertEquals(List.of("n2"), Running.places(cluster.state(), "b"));
+  }
+
+  @Test
+  void aBatchMakesNoBanIfTheDestinationIsLostDuringItsStop() throws Exception {
+    SimulatedCluster cluster =
+        new SimulatedCluster(ShortXml.cib("<group id='g'><p id='a'/><p id='b'/></group>")) {
+          @Override
+          protected void changed() {
+            Element lost =
+                Element.of(
+                    "node_state",
+                    "id",
+                    "2",
+                    "in_ccm",
+                    "false",
+                    "crmd",
+                    "offline",
+                    "join",
+                    "down",
+                    "expected",
+                    "down");
+            interfere(new CibEdit.Modify("status", lost, false));
+          }
+        }.atRest();
+    Element before = cluster.configured();
+    Action<?> delete =
+        new StopFirst(new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
+    Batch batch =
+        new Batch(
+            List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT);
+    AdminException refusal = assertThrows(AdminException.class, () -> cluster.apply(batch));
+    assertEquals(
+        "the cluster has changed during the stop, and g would now run nowhere",
+        refusal.getMessage());
+    assertEquals(before, cluster.configured());
+    assertEquals(List.of("n1"), Running.places(cluster.state(), "b"));
   }
 
   @Test

@@ -85,8 +85,10 @@ final class OwnersLawTest {
         Value now = values.get(slot.id());
         Value then = saved.values().get(slot.id());
         if (now == null || !now.ofProgram()) {
-          boolean counts = then != null && (!then.ofProgram() || (whole && now != null));
-          values.compute(slot.id(), (_, _) -> counts ? new Value(then.number(), false) : null);
+          values.remove(slot.id());
+          if (then != null && (!then.ofProgram() || (whole && now != null))) {
+            values.put(slot.id(), new Value(then.number(), false));
+          }
         }
       }
       assertFalse(cluster.apply(file).result().changes(), "a second run");
@@ -117,9 +119,10 @@ final class OwnersLawTest {
           for (int step = 0; step < 16; step++) {
             Slot slot = SLOTS.get(random.nextInt(SLOTS.size()));
             switch (random.nextInt(8)) {
-              case 0, 1, 2 -> model.write(slot, Author.ADMINISTRATOR);
+              case 0, 1, 2 -> model.write(slot, Author.Simple.ADMINISTRATOR);
               case 3, 4 -> model.write(slot, program(random));
-              case 5 -> model.delete(slot, random.nextBoolean() ? AGENT : Author.ADMINISTRATOR);
+              case 5 ->
+                  model.delete(slot, random.nextBoolean() ? AGENT : Author.Simple.ADMINISTRATOR);
               default ->
                   model.apply(
                       model.history.get(random.nextInt(model.history.size())),
@@ -141,7 +144,7 @@ final class OwnersLawTest {
           model.check();
           for (int step = 0; step < 8; step++) {
             written.add(SLOTS.get(random.nextInt(SLOTS.size())));
-            model.write(written.getLast(), Author.ADMINISTRATOR);
+            model.write(written.getLast(), Author.Simple.ADMINISTRATOR);
             model.check();
           }
           int at = random.nextInt(written.size());
@@ -174,7 +177,7 @@ final class OwnersLawTest {
     SimulatedCluster cluster = SimulatedCluster.saved("<clone id='mirror'><p id='disk'/></clone>");
     Element fence =
         xml("<rsc_location id='" + FENCE + "' rsc='mirror' node='n2' score='-INFINITY'/>");
-    change(cluster, Author.SCRIPT, new CibEdit.Create("constraints", fence));
+    change(cluster, Author.Simple.SCRIPT, new CibEdit.Create("constraints", fence));
     Element duringTheBreak = cluster.root();
     assertFalse(cluster.commands().contains(FENCE));
     cluster.apply(file(ShortXml.cib(resources)));
@@ -182,7 +185,10 @@ final class OwnersLawTest {
         Optional.ofNullable(subject), cluster.find(FENCE).flatMap(one -> one.attribute("rsc")));
     assertEquals(subject != null, cluster.notices().contains(FENCE + " stays"));
 
-    change(cluster, Author.SCRIPT, new CibEdit.Delete("constraints", Element.of("rsc_location")));
+    change(
+        cluster,
+        Author.Simple.SCRIPT,
+        new CibEdit.Delete("constraints", Element.of("rsc_location")));
     cluster.apply(file(duringTheBreak));
     cluster.apply(file(duringTheBreak.with("epoch", "0")));
     assertEquals(Optional.empty(), cluster.find(FENCE));
@@ -210,8 +216,12 @@ final class OwnersLawTest {
   @Test
   void aNewResourceDoesNotTakeTheAttributesThatBeginWithItsId() throws Exception {
     Model model = new Model();
-    model.write(pair("nodes", "node id='1'", "instance_attributes", "mail-host"), Author.SCRIPT);
-    change(model.cluster, Author.SCRIPT, new CibEdit.Create("resources", xml("<p id='mail'/>")));
+    model.write(
+        pair("nodes", "node id='1'", "instance_attributes", "mail-host"), Author.Simple.SCRIPT);
+    change(
+        model.cluster,
+        Author.Simple.SCRIPT,
+        new CibEdit.Create("resources", xml("<p id='mail'/>")));
     model.cluster.apply(file(ShortXml.cib(RESOURCES + "<p id='mail'/>").with("epoch", "0")));
     assertEquals(Optional.empty(), model.cluster.find("mail-host"));
   }
@@ -219,7 +229,7 @@ final class OwnersLawTest {
   @Test
   void aFileThatContradictsAnAgentIsNamed() throws Exception {
     Model model = new Model();
-    model.write(SLOTS.get(5), Author.ADMINISTRATOR);
+    model.write(SLOTS.get(5), Author.Simple.ADMINISTRATOR);
     Element file = ConfigurationFile.exported(model.cluster.root());
     Element before = model.cluster.root();
     model.write(SLOTS.get(5), AGENT);

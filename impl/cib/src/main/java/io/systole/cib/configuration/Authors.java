@@ -88,7 +88,7 @@ public final class Authors {
 
   private SortedMap<String, Author> record(Optional<Author> author) {
     // A takeover copies a whole configuration, with the values of agents, into an empty cluster.
-    boolean copies = author.equals(Optional.of(Author.SCRIPT)) && !oldOwners.hasResources();
+    boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
     SortedMap<String, Author> record = new TreeMap<>();
     for (String key : newParts.keys()) {
       Part part = newParts.get(key).getFirst();
@@ -111,11 +111,11 @@ public final class Authors {
       return Optional.empty();
     }
     Optional<Author> administrator =
-        Optional.of(Author.ADMINISTRATOR).filter(_ -> !newOwners.isReserved(part));
+        Optional.<Author>of(Author.Simple.ADMINISTRATOR).filter(_ -> !newOwners.isReserved(part));
     return switch (author) {
-      case Author.Administrator _ -> administrator;
-      case Author.Script _ -> administrator.filter(_ -> !newOwners.isWrittenByHooks(part));
-      case Author.Cluster _ -> Optional.empty();
+      case Author.Simple.ADMINISTRATOR -> administrator;
+      case Author.Simple.SCRIPT -> administrator.filter(_ -> !newOwners.isWrittenByHooks(part));
+      case Author.Simple.CLUSTER -> Optional.empty();
       case Author.Command _ ->
           Optional.of(author).filter(_ -> TemporaryChanges.isTemporary(part.element()));
       case Author.Agent _, Author.Program _ ->
@@ -140,7 +140,7 @@ public final class Authors {
             oldOwners
                 .author(part)
                 .or(() ->
-                    Optional.of(Author.ADMINISTRATOR)
+                    Optional.of(Author.Simple.ADMINISTRATOR)
                         .filter(_ -> oldOwners.byName(part) == Owner.ADMINISTRATOR)));
   }
 

@@ -20,6 +20,8 @@ import java.util.TreeSet;
 public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
 
   /**
+   * Takes the change out of the present CIB.
+   *
    * @param before the CIB just before the change
    * @param after the CIB just after the change
    */

@@ -125,7 +125,7 @@ public final class ConfigurationMerge {
   /** An export has only the parts of administrators, whatever their names are. */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));
-    return exported && givenOwners.author(part).isEmpty()
+    return (exported && givenOwners.author(part).isEmpty())
         ? givenOwners.isReserved(part)
         : givenOwners.of(part) == Owner.PROGRAM;
   }

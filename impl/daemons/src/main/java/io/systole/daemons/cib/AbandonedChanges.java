@@ -54,7 +54,7 @@ final class AbandonedChanges {
 
   /** Ties a temporary change to its connection. Any other change stays as it is. */
   CibChange tied(CibChange change, Peer client) {
-    if (!(change.author().orElse(Author.ADMINISTRATOR) instanceof Author.Command command)) {
+    if (!(change.author().orElse(Author.Simple.ADMINISTRATOR) instanceof Author.Command command)) {
       return change;
     }
     if (client.isOpen()) {
@@ -98,7 +98,7 @@ final class AbandonedChanges {
     if (!edits.isEmpty()) {
       context.log().info("undoing " + ids + ": its command has ended, or has lost a node");
       schedule(RETRY);
-      proposer.accept(CibChange.of(edits).from(Author.CLUSTER));
+      proposer.accept(CibChange.of(edits).from(Author.Simple.CLUSTER));
     }
   }
 

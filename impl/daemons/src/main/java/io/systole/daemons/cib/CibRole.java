@@ -300,7 +300,8 @@ public final class CibRole implements Role {
         && delivered.message() instanceof CibMessage.Propose propose) {
       CibChange change = propose.change();
       // Only a coordinator names its epoch.
-      Optional<Author> author = change.author().or(() -> change.epoch().map(_ -> Author.CLUSTER));
+      Optional<Author> author =
+          change.author().or(() -> change.epoch().map(_ -> Author.Simple.CLUSTER));
       String user = change.userName().orElse("hacluster");
       now.history().add(new CibHistory.Source(user, delivered.sender().value(), author), old, cib);
     } else {
