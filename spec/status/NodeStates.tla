@@ -25,11 +25,10 @@ Stands(d, cib, id, n, standing) ==
        [] standing = "AWAITED" -> cib
        [] OTHER -> WithoutValues(WithFacts(cib, id, n, Absent[standing] @@ presumed), id)
 
-(* Any other node may work on beyond a split, and a purge would reach it when the parts meet. *)
+(* Any other node may work on beyond a split, also without fencing. A purge would reach it when the parts meet. *)
 CountsAsDown(d, state, standing) ==
   \/ standing = "FENCED"
-  \/ /\ standing # "AWAITED" /\ IsOnline(state)
-     /\ IsExpectedDown(StateOf(d.cib, state.node)) \/ (The(d.x.office).quorate /\ ~IsFencingEnabled(d.cib))
+  \/ standing # "AWAITED" /\ IsOnline(state) /\ IsExpectedDown(StateOf(d.cib, state.node))
 
 (* A name that the cluster has is the administrator's. *)
 WithFact(d, cib, name) ==

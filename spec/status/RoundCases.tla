@@ -124,6 +124,11 @@ AbsentNodeIsUnclean ==
                   /\ (IsExpectedUp(state) \/ IsExpectedDown(StateOf(c.cib, 2)))
        ELSE TRUE)
 
+(* It brings them back if it has not rebooted. *)
+LostNodeKeepsItsAttributes ==
+  After("PeerChanged", LAMBDA c, e, a :
+    Among(a.does, "PurgeAttributes") # {} => IsExpectedDown(StateOf(c.cib, 2)) \/ RecordsFencing(e.change))
+
 LeavingNodeIsNotFencedEarly ==
   After("NodeAsked", LAMBDA c, e, a :
     \A n \in Range(a.does[1].certainLoss) : ~Has(StateOf(c.cib, n).values, Shutdown) /\ IsExpectedUp(StateOf(c.cib, n)))

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cluster.EngineListener;
+import io.systole.daemons.runtime.AttributeBoot;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.MessageLabels;
@@ -74,7 +75,7 @@ final class AttributeManager {
                 "Attributes",
                 new AttributesMachine(),
                 AttributesState.initial(
-                    context.node(), context.incarnation(), context.platform().runId()),
+                    context.node(), context.incarnation(), AttributeBoot.of(context)),
                 AttributesInvariants.ALL),
             this::perform);
     this.published =

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.daemons.inquiry.LocalAnswers;
 import io.systole.daemons.revert.RevertWatch;
+import io.systole.daemons.runtime.AttributeBoot;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.RoleContext;
@@ -135,6 +136,11 @@ final class ControllerShell implements AutoCloseable {
     return machine.state().join().dc().filter(context.node()::equals).isPresent();
   }
 
+  private boolean anyNodeIsAbsent() {
+    return machine.state().join().view().stream()
+        .anyMatch(view -> !view.nodes().containsAll(nodeList.last().nodes().keySet()));
+  }
+
   void requested(IpcRequest request) {
     switch (request.body().name()) {
       case "controller-state" -> {
@@ -237,6 +243,9 @@ final class ControllerShell implements AutoCloseable {
           context.fatal(RoleException.misconfigured(end.reason()));
       case ControllerEffect.LeaveCompleted leave -> {
         context.log().info("may leave: " + leave.reason());
+        if (anyNodeIsAbsent()) {
+          AttributeBoot.end(context);
+        }
         left();
       }
       case ControllerEffect.ProposeEdits propose -> {

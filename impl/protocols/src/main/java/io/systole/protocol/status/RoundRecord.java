@@ -158,16 +158,14 @@ final class RoundRecord {
   }
 
   /**
-   * Only a node that counts as down does. Any other may work on beyond a split, and a purge would
-   * reach it when the parts meet again.
+   * Only a node that was fenced or has left in order does. Any other may work on beyond a split,
+   * also without fencing, and a purge would reach it when the parts meet again.
    */
   private static boolean losesAttributes(
       StatusStep step, Element state, NodeName node, Standing standing) {
-    boolean downWithoutFencing =
-        NodeStates.isExpectedDown(step.cib(), node)
-            || (step.office().orElseThrow().quorate()
-                && !step.state().options().flag(ClusterOption.FENCING_ENABLED));
     return standing == Standing.FENCED
-        || (standing != Standing.AWAITED && NodeStates.isOnline(state) && downWithoutFencing);
+        || (standing != Standing.AWAITED
+            && NodeStates.isOnline(state)
+            && NodeStates.isExpectedDown(step.cib(), node));
   }
 }

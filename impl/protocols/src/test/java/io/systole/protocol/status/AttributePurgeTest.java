@@ -2,7 +2,6 @@ package io.systole.protocol.status;
 
 import static io.systole.protocol.controller.TestCluster.node;
 import static io.systole.protocol.controller.WebService.running;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,14 +34,8 @@ class AttributePurgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "true, true, false",
-    "true, false, false",
-    "false, true, true",
-    "false, false, false"
-  })
-  void lossAloneCountsOnlyWithQuorumAndWithoutFencing(
-      boolean fencing, boolean quorate, boolean purged) {
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void lossAloneIsNoReason(boolean fencing, boolean quorate) {
     Element pair =
         Element.of(
             "nvpair", "id", "f", "name", "stonith-enabled", "value", Boolean.toString(fencing));
@@ -56,7 +49,7 @@ class AttributePurgeTest {
       cluster.crash(3);
     }
     cluster.crash(2);
-    assertEquals(purged, cluster.story.contains(PURGED), cluster.story::toString);
+    assertFalse(cluster.story.contains(PURGED), cluster.story::toString);
   }
 
   @Test
