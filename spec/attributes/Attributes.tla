@@ -73,10 +73,10 @@ ChangeRequested(n, op) ==
   /\ Take(n, N!ChangeRequested(n, node[n], asked + 1, Edit(n, op)), bus, {asked + 1})
   /\ asked' = asked + 1
 
-(* The code also sweeps without an absent node when the table grows too large. That is a limit. *)
+(* Only calm models sweep while a node is absent, which keeps the others small. *)
 SweepRequested(n) ==
   /\ Sweeps /\ n = Key /\ Len(bus.inbox[n]) = Cardinality(ViewsAhead(bus, n))
-  /\ N!IsSynchronised(node[n]) /\ node[n].view.members = Node /\ node[n].sweep = None
+  /\ N!IsSynchronised(node[n]) /\ (Calm \/ node[n].view.members = Node) /\ node[n].sweep = None
   /\ Has(node[n].table.values, Key) /\ N!Text(node[n].table, Key) = N!NoText
   /\ Take(n, N!SweepRequested(n, node[n]), bus, {})
   /\ UNCHANGED asked
@@ -195,6 +195,10 @@ NoMemberIsAwaited ==
 (* For models with sweeps: no deleted value comes back, and no deletion outweighs a later value. *)
 LastChangeHolds ==
   node[Key].pending = <<>> => TextAt(Key) = IF asked % 2 = 1 THEN FirstBoot ELSE N!NoText
+
+(* For those without absent nodes. An older version sets values without an origin, and relies on this. *)
+AllHaveTheForgottenDeletion ==
+  \A n, m \in Node : node[n].table.forgotten > 0 => N!Mark(node[m].table, Key)[2] >= 2
 
 (* For models in which only node 1 sets a value: no value of an earlier boot outweighs it. *)
 ValueOfThisBootIsKept == answers[Key] > 0 => TextAt(Key) = BootOf(Key)

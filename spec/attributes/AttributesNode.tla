@@ -9,7 +9,8 @@
 (*   awaited    the members whose snapshot has not arrived                 *)
 (*   snapshots  those that have arrived, until all have                    *)
 (*   waiting    the changes that have arrived meanwhile, in agreed order   *)
-(*   table      values: [text, writes, writer] by key, deleted ones too    *)
+(*   table      values: [text, writes, writer, origin] by key, deleted     *)
+(*                ones too. The origin is the change that has set the text *)
 (*              marks: <<incarnation, sequence>> of a node's last change   *)
 (*              boots: [id, purged], the boot that a node's values are of  *)
 (*              forgotten: the most writes of a deletion that was dropped  *)
@@ -23,7 +24,9 @@ EXTENDS Integers, Sequences, FiniteSets, Epochs, Steps, Maps
 NoText == -1
 NoMark == <<0, 0>>
 Boot(id, purged) == [id |-> id, purged |-> purged]
-Value(text, writes, writer) == [text |-> text, writes |-> writes, writer |-> writer]
+Origin(n, mark) == [node |-> n, mark |-> mark]
+NoOrigin == Origin(0, NoMark)
+Value(text, writes, writer, origin) == [text |-> text, writes |-> writes, writer |-> writer, origin |-> origin]
 EmptyTable == [values |-> <<>>, marks |-> <<>>, boots |-> <<>>, forgotten |-> 0]
 
 Started(self, inc, boot) ==
@@ -74,7 +77,8 @@ Answered(self, s) ==
 
 Written(table, key, text, writer) ==
   LET writes == 1 + IF Has(table.values, key) THEN table.values[key].writes ELSE table.forgotten
-  IN [table EXCEPT !.values = With(@, key, Value(text, writes, writer))]
+      origin == IF text = NoText THEN NoOrigin ELSE Origin(writer, Mark(table, writer))
+  IN [table EXCEPT !.values = With(@, key, Value(text, writes, writer, origin))]
 
 Deleted(table, key, writer) ==
   IF Text(table, key) = NoText THEN table ELSE Written(table, key, NoText, writer)
@@ -97,7 +101,9 @@ Greater(set, Less(_, _)) == CHOOSE a \in set : \A b \in set : ~Less(a, b)
 LesserValue(a, b) ==
   IF a.writes # b.writes THEN a.writes < b.writes
   ELSE IF a.writer # b.writer THEN a.writer < b.writer
-  ELSE a.text < b.text
+  ELSE IF a.text # b.text THEN a.text < b.text
+  ELSE IF a.origin.node # b.origin.node THEN a.origin.node < b.origin.node
+  ELSE Before(a.origin.mark, b.origin.mark)
 
 LesserBoot(a, b) == IF a.id # b.id THEN a.id < b.id ELSE ~a.purged /\ b.purged
 
@@ -121,15 +127,28 @@ Counts(table, key, boots) ==
   ELSE IF ~Has(table.boots, key) \/ ~Has(boots, key) THEN TRUE
   ELSE table.boots[key].id = boots[key].id \/ IsForReturn(table, key)
 
+(* A greater incarnation is no later one while the lesser one still runs. *)
+HasApplied(table, origin, snapshots) ==
+  LET mark == Mark(table, origin.node)
+      runs == Has(snapshots, origin.node) /\ Mark(snapshots[origin.node], origin.node)[1] = origin.mark[1]
+  IN ~Before(mark, origin.mark) /\ (mark[1] = origin.mark[1] \/ ~runs)
+
+(* A table that has had the value, and lacks its key, has forgotten its deletion. *)
+IsSwept(key, value, snapshots) ==
+  \E table \in Values(snapshots) :
+    /\ ~Has(table.values, key) /\ value.writes < table.forgotten
+    /\ value.origin # NoOrigin /\ HasApplied(table, value.origin, snapshots)
+
 (* A correction is a write, so that it wins against the tables of absent nodes. *)
 Merged(snapshots) ==
   LET tables == Values(snapshots)
       boots == MergedBoots(snapshots)
       all == Union({table.values : table \in tables}, LesserValue)
       Corrected(key) ==
-        LET valid == {table.values[key] : table \in {t \in tables : Counts(t, key, boots)}}
-            text == IF valid = {} THEN NoText ELSE Greater(valid, LesserValue).text
-        IN IF text = all[key].text THEN all[key] ELSE Value(text, all[key].writes + 1, key)
+        LET ofBoot == {table.values[key] : table \in {t \in tables : Counts(t, key, boots)}}
+            valid == {value \in ofBoot : ~IsSwept(key, value, snapshots)}
+            best == IF valid = {} THEN Value(NoText, 0, key, NoOrigin) ELSE Greater(valid, LesserValue)
+        IN IF best.text = all[key].text THEN all[key] ELSE Value(best.text, all[key].writes + 1, key, best.origin)
   IN [values |-> [key \in DOMAIN all |-> Corrected(key)],
       marks |-> Union({table.marks : table \in tables}, Before),
       boots |-> boots,
@@ -155,8 +174,7 @@ ChangeRequested(self, s, handle, edit) ==
            IF IsMember(s, self) THEN <<Multicast(Change(<<s.inc, q>>, edit))>> ELSE <<>>)
 
 -----------------------------------------------------------------------------
-(* SweepRequested: there are many deletions, and each node that could have an older value is a *)
-(* member. *)
+(* SweepRequested: there are many deletions. *)
 
 SweepRequested(self, s) ==
   Taken(s, IF IsSynchronised(s) THEN <<Multicast(Sweep(s.view.id))>> ELSE <<>>)
@@ -178,8 +196,8 @@ EditedInView(s, edit, writer) ==
 
 (* A change waits for the snapshots, so that all members apply it to the same values. *)
 ReceiveChange(self, s, from, m) ==
-  LET edited == EditedInView(s, m.edit, from)
-      after == Answered(self, [s EXCEPT !.table = [edited EXCEPT !.marks = With(@, from, m.mark)]])
+  LET marked == [s EXCEPT !.table.marks = With(@, from, m.mark)]
+      after == Answered(self, [s EXCEPT !.table = EditedInView(marked, m.edit, from)])
   IN Guarded(ReceiveChangeOutcome(s, from, m), s,
        IF IsSynchronised(s) THEN Taken(after, Reports(s, after))
        ELSE Taken([s EXCEPT !.waiting = Append(@, [from |-> from, change |-> m])], <<>>))

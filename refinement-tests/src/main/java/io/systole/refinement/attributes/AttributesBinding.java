@@ -13,6 +13,7 @@ import io.systole.protocol.attributes.AttributesMessage;
 import io.systole.protocol.attributes.AttributesState;
 import io.systole.protocol.attributes.Boot;
 import io.systole.protocol.attributes.ChangeMark;
+import io.systole.protocol.attributes.Origin;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -91,7 +92,11 @@ record AttributesBinding(Names names) {
     return Tla.record(
         "text", text(value.text()),
         "writes", Tla.of(value.writes()),
-        "writer", names.node(value.writer()));
+        "writer", names.node(value.writer()),
+        "origin",
+            Tla.record(
+                "node", value.origin().map(origin -> names.node(origin.node())).orElse(Tla.of(0)),
+                "mark", mark(value.origin().map(Origin::mark).orElse(new ChangeMark(0, 0)))));
   }
 
   private static Tla mark(ChangeMark mark) {

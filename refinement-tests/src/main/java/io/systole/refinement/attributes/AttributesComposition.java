@@ -148,7 +148,8 @@ public final class AttributesComposition implements Composition<AttributesWorld>
         && Objects.requireNonNull(world.bus().inbox().get(FIRST)).stream()
             .allMatch(Bus.ViewItem.class::isInstance)
         && state.isSynchronised()
-        && state.gathering().view().orElseThrow().members().equals(names.all())
+        && (bounds.text("Calm").equals("TRUE")
+            || state.gathering().view().orElseThrow().members().equals(names.all()))
         && state.sweep().isEmpty()
         && state.table().values().containsKey(KEY)
         && state.table().text(KEY).isEmpty()) {

@@ -143,7 +143,10 @@ public record AttributeTable(
         };
   }
 
-  /** This table after {@code edit}, by a client of {@code writer}. */
+  /**
+   * This table after {@code edit}, by a client of {@code writer}. The change is {@link #marked}
+   * before.
+   */
   AttributeTable edited(AttributeEdit edit, NodeName writer) {
     return switch (edit) {
       case AttributeEdit.SetValue set ->
@@ -193,8 +196,9 @@ public record AttributeTable(
   private AttributeTable with(
       AttributeKey key, Optional<String> text, NodeName writer, Publication publication) {
     AttributeValue old = values.get(key);
-    AttributeValue next =
-        new AttributeValue(text, 1 + (old == null ? forgotten : old.writes()), writer, publication);
+    long writes = 1 + (old == null ? forgotten : old.writes());
+    Optional<Origin> origin = text.map(_ -> new Origin(writer, mark(writer)));
+    AttributeValue next = new AttributeValue(text, writes, writer, publication, origin);
     return new AttributeTable(SortedCollections.with(values, key, next), marks, boots, forgotten);
   }
 

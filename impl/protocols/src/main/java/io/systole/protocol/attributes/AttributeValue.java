@@ -1,6 +1,8 @@
 package io.systole.protocol.attributes;
 
+import com.google.common.collect.Comparators;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -11,9 +13,14 @@ import java.util.Optional;
  *     node does not come back
  * @param writes how many changes led to this
  * @param writer the node whose client made the last of them
+ * @param origin absent for a deletion, and for a value that an older version has passed on
  */
 public record AttributeValue(
-    Optional<String> text, long writes, NodeName writer, Publication publication)
+    Optional<String> text,
+    long writes,
+    NodeName writer,
+    Publication publication,
+    @OmittedIfEmpty Optional<Origin> origin)
     implements Comparable<AttributeValue> {
 
   /** Longest value of an attribute. */
@@ -25,7 +32,9 @@ public record AttributeValue(
           .thenComparing(AttributeValue::writer)
           .thenComparingInt(v -> v.text().isPresent() ? 1 : 0)
           .thenComparing(v -> v.text().orElse(""))
-          .thenComparing(AttributeValue::publication);
+          .thenComparing(AttributeValue::publication)
+          .thenComparing(
+              AttributeValue::origin, Comparators.emptiesFirst(Comparator.<Origin>naturalOrder()));
 
   public AttributeValue {
     if (text.filter(t -> t.length() > MAX_TEXT).isPresent()) {
@@ -35,7 +44,7 @@ public record AttributeValue(
   }
 
   public AttributeValue(Optional<String> text, long writes, NodeName writer) {
-    this(text, writes, writer, Publication.UNSAID);
+    this(text, writes, writer, Publication.UNSAID, Optional.empty());
   }
 
   @Override

@@ -193,8 +193,8 @@ public final class AttributesMachine
     if (!state.table().mark(arrived.sender()).isFollowedBy(change.mark())) {
       return Step.refuse(state, AttributesRefusal.OUT_OF_TURN);
     }
-    AttributeTable table = edited(state, change.edit(), arrived.sender());
-    AttributesState applied = answer(state.with(table.marked(arrived.sender(), change.mark())));
+    AttributesState marked = state.with(state.table().marked(arrived.sender(), change.mark()));
+    AttributesState applied = answer(state.with(edited(marked, change.edit(), arrived.sender())));
     return Step.to(applied, effects(state, applied));
   }
 

@@ -103,18 +103,7 @@ public final class AttributesMessageCodec {
     if (snapshot.table().forgotten() > 0) {
       builder.attribute("forgotten", snapshot.table().forgotten());
     }
-    snapshot
-        .table()
-        .values()
-        .forEach((key, value) ->
-            builder.child(
-                value
-                    .publication()
-                    .write(keyed("value", key))
-                    .attribute("writes", value.writes())
-                    .attribute("writer", value.writer().value())
-                    .attribute("value", value.text())
-                    .build()));
+    snapshot.table().values().forEach((key, value) -> builder.child(value(key, value)));
     snapshot
         .table()
         .marks()
@@ -126,6 +115,24 @@ public final class AttributesMessageCodec {
                     .attribute("sequence", mark.sequence())
                     .build()));
     snapshot.table().boots().forEach((node, boot) -> builder.child(boot(node, boot)));
+    return builder.build();
+  }
+
+  private static Element value(AttributeKey key, AttributeValue value) {
+    Element.Builder builder =
+        value
+            .publication()
+            .write(keyed("value", key))
+            .attribute("writes", value.writes())
+            .attribute("writer", value.writer().value())
+            .attribute("value", value.text());
+    value
+        .origin()
+        .ifPresent(origin ->
+            builder
+                .attribute("origin", origin.node().value())
+                .attribute("incarnation", origin.mark().incarnation())
+                .attribute("sequence", origin.mark().sequence()));
     return builder.build();
   }
 
@@ -144,7 +151,8 @@ public final class AttributesMessageCodec {
               value.attribute("value"),
               RequiredAttributes.number(value, "writes"),
               node(value, "writer"),
-              Publication.of(value)));
+              Publication.of(value),
+              value.attribute("origin").map(node -> new Origin(new NodeName(node), mark(value)))));
     }
     ImmutableSortedMap.Builder<NodeName, ChangeMark> marks = ImmutableSortedMap.naturalOrder();
     for (Element mark : snapshot.children("mark")) {

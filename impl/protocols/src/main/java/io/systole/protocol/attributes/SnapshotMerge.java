@@ -2,6 +2,7 @@ package io.systole.protocol.attributes;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,6 +13,9 @@ import java.util.TreeMap;
  * <p>A node may be back from a reboot before a DC has purged its attributes. It may also have set
  * some while it was alone, which the deletions of an earlier purge would outweigh. So what a table
  * has of another boot of a node is left out. Source: decision 36.
+ *
+ * <p>A node may also have missed a deletion that the others have forgotten since. That value is
+ * left out too.
  */
 final class SnapshotMerge {
 
@@ -26,6 +30,8 @@ final class SnapshotMerge {
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
         table.boot(member).ifPresent(own -> boots.put(member, new Boot(own.id(), false))));
+    List<AttributeTable> swept =
+        snapshots.values().stream().filter(table -> table.forgotten() > 0).toList();
     Map<AttributeKey, AttributeValue> valid = new TreeMap<>();
     for (AttributeTable table : snapshots.values()) {
       table
@@ -33,10 +39,12 @@ final class SnapshotMerge {
           .forEach((key, value) -> {
             Boot then = table.boots().get(key.node());
             Boot now = boots.get(key.node());
-            if (then == null
-                || now == null
-                || then.id().equals(now.id())
-                || isForReturn(key, value, then)) {
+            boolean ofBoot =
+                then == null
+                    || now == null
+                    || then.id().equals(now.id())
+                    || isForReturn(key, value, then);
+            if (ofBoot && !isSwept(key, value, swept, snapshots)) {
               valid.merge(key, value, AttributeValue::merge);
             }
           });
@@ -54,6 +62,31 @@ final class SnapshotMerge {
     return boot.purged() && value.text().isPresent() && !value.writer().equals(key.node());
   }
 
+  /**
+   * A table that has had the value, and lacks its key, has forgotten its deletion. Spec:
+   * Attributes!IsSwept.
+   */
+  private static boolean isSwept(
+      AttributeKey key,
+      AttributeValue value,
+      List<AttributeTable> swept,
+      Map<NodeName, AttributeTable> snapshots) {
+    return value.origin().isPresent()
+        && swept.stream()
+            .filter(table -> !table.values().containsKey(key) && value.writes() < table.forgotten())
+            .anyMatch(table -> hasApplied(table, value.origin().get(), snapshots));
+  }
+
+  /** A greater incarnation is no later one while the lesser one still runs. */
+  private static boolean hasApplied(
+      AttributeTable table, Origin origin, Map<NodeName, AttributeTable> snapshots) {
+    ChangeMark mark = table.mark(origin.node());
+    long incarnation = origin.mark().incarnation();
+    AttributeTable own = snapshots.get(origin.node());
+    boolean runs = own != null && own.mark(origin.node()).incarnation() == incarnation;
+    return mark.compareTo(origin.mark()) >= 0 && (mark.incarnation() == incarnation || !runs);
+  }
+
   /** A correction counts as a write, so that it wins against tables of nodes that are absent. */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {
@@ -61,6 +94,11 @@ final class SnapshotMerge {
     Publication publication = valid.map(AttributeValue::publication).orElse(Publication.UNSAID);
     return text.equals(merged.text())
         ? merged
-        : new AttributeValue(text, merged.writes() + 1, key.node(), publication);
+        : new AttributeValue(
+            text,
+            merged.writes() + 1,
+            key.node(),
+            publication,
+            valid.flatMap(AttributeValue::origin));
   }
 }

@@ -22,8 +22,8 @@ public final class Sweeps {
   public static final int BATCH = 1_000;
 
   /**
-   * So many are kept for an absent node. If it has run on without being fenced, a value that was
-   * deleted and forgotten meanwhile comes back with it.
+   * So many are kept for an absent node. If it runs an older version, its values have no {@link
+   * Origin}, and one whose deletion was forgotten comes back with it.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.ViewId;
 import io.systole.protocol.attributes.AttributeEdit.PurgeNode;
 import io.systole.protocol.attributes.AttributeEdit.SetValue;
 import java.util.Optional;
@@ -74,6 +75,44 @@ class SnapshotMergeTest {
   void bootIsForgottenWhileTheNodeRunsAnOlderVersion() {
     AttributeTable mixed = meet(before, withoutBoots(before));
     assertEquals(before.texts(), meet(mixed, started(N2, "second")).texts());
+  }
+
+  @Test
+  void nodeThatHasMissedASweepLosesWhatWasDeletedAndKeepsWhatItHasSetSince() {
+    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeMark(5, 1));
+    AttributeTable absent = set(common, OF_PEER, new ChangeMark(5, 2));
+    AttributeTable met = meet(swept(common), asSent(absent));
+    assertEquals(ImmutableSortedMap.of(OF_PEER, "1"), met.texts());
+  }
+
+  @Test
+  void valueOfANewProcessWithALesserIncarnationIsNotTakenForSwept() {
+    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeMark(5, 1));
+    AttributeTable restarted = set(started(N2, "first"), SCORE, new ChangeMark(3, 1));
+    assertEquals(Optional.of("1"), meet(swept(common), restarted).text(SCORE));
+  }
+
+  @Test
+  void sweptValueOfAnEarlierProcessStaysDeleted() {
+    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeMark(5, 1));
+    AttributeTable later = common.marked(N2, new ChangeMark(9, 1));
+    assertEquals(Optional.empty(), meet(common, swept(later)).text(SCORE));
+  }
+
+  private static AttributeTable set(AttributeTable table, AttributeKey key, ChangeMark mark) {
+    return table.marked(N2, mark).edited(new SetValue(key, "1"), N2);
+  }
+
+  /** The table after the score was deleted, and that was forgotten. */
+  private static AttributeTable swept(AttributeTable table) {
+    AttributeTable deleted = table.edited(new AttributeEdit.DeleteValue(SCORE), N1);
+    return deleted.forgetting(deleted.deleted());
+  }
+
+  private static AttributeTable asSent(AttributeTable table) {
+    var sent =
+        AttributesMessageCodec.encode(new AttributesMessage.Snapshot(new ViewId(1, N1), table));
+    return ((AttributesMessage.Snapshot) AttributesMessageCodec.decode(sent)).table();
   }
 
   private static AttributeTable started(NodeName node, String boot) {
