@@ -1,6 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cluster.corosync.CorosyncShutdown;
 import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.executor.OrderlyStop;
 import io.systole.daemons.executor.RemoteExecutorRole;
@@ -28,6 +29,7 @@ import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.NodeFolders;
 import io.systole.posix.Halt;
 import io.systole.posix.MemoryLock;
+import io.systole.posix.Threads;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -48,6 +51,8 @@ public final class Systoled {
 
   private static final String NODE = "node";
   private static final String COMPACT = "compact";
+
+  private static final Duration COROSYNC_END = Duration.ofSeconds(10);
 
   /** Whether the roles are being closed. Threads may then fail on what is closed already. */
   private static final AtomicBoolean CLOSING = new AtomicBoolean();
@@ -216,10 +221,29 @@ public final class Systoled {
   private static Exit halted(Exit exit, NodeConfiguration configuration) {
     if (exit == Exit.FENCED) {
       ResourceHalt.run(configuration, log());
+      if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
+        endCorosync();
+      }
     } else if (exit == Exit.OK) {
       OrderlyStop.forgetResources(configuration, log());
     }
     return exit;
+  }
+
+  /** A node that can run nothing must not vote. The stops of its resources may need Corosync. */
+  private static void endCorosync() {
+    log().info("ends Corosync, so that this fenced node does not vote");
+    CompletableFuture<Optional<String>> failure = new CompletableFuture<>();
+    try {
+      Threads.start("end-corosync", () -> failure.complete(CorosyncShutdown.request()));
+    } catch (Threads.NoThreadException e) {
+      failure.complete(Optional.of(said(e)));
+    }
+    failure
+        .completeOnTimeout(
+            Optional.of("it does not answer"), COROSYNC_END.toMillis(), TimeUnit.MILLISECONDS)
+        .join()
+        .ifPresent(reason -> log().warning("Corosync may still run; stop it: " + reason));
   }
 
   private static Exit exit(Ending ending) {

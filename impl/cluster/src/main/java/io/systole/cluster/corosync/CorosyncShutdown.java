@@ -1,0 +1,32 @@
+package io.systole.cluster.corosync;
+
+import io.systole.posix.Library;
+import java.lang.foreign.Arena;
+import java.util.Optional;
+
+/** Ends this node's Corosync. */
+public final class CorosyncShutdown {
+
+  /** {@code COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE}: no other client, such as DLM, can object. */
+  private static final int IMMEDIATE = 2;
+
+  private CorosyncShutdown() {}
+
+  /** Returns the reason if Corosync could not be asked, or has refused. */
+  public static Optional<String> request() {
+    try (Arena arena = Arena.ofConfined()) {
+      Library library = Library.open("libcfg.so.7", Handles.install("libcfg7"));
+      Memory pointer = Memory.of(arena, Long.BYTES);
+      new WordFunction(library, "corosync_cfg_initialize").check(pointer.address(), 0);
+      long handle = pointer.bytes().getLong(0);
+      try {
+        new WordFunction(library, "corosync_cfg_try_shutdown").check(handle, IMMEDIATE);
+      } finally {
+        int _ = new WordFunction(library, "corosync_cfg_finalize").call(handle);
+      }
+      return Optional.empty();
+    } catch (CorosyncException | Library.MissingLibraryException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}
