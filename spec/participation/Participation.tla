@@ -30,7 +30,8 @@ Fencings ==
   {History(holding, None, FALSE) : holding \in BOOLEAN}
     \cup [type : {"EpochJoined"}, epoch : {Own, <<3, 2>>}, quorate : BOOLEAN]
     \cup [type : {"ActivationOrdered"}, epoch : {Own, <<3, 2>>}]
-    \cup [type : {"SelfFenced"}, asOf : Maybe({<<1, 2>>, Own, Foreign}), joined : Maybe({Own})]
+    \cup [type : {"SelfFenced"}, asOf : Maybe({<<1, 2>>, Own, Foreign}), joined : Maybe({Own}),
+          boot : {"PRESENT", "OTHER", "UNNAMED"}]
 
 Events == CASE Alphabet = "daemons" -> Daemons [] Alphabet = "ends" -> Ends [] OTHER -> Fencings
 
@@ -70,14 +71,22 @@ ShutdownIsNotWithdrawn ==
   IsSome(node.leavingSince) => N!Announce(None) \notin Among(does, "AnnounceShutdown")
 
 (* Whether the node ends if it takes the event, and then learns of a fencing by another part. *)
-EndsAfter(e) ==
-  N!Step(1, N!Step(1, node, e).to, [type |-> "SelfFenced", asOf |-> Some(Foreign), joined |-> Some(Own)]).to.left
+EndsBy(s, asOf, boot) ==
+  N!Step(1, s, [type |-> "SelfFenced", asOf |-> Some(asOf), joined |-> Some(Own), boot |-> boot]).to.left
+
+EndsAfter(e) == EndsBy(N!Step(1, node, e).to, Foreign, "UNNAMED")
 
 Joined(quorate) == [type |-> "EpochJoined", epoch |-> Own, quorate |-> quorate]
 IsNew == ~node.left /\ node.since = 0
 
 (* A fencing has restarted the node, and it is still cut off. *)
 IdleNodeWithoutQuorumStays == IsNew /\ ~node.holding => ~EndsAfter(Joined(FALSE))
+
+(* Whatever the numbers of the epochs are. *)
+FencingCountsForItsBoot ==
+  ~node.left => \A asOf \in {<<1, 2>>, Own, Foreign} :
+                  /\ ~EndsBy(node, asOf, "OTHER")
+                  /\ node.holding \/ node.since # 0 => EndsBy(node, asOf, "PRESENT")
 
 NodeThatMayRunSomethingEnds ==
   IsNew => /\ EndsAfter(Joined(TRUE))

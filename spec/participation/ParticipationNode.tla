@@ -88,9 +88,11 @@ Engage(s, epoch) == Draft([s EXCEPT !.since = IF @ = 0 THEN Number(epoch) ELSE @
 (* Parts of a cluster number their epochs independently. *)
 EpochJoined(s, e) == IF e.quorate \/ s.holding THEN Engage(s, e.epoch) ELSE Draft(s)
 
+(* The epochs decide only if the fencing names no boot. *)
 IsOfThisRun(s, e) ==
-  IF s.since = 0 THEN s.holding \/ (IsSome(e.joined) /\ e.asOf = e.joined)
-  ELSE e.asOf = None \/ Number(The(e.asOf)) >= s.since
+  IF e.boot = "OTHER" THEN FALSE
+  ELSE IF s.since = 0 THEN s.holding \/ (IsSome(e.joined) /\ e.asOf = e.joined)
+  ELSE e.boot = "PRESENT" \/ e.asOf = None \/ Number(The(e.asOf)) >= s.since
 
 SelfFencedOutcome(s, e) ==
   IF ~IsOfThisRun(s, e) THEN "STALE_FENCING"

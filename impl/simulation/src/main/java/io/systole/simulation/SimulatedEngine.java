@@ -6,6 +6,7 @@ import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EpochMessage;
+import io.systole.daemons.runtime.ViewConfirmations;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
@@ -130,7 +131,7 @@ final class SimulatedEngine implements ClusterEngine {
               && !message.is(EpochMessage.WANTED.name())
               && !EpochMessage.isRepeated(message);
       pass(
-          isOfMachine() || newEpoch,
+          (isOfMachine() && !message.is(ViewConfirmations.ECHO)) || newEpoch,
           message,
           () -> listener.delivered(sender, node.understood(message)));
     }

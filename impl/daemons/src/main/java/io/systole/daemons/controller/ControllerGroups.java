@@ -11,6 +11,7 @@ import io.systole.daemons.runtime.EpochMessage;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MessageLabels;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.ViewConfirmations;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Longs;
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
@@ -21,6 +22,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
 
   private final DaemonLink link;
   private final NodeName self;
+  private final Platform platform;
   private final AlertSender alerts;
   private final EventRecorder events;
 
@@ -32,6 +34,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();
+    this.platform = context.platform();
     this.link = new DaemonLink(context, heard, Service.FENCER, this);
   }
 
@@ -80,7 +83,14 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
       }
       link.report(
           new ControllerEvent.FencingHeard(
-              target, body.attribute("action", ""), succeeded(body), asOf, own));
+              target,
+              body.attribute("action", ""),
+              succeeded(body),
+              asOf,
+              own,
+              body.attribute("boot")
+                  .filter(_ -> target.equals(self))
+                  .map(boot -> boot.equals(platform.runId()))));
       askForEarlier(target);
       alerts.fenced(body);
     } catch (CibException e) {

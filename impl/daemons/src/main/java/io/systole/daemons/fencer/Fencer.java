@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.EpochCodec;
 import io.systole.cluster.EngineListener;
+import io.systole.daemons.runtime.BootId;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.KeyedTimers;
@@ -21,6 +22,7 @@ import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.node.disk.Disk;
 import io.systole.protocol.fencing.AgentAbilities;
 import io.systole.protocol.fencing.ClearedHistory;
 import io.systole.protocol.fencing.DelayRange;
@@ -38,16 +40,20 @@ import io.systole.protocol.fencing.FencingRecords;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
 import io.systole.protocol.fencing.FencingWitness;
+import io.systole.protocol.fencing.KnownBoots;
 import io.systole.protocol.fencing.ManualDevices;
 import io.systole.protocol.fencing.MissedFencing;
 import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.fencing.SelfFencing;
 import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Level;
 
 /** A fencer at work. For the role's event loop alone. */
 final class Fencer {
@@ -64,13 +70,15 @@ final class Fencer {
   private final FenceRequests requests;
   private final FencerWatchdog watchdog;
   private final FencerEvidence evidence;
+  private final ValidFencings valid;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, Reply> waiting = new HashMap<>();
 
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
-  private MissedFencing missed = MissedFencing.NONE;
+  private KnownBoots boots;
+  private MissedFencing missed;
   private FencingWitness witness = FencingWitness.NONE;
 
   /** The last operation that an administrator has confirmed by hand. */
@@ -80,6 +88,10 @@ final class Fencer {
 
   Fencer(RoleContext context) throws RoleException {
     this.context = context;
+    String boot =
+        Optional.of(context.platform().runId()).filter(BootId::isKept).orElse(KnownBoots.UNKNOWN);
+    this.boots = KnownBoots.initial(context.node(), boot);
+    this.missed = MissedFencing.initial(boot);
     this.timers = new KeyedTimers<>(context.loop());
     this.machine =
         MachineShell.open(
@@ -98,6 +110,7 @@ final class Fencer {
             context, new PowerQueries(agents, this::state, () -> abilities, context.log()));
     this.peers = new FencerPeers(context, this::asked, this::askPeers);
     this.requests = new FenceRequests(context, peers, new OwnRounds());
+    this.valid = new ValidFencings(context, this::sendToFencers, this::ages);
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
     if (watchdog.isConfigured()) {
       // This group comes first, so that its view is there when an order needs it.
@@ -132,10 +145,7 @@ final class Fencer {
             request.reply(
                 FencerMessages.history(
                     peers.visible(state().historyAsTold()), state().surroundings().epoch()));
-        case "valid-fencings" ->
-            request.reply(
-                FencerMessages.ages(
-                    witness, peers.visible(state().history()), context.platform().elapsed()));
+        case "valid-fencings" -> valid.ask(Reply.to(request));
         case "clear-fence-history" -> {
           peers.clear(ClearedHistory.ended(state().historyAsTold(), body.attribute("target", "")));
           request.reply(Element.of("accepted"));
@@ -240,7 +250,9 @@ final class Fencer {
     reportTime();
     waiting.put(handle, request);
     log(wish.aim() + " is asked for by " + wish.client());
-    Step<FencingState, FencingEffect> step = local(new FencingEvent.FenceRequested(wish), "client");
+    FenceRequest named = wish.against(boots.of(wish.aim().target()));
+    Step<FencingState, FencingEffect> step =
+        local(new FencingEvent.FenceRequested(named), "client");
     if (step.refusal().isPresent()) {
       waiting.remove(handle);
       request.fail(FencerMessages.error(step.refusal().get(), state()));
@@ -265,6 +277,7 @@ final class Fencer {
     Duration now = context.platform().elapsed();
     Step<FencingState, FencingEffect> step = machine.step(event, cause);
     witness = witness.after(new FencingWitness.Change(before, event, step.state(), now));
+    missed = missed.in(step.state());
     return step;
   }
 
@@ -277,7 +290,9 @@ final class Fencer {
     switch (effect) {
       case FencingEffect.Multicast multicast -> {
         Element message = FencingMessageCodec.encode(multicast.message());
-        engine.multicast(GROUP, MessageLabels.put(id.orElseThrow(), message));
+        boolean withBoots = multicast.message() instanceof FencingMessage.History;
+        sendToFencers(
+            MessageLabels.put(id.orElseThrow(), withBoots ? boots.addedTo(message) : message));
       }
       case FencingEffect.RunAgent run -> {
         log(run.device().id() + " does " + run.aim() + " for operation " + run.call().operation());
@@ -306,11 +321,37 @@ final class Fencer {
     }
   }
 
+  private Element ages() {
+    return FencerMessages.ages(
+        witness, peers.visible(state().history()), context.platform().elapsed());
+  }
+
   private void publish(FencingRecord record) {
+    if (record.hasSucceeded() && missed.namesThisBoot(record) && !isFirstReport(record)) {
+      return;
+    }
     Element told = FencingRecords.told(record);
     log("ended: " + told);
     subscribers.publish(
         confirmed.equals(Optional.of(record.id())) ? told.with("confirmed", "true") : told);
+  }
+
+  /**
+   * Each new fencer finds the fencings of its boot in the history. A mark keeps them from ending a
+   * node that an administrator has started again.
+   */
+  private boolean isFirstReport(FencingRecord record) {
+    Disk disk = context.platform().disk();
+    Path mark = context.configuration().run().resolve("own-fencing-" + record.id());
+    if (disk.exists(mark)) {
+      return false;
+    }
+    try {
+      disk.open(mark).close();
+    } catch (IOException e) {
+      context.log().log(Level.WARNING, "can't make " + mark + "; reboot this node", e);
+    }
+    return true;
   }
 
   private void startTimer(FencingTimer timer, Duration after) {
@@ -326,6 +367,10 @@ final class Fencer {
   private Duration draw(DelayRange range) {
     long beyond = range.max().minus(range.base()).toMillis();
     return range.base().plusMillis(context.platform().draw(beyond + 1));
+  }
+
+  private void sendToFencers(Element message) {
+    engine.multicast(GROUP, message);
   }
 
   private void askPeers(Element message) {
@@ -370,11 +415,16 @@ final class Fencer {
     @Override
     public void viewChanged(View view) {
       reportTime();
+      boots = boots.inView(view.members());
       local(new FencingEvent.ViewChanged(view), "view");
+      valid.viewChanged(view.members().contains(context.node()));
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
+      if (valid.delivered(sender, message)) {
+        return;
+      }
       FencingMessage decoded;
       try {
         decoded = FencingMessageCodec.decode(message);
@@ -389,13 +439,13 @@ final class Fencer {
       }
       reportTime();
       FencingState before = state();
-      missed = missed.in(before);
       if (decoded instanceof FencingMessage.Result result && result.byHand()) {
         confirmed = Optional.of(result.record().id());
       }
       step(
           new FencingEvent.MessageDelivered(sender, decoded), MessageLabels.cause(sender, message));
       if (decoded instanceof FencingMessage.History) {
+        boots = boots.after(sender, message);
         missed.found(before, state()).forEach(Fencer.this::publish);
       }
     }

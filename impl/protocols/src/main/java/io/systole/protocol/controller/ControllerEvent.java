@@ -8,6 +8,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.View;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.NodeList;
@@ -175,10 +176,23 @@ public sealed interface ControllerEvent {
    *
    * @param asOf the greatest epoch that its originator had seen when it was asked for, if known
    * @param own whether this controller has asked for it, so that {@link FenceEnded} follows
+   * @param ofThisBoot if this node is the target and a boot is named, whether that is its present
+   *     one
    */
   record FencingHeard(
-      NodeName target, String action, boolean succeeded, Optional<Epoch> asOf, boolean own)
+      NodeName target,
+      String action,
+      boolean succeeded,
+      Optional<Epoch> asOf,
+      boolean own,
+      @OmittedIfEmpty Optional<Boolean> ofThisBoot)
       implements OfFencer {
+
+    /** A fencing that names no boot of this node. */
+    public FencingHeard(
+        NodeName target, String action, boolean succeeded, Optional<Epoch> asOf, boolean own) {
+      this(target, action, succeeded, asOf, own, Optional.empty());
+    }
 
     /** A fencing that may be this controller's own. */
     public FencingHeard(NodeName target, String action, boolean succeeded, Optional<Epoch> asOf) {
@@ -191,8 +205,16 @@ public sealed interface ControllerEvent {
    *
    * @param ago how long ago each fencing has succeeded that the cluster had asked for, not an
    *     administrator
+   * @param inARow how many fencings were needed since the node last worked, this one included
    */
-  record FencingsRemembered(NodeName target, ImmutableList<Duration> ago) implements OfFencer {}
+  record FencingsRemembered(
+      NodeName target, ImmutableList<Duration> ago, @OmittedIfEmpty long inARow)
+      implements OfFencer {
+
+    public FencingsRemembered(NodeName target, ImmutableList<Duration> ago) {
+      this(target, ago, 0);
+    }
+  }
 
   /** A node attribute has a new value, or none. */
   record AttributeChanged(NodeName node, String name, Optional<String> value)

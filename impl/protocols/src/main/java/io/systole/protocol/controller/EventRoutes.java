@@ -16,6 +16,7 @@ import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.ParticipationEvent.FencedBoot;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
@@ -196,6 +197,10 @@ final class EventRoutes {
           new ParticipationEvent.SelfFenced(
               heard.asOf(),
               facts.state().join().offer(),
+              heard
+                  .ofThisBoot()
+                  .map(same -> same ? FencedBoot.PRESENT : FencedBoot.OTHER)
+                  .orElse(FencedBoot.UNNAMED),
               "the cluster has fenced this node (" + heard.action() + ")"));
     } else {
       to.nodes.send(

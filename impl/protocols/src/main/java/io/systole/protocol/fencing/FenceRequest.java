@@ -1,6 +1,7 @@
 package io.systole.protocol.fencing;
 
 import io.systole.kernel.Epoch;
+import io.systole.kernel.OmittedIfEmpty;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  *     device has to do anything
  * @param isEarly whether the coordinator asks as it opens its epoch. It has just received the votes
  *     of all members, so its view is not an old one
+ * @param boot see {@link FencingRecord#boot}
  */
 public record FenceRequest(
     long handle,
@@ -23,11 +25,29 @@ public record FenceRequest(
     Duration timeout,
     Optional<Epoch> epoch,
     boolean isConfirmed,
-    boolean isEarly) {
+    boolean isEarly,
+    @OmittedIfEmpty Optional<String> boot) {
+
+  /** A wish that names no boot yet. */
+  public FenceRequest(
+      long handle,
+      String client,
+      Aim aim,
+      Duration timeout,
+      Optional<Epoch> epoch,
+      boolean isConfirmed,
+      boolean isEarly) {
+    this(handle, client, aim, timeout, epoch, isConfirmed, isEarly, Optional.empty());
+  }
 
   /** A wish that devices have to fulfil. */
   public FenceRequest(
       long handle, String client, Aim aim, Duration timeout, Optional<Epoch> epoch) {
     this(handle, client, aim, timeout, epoch, false, false);
+  }
+
+  public FenceRequest against(String targetBoot) {
+    return new FenceRequest(
+        handle, client, aim, timeout, epoch, isConfirmed, isEarly, Optional.of(targetBoot));
   }
 }

@@ -57,7 +57,8 @@ final class FencingOriginator {
             state.nowMillis(),
             request.epoch().or(() -> state.surroundings().epoch()),
             Optional.of(request.timeout()),
-            Optional.empty());
+            Optional.empty(),
+            request.boot());
     FencingState aware = request.epoch().map(state::withEpoch).orElse(state);
     Round round = new Round(operation, request, new Announced(), Optional.empty());
     if (request.isConfirmed()) {

@@ -1,6 +1,7 @@
 package io.systole.protocol.fencing;
 
 import io.systole.kernel.Epoch;
+import io.systole.kernel.OmittedIfEmpty;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
  *     once the target has taken part in a greater one
  * @param timeout of each device that is configured with none, if the client gave one
  * @param conclusion absent while the operation is pending
+ * @param boot of the target, as the originator knew it: empty text if it knew none. Absent if an
+ *     older version has made the record or passed it on
  */
 public record FencingRecord(
     OperationId id,
@@ -22,13 +25,26 @@ public record FencingRecord(
     long startedMillis,
     Optional<Epoch> asOf,
     Optional<Duration> timeout,
-    Optional<Conclusion> conclusion) {
+    Optional<Conclusion> conclusion,
+    @OmittedIfEmpty Optional<String> boot) {
 
   /** Longest name of a client that is kept. */
   public static final int MAX_CLIENT = 128;
 
   public FencingRecord {
     client = client.length() > MAX_CLIENT ? client.substring(0, MAX_CLIENT) : client;
+  }
+
+  /** A record that names no boot. */
+  public FencingRecord(
+      OperationId id,
+      Aim aim,
+      String client,
+      long startedMillis,
+      Optional<Epoch> asOf,
+      Optional<Duration> timeout,
+      Optional<Conclusion> conclusion) {
+    this(id, aim, client, startedMillis, asOf, timeout, conclusion, Optional.empty());
   }
 
   /** A record of an operation without a timeout of its own. */
@@ -64,18 +80,19 @@ public record FencingRecord(
   }
 
   FencingRecord concluded(Conclusion how) {
-    return new FencingRecord(id, aim, client, startedMillis, asOf, timeout, Optional.of(how));
+    return new FencingRecord(id, aim, client, startedMillis, asOf, timeout, Optional.of(how), boot);
   }
 
   /**
    * Merges the conclusions of two records. The other fields are set by the originator and never
-   * change.
+   * change, but an older version drops the boot.
    */
   FencingRecord merge(FencingRecord other) {
     Optional<Conclusion> merged =
         Stream.of(conclusion, other.conclusion).flatMap(Optional::stream).reduce(Conclusion::merge);
-    return merged.equals(conclusion)
+    Optional<String> named = boot.or(other::boot);
+    return merged.equals(conclusion) && named.equals(boot)
         ? this
-        : new FencingRecord(id, aim, client, startedMillis, asOf, timeout, merged);
+        : new FencingRecord(id, aim, client, startedMillis, asOf, timeout, merged, named);
   }
 }

@@ -16,7 +16,7 @@ public final class FencingRecords {
   /**
    * Returns the form for clients, used in answers, events and histories: {@code <fenced id=""
    * target="" action="" status="ok|failed|pending" reason="" executor="" client-node="" client=""
-   * started="" finished="" epoch="" coordinator=""/>}, times in seconds since 1970.
+   * started="" finished="" epoch="" coordinator="" boot=""/>}, times in seconds since 1970.
    */
   public static Element told(FencingRecord record) {
     Element.Builder builder =
@@ -27,7 +27,8 @@ public final class FencingRecords {
             .attribute("status", record.conclusion().map(c -> c.status().word()).orElse("pending"))
             .attribute("client-node", record.id().originator().value())
             .attribute("client", record.client())
-            .attribute("started", record.startedMillis() / 1000);
+            .attribute("started", record.startedMillis() / 1000)
+            .attribute("boot", record.boot().filter(boot -> !boot.isEmpty()));
     record.asOf().ifPresent(epoch -> EpochCodec.write(epoch, "epoch", "coordinator", builder));
     record
         .conclusion()
@@ -46,7 +47,8 @@ public final class FencingRecords {
             .attribute("target", record.aim().target().value())
             .attribute("action", record.aim().action().word())
             .attribute("client", record.client())
-            .attribute("started-millis", record.startedMillis());
+            .attribute("started-millis", record.startedMillis())
+            .attribute("boot", record.boot());
     record.asOf().ifPresent(epoch -> EpochCodec.write(epoch, "epoch", "coordinator", builder));
     record.timeout().ifPresent(t -> builder.attribute("timeout-millis", t.toMillis()));
     record
@@ -72,7 +74,8 @@ public final class FencingRecords {
         element.has("timeout-millis")
             ? Optional.of(Duration.ofMillis(RequiredAttributes.number(element, "timeout-millis")))
             : Optional.empty(),
-        element.has("status") ? Optional.of(conclusion(element)) : Optional.empty());
+        element.has("status") ? Optional.of(conclusion(element)) : Optional.empty(),
+        element.attribute("boot"));
   }
 
   static OperationId id(String text) {

@@ -10,17 +10,23 @@ import java.util.Optional;
  * Such a node was no member when the operation was announced and when it ended. It learns of both
  * for the first time from the others' history.
  *
- * @param first the first epoch that this fencer has seen. What was asked for up to then concerns an
- *     earlier run of the node, which that fencing has ended.
+ * <p>A fencing concerns this node if it names its boot. One whose originator knew no boot cannot be
+ * distinguished from a fencing that has reset the node, so it does not count.
+ *
+ * @param boot of this node
+ * @param first the first epoch that this fencer has seen. A fencing by an older version concerns an
+ *     earlier run of the node if it was requested up to then.
  */
-public record MissedFencing(Optional<Epoch> first) {
+public record MissedFencing(String boot, Optional<Epoch> first) {
 
   /** A fencer that has just started. */
-  public static final MissedFencing NONE = new MissedFencing(Optional.empty());
+  public static MissedFencing initial(String boot) {
+    return new MissedFencing(boot, Optional.empty());
+  }
 
   /** Records the first epoch, once the fencer has seen one. */
   public MissedFencing in(FencingState state) {
-    return first.isPresent() ? this : new MissedFencing(state.surroundings().epoch());
+    return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }
 
   /** The successful fencings of this node that came to light by a step of its fencer. */
@@ -30,11 +36,18 @@ public record MissedFencing(Optional<Epoch> first) {
         .filter(record -> record.aim().target().equals(after.self()))
         .filter(record -> record.aim().action() != FencingAction.ON)
         .filter(FencingRecord::hasSucceeded)
-        .filter(record -> record.asOf().filter(this::isLater).isPresent())
+        .filter(record -> record.boot().isPresent() ? namesThisBoot(record) : isLater(record))
         .collect(ImmutableList.toImmutableList());
   }
 
-  private boolean isLater(Epoch epoch) {
-    return first.filter(seen -> epoch.number() > seen.number()).isPresent();
+  public boolean namesThisBoot(FencingRecord record) {
+    return !boot.equals(KnownBoots.UNKNOWN) && record.boot().equals(Optional.of(boot));
+  }
+
+  private boolean isLater(FencingRecord record) {
+    return record
+        .asOf()
+        .flatMap(epoch -> first.filter(seen -> epoch.number() > seen.number()))
+        .isPresent();
   }
 }

@@ -171,18 +171,26 @@ public final class Participation
    */
   private static void selfFenced(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.SelfFenced fenced) {
-    ParticipationState state = draft.state();
-    // Until an epoch counts, only an earlier controller can have started anything.
-    boolean ofThisRun =
-        state.since() == 0
-            ? state.holding()
-                || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()))
-            : fenced.asOf().map(epoch -> epoch.number() >= state.since()).orElse(true);
-    if (ofThisRun) {
+    if (isOfThisRun(draft.state(), fenced)) {
       end(draft, new ParticipationEffect.StopAtOnce(fenced.reason()));
     } else {
       draft.refuse(ParticipationRefusal.STALE_FENCING);
     }
+  }
+
+  /** The numbers of the epochs decide only if the fencing names no boot. */
+  private static boolean isOfThisRun(
+      ParticipationState state, ParticipationEvent.SelfFenced fenced) {
+    if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
+      return false;
+    }
+    // Until an epoch counts, only an earlier controller can have started anything.
+    if (state.since() == 0) {
+      return state.holding()
+          || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));
+    }
+    return fenced.boot() == ParticipationEvent.FencedBoot.PRESENT
+        || fenced.asOf().map(epoch -> epoch.number() >= state.since()).orElse(true);
   }
 
   private static void end(

@@ -54,8 +54,15 @@ public sealed interface ParticipationEvent {
    * @param asOf the epoch of the request, if it is known
    * @param joined the epoch that this node is a member of now
    */
-  record SelfFenced(Optional<Epoch> asOf, Optional<Epoch> joined, String reason)
+  record SelfFenced(Optional<Epoch> asOf, Optional<Epoch> joined, FencedBoot boot, String reason)
       implements ParticipationEvent {}
+
+  /** Which boot of this node a fencing names. */
+  enum FencedBoot {
+    PRESENT,
+    OTHER,
+    UNNAMED
+  }
 
   /** The other nodes count on the end of this one, and no device has brought it about. */
   record SelfFencingFailed() implements ParticipationEvent {}

@@ -94,6 +94,7 @@ class RoutesTest {
                 .plus(Element.of(LedgerMarks.ENTRY, LedgerMarks.ACTION, "1")));
     Map<Class<?>, List<?>> given = new HashMap<>();
     given.put(boolean.class, List.of(true, false));
+    given.put(Boolean.class, List.of(true, false));
     given.put(int.class, List.of(1));
     given.put(long.class, List.of(1L));
     given.put(Long.class, List.of(1L));

@@ -7,13 +7,15 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MissedFencingTest {
 
   private static final NodeName SELF = new NodeName("n1");
   private static final NodeName OTHER = new NodeName("n2");
   private static final FencingState START = FencingState.initial(SELF, 1).withEpoch(epoch(5));
-  private static final MissedFencing FENCER = MissedFencing.NONE.in(START);
+  private static final MissedFencing FENCER = MissedFencing.initial("b").in(START);
 
   @Test
   void aNodeThatWasPartedFindsItsOwnFencing() {
@@ -41,8 +43,17 @@ class MissedFencingTest {
   void theFencingThatEndedAnEarlierRunOfTheNodeIsNotFound() {
     FencingRecord old = fencing(SELF, FencingAction.REBOOT, FencingStatus.SUCCEEDED, 5);
     assertEquals(ImmutableList.of(), found(FENCER, old));
-    assertEquals(ImmutableList.of(), found(MissedFencing.NONE, old));
+    assertEquals(ImmutableList.of(), found(MissedFencing.initial("b"), old));
     assertEquals(FENCER, FENCER.in(START.withEpoch(epoch(9))), "only the first epoch counts");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"b, 1, 1", "a, 9, 0", "'', 9, 0"})
+  void theBootDecidesWhateverTheEpochIs(String boot, long epoch, int found) {
+    FencingRecord plain = fencing(SELF, FencingAction.OFF, FencingStatus.SUCCEEDED, epoch);
+    FencingRecord named = FencingRecords.decode(FencingRecords.encode(plain).with("boot", boot));
+    assertEquals(found, found(FENCER, named).size());
+    assertEquals(named, plain.merge(named), "an older version drops the boot");
   }
 
   private static ImmutableList<FencingRecord> found(MissedFencing fencer, FencingRecord record) {

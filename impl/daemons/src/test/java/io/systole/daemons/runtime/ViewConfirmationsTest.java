@@ -1,4 +1,4 @@
-package io.systole.daemons.controller;
+package io.systole.daemons.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.systole.daemons.controller;
+package io.systole.daemons.runtime;
 
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -12,8 +12,10 @@ import java.util.function.Consumer;
  * the last visit of its token. So two messages have to come back, one after the other. For the
  * event loop alone.
  */
-final class ViewConfirmations {
-  private static final String ECHO = "echo";
+public final class ViewConfirmations {
+
+  /** A message that no machine sees. Older controllers ignore it without a warning. */
+  public static final String ECHO = "echo";
 
   private final NodeName self;
   private final Consumer<Element> multicast;
@@ -21,18 +23,18 @@ final class ViewConfirmations {
   private boolean inView;
   private long sent;
 
-  ViewConfirmations(NodeName self, Consumer<Element> multicast) {
+  public ViewConfirmations(NodeName self, Consumer<Element> multicast) {
     this.self = self;
     this.multicast = multicast;
   }
 
   /** Runs the handler when the view is confirmed, or has ended. */
-  void confirm(Runnable handler) {
+  public void confirm(Runnable handler) {
     echo(() -> echo(handler));
   }
 
   /** Handles a message of the group. Returns false if it is no echo. */
-  boolean delivered(NodeName sender, Element message) {
+  public boolean delivered(NodeName sender, Element message) {
     Runnable next = message.is(ECHO) && sender.equals(self) ? waiting.remove(message.id()) : null;
     if (next != null) {
       next.run();
@@ -41,7 +43,7 @@ final class ViewConfirmations {
   }
 
   /** The messages of the old view may be lost. */
-  void viewChanged(boolean member) {
+  public void viewChanged(boolean member) {
     inView = member;
     List<Runnable> ended = List.copyOf(waiting.values());
     waiting.clear();

@@ -1,0 +1,80 @@
+package io.systole.daemons.fencer;
+
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.ViewConfirmations;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Answers which fencings still count. After a pause, the question may overtake the view in which a
+ * target has returned. So the answer waits for the fencer's own messages. Spec: {@code
+ * PausedWitness}.
+ */
+final class ValidFencings {
+
+  /** Longer than Corosync needs by default for a new ring. */
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  private final EventLoop loop;
+  private final ViewConfirmations confirmations;
+  private final Supplier<Element> ages;
+  private final Set<Reply> waiting = new HashSet<>();
+  private long views;
+
+  /**
+   * @param multicast sends to the group whose views the witness sees
+   * @param ages the present {@code <fencing-ages>}
+   */
+  ValidFencings(RoleContext context, Consumer<Element> multicast, Supplier<Element> ages) {
+    this.loop = context.loop();
+    this.confirmations = new ViewConfirmations(context.node(), multicast);
+    this.ages = ages;
+  }
+
+  void ask(Reply client) {
+    Element now = ages.get();
+    if (now.children().isEmpty()) {
+      client.reply(now);
+      return;
+    }
+    waiting.add(client);
+    confirm(
+        client, loop.after(LIMIT, "valid fencings", () -> answer(client, Element.of(now.name()))));
+  }
+
+  /** The witness has seen this view. */
+  void viewChanged(boolean member) {
+    views++;
+    confirmations.viewChanged(member);
+  }
+
+  /** Handles a message of the group. Returns false if it is no echo. */
+  boolean delivered(NodeName sender, Element message) {
+    return confirmations.delivered(sender, message);
+  }
+
+  /** A new view ends a confirmation, but further views may wait behind it. */
+  private void confirm(Reply client, EventLoop.Timer limit) {
+    long before = views;
+    confirmations.confirm(() -> {
+      if (views != before && waiting.contains(client)) {
+        confirm(client, limit);
+      } else {
+        limit.cancel();
+        answer(client, ages.get());
+      }
+    });
+  }
+
+  private void answer(Reply client, Element answer) {
+    if (waiting.remove(client)) {
+      client.reply(answer);
+    }
+  }
+}

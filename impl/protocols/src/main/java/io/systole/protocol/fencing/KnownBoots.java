@@ -1,0 +1,65 @@
+package io.systole.protocol.fencing;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The last boot of each node, which a fencing names. The fencers send them with their histories.
+ * Ids have no order in time, so a boot is unknown if two fencers name different ones.
+ *
+ * @param boots {@link #UNKNOWN} after such a conflict, until the node itself reports one
+ * @param members of the view
+ * @param awaited the members whose history has not arrived in this view
+ */
+public record KnownBoots(
+    ImmutableSortedMap<NodeName, String> boots,
+    ImmutableSortedSet<NodeName> members,
+    ImmutableSortedSet<NodeName> awaited) {
+
+  public static final String UNKNOWN = "";
+
+  private static final String BOOT = "boot";
+
+  /** The knowledge of a fencer that has just started. */
+  public static KnownBoots initial(NodeName self, String boot) {
+    return new KnownBoots(
+        ImmutableSortedMap.of(self, boot), ImmutableSortedSet.of(), ImmutableSortedSet.of());
+  }
+
+  /** The boot that a fencing of this node ends now. */
+  public String of(NodeName node) {
+    return awaited.contains(node) ? UNKNOWN : boots.getOrDefault(node, UNKNOWN);
+  }
+
+  public KnownBoots inView(ImmutableSortedSet<NodeName> newMembers) {
+    return new KnownBoots(boots, newMembers, newMembers);
+  }
+
+  /** Adds the boots to a {@code <history>}. Older versions ignore them. */
+  public Element addedTo(Element history) {
+    Element.Builder builder = history.toBuilder();
+    boots.forEach((node, id) -> builder.child(Element.of(BOOT, "node", node.value(), "id", id)));
+    return builder.build();
+  }
+
+  /** Takes the boots of a member's {@code <history>}: its own, and those of absent nodes. */
+  public KnownBoots after(NodeName sender, Element history) {
+    Map<NodeName, String> all = new TreeMap<>(boots);
+    all.remove(sender);
+    for (Element boot : history.children(BOOT)) {
+      boot.attribute("node")
+          .filter(NodeName::isValid)
+          .map(NodeName::new)
+          .filter(node -> node.equals(sender) || !members.contains(node))
+          .ifPresent(node ->
+              all.merge(node, boot.id(), (own, other) -> own.equals(other) ? own : UNKNOWN));
+    }
+    return new KnownBoots(
+        ImmutableSortedMap.copyOf(all), members, SortedCollections.without(awaited, sender));
+  }
+}
