@@ -26,6 +26,11 @@ public final class Planner {
     return Plan.of(ClusterState.read(cib, nowEpochSeconds, earlier));
   }
 
+  /** Takes the {@code <failure-ages>} of an earlier planner, for the failures that are new here. */
+  public void adopt(Element earlierAges, Duration elapsed) {
+    ages = ages.adopting(earlierAges, elapsed);
+  }
+
   /**
    * Plans beside the operations that the CIB's ledger has.
    *

@@ -3,6 +3,7 @@ package io.systole.simulation;
 import static io.systole.simulation.ThreeNodes.SOON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.xml.Element;
@@ -107,6 +108,29 @@ class BootFactsTest {
 
     cluster.await("the answer", SOON, answer::isDone);
     assertEquals(List.of(), answer.join().children());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "controller", "scheduler"})
+  void aFailureKeepsItsAgeWhenTheDcLosesIts(String part) throws Exception {
+    ThreeNodes cluster =
+        new ThreeNodes(Theme.STORM, "", "failure-timeout=10min migration-threshold=1");
+    SimNode dc = cluster.dc();
+    assertNotEquals(cluster.n3, dc);
+    cluster.setClockAhead(cluster.n3);
+    cluster.breakDb();
+    cluster.run.runFor(Duration.ofMinutes(8));
+    assertFalse(cluster.runsOn(cluster.n3));
+
+    if (part.equals("node")) {
+      cluster.run.chaos().crash(dc);
+    } else {
+      dc.kill(Role.of(part));
+    }
+
+    cluster.run.runFor(Duration.ofMinutes(1));
+    assertFalse(cluster.runsOn(cluster.n3));
+    cluster.await("db returns", SOON, () -> cluster.runsOn(cluster.n3));
   }
 
   private static void setLink(ThreeNodes cluster) {

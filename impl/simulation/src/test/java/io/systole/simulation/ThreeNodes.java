@@ -143,6 +143,17 @@ final class ThreeNodes {
             });
   }
 
+  /** Sets a node's clock days ahead of all others. */
+  void setClockAhead(SimNode node) {
+    long day = Duration.ofDays(1).toMillis();
+    Draws draws = new Draws(1);
+    while (others(node).stream()
+        .anyMatch(
+            other -> run.node(other.value()).clock().millis() + day > node.clock().millis())) {
+      node.clock().jump(draws);
+    }
+  }
+
   /** Ends the split, and lets the parts merge. */
   void heal() {
     run.cluster().network().heal();

@@ -41,6 +41,9 @@ final class ControllerGroups implements AutoCloseable {
   private final Inquiries inquiries;
   private final OrderBundles bundles;
   private final ViewConfirmations confirmations;
+  private final SignsOfLife signs;
+  private final SharedFailureAges ages;
+  private Optional<EventLoop.Timer> signTimer = Optional.empty();
   private Optional<EngineLink> engine = Optional.empty();
   private Optional<EventLoop.Timer> rejoin = Optional.empty();
 
@@ -54,6 +57,24 @@ final class ControllerGroups implements AutoCloseable {
     this.bundles = new OrderBundles(context.loop(), message -> send(GROUP, message));
     this.confirmations = new ViewConfirmations(context.node(), message -> send(GROUP, message));
     this.inquiries = new Inquiries(context, message -> send(GROUP, message), answerer);
+    this.signs =
+        new SignsOfLife(
+            context.node(),
+            context.configuration().supervision().pingTimeout(),
+            message -> send(GROUP, message),
+            this::silent);
+    this.ages =
+        new SharedFailureAges(
+            context.node(), context.platform()::elapsed, message -> send(GROUP, message));
+  }
+
+  SharedFailureAges ages() {
+    return ages;
+  }
+
+  private void silent(NodeName member) {
+    context.log().warning("the controller of " + member + " sends no sign of life");
+    heard.handle(new ControllerEvent.MemberSilent(member), new Cause.Local("silence"));
   }
 
   /** Passes a client's question to the nodes that it names. */
@@ -75,6 +96,8 @@ final class ControllerGroups implements AutoCloseable {
   }
 
   private void open() {
+    signTimer =
+        Optional.of(context.loop().every(SignsOfLife.INTERVAL, "sign of life", signs::send));
     engine =
         Optional.of(
             EngineLink.open(
@@ -112,6 +135,8 @@ final class ControllerGroups implements AutoCloseable {
     bundles.flush();
     rejoin.ifPresent(EventLoop.Timer::cancel);
     engine.ifPresent(EngineLink::close);
+    signTimer.ifPresent(EventLoop.Timer::cancel);
+    signs.membersChanged(ImmutableSet.of());
     inquiries.membersChanged(ImmutableSet.of());
     confirmations.viewChanged(false);
   }
@@ -140,12 +165,16 @@ final class ControllerGroups implements AutoCloseable {
       context.log().info("view " + view.id() + ": " + view.members() + " of " + view.nodes());
       inquiries.membersChanged(view.members());
       bundles.membersChanged(view.members());
+      signs.membersChanged(view.members());
+      ages.membersChanged(view.members());
       heard.handle(new ControllerEvent.ViewChanged(view), new Cause.Local("view"));
       confirmations.viewChanged(true);
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
+      signs.delivered(sender, message);
+      ages.delivered(sender, message);
       if (!inquiries.delivered(sender, message) && !confirmations.delivered(sender, message)) {
         bundles.received(sender, message).forEach(one -> take(sender, one));
       }

@@ -209,6 +209,7 @@ final class ControllerShell implements AutoCloseable {
       } else if (next.event() instanceof ControllerEvent.CibChanged changed) {
         revert.cibChanged(changed.cib());
         states.cibChanged(changed.cib());
+        services.fencer().streaks().cibChanged(changed.cib());
         services.executor().watches().cibChanged(changed.cib(), changed.nowSeconds());
       }
       alerts.stepped(before, next.event(), machine.state(), nodeList.last());
@@ -254,7 +255,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case ControllerEffect.SynchroniseCib synchronise -> services.cib().synchronise(synchronise);
       case ControllerEffect.StoreVotes store -> votes.store(store.votes(), this::handle);
-      case ControllerEffect.AskScheduler ask -> services.scheduler().ask(ask);
+      case ControllerEffect.AskScheduler ask -> services.scheduler().ask(ask, groups.ages());
       case ControllerEffect.Execute execute -> services.executor().execute(execute);
       case ControllerEffect.CancelOperation cancel -> services.executor().cancel(cancel);
       case ControllerEffect.ForgetFailure forget -> services.executor().forgetFailure(forget);

@@ -25,6 +25,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   private final Platform platform;
   private final AlertSender alerts;
   private final EventRecorder events;
+  private final FencingStreaks streaks = new FencingStreaks();
 
   FencerClient(
       RoleContext context,
@@ -36,6 +37,10 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     this.self = context.node();
     this.platform = context.platform();
     this.link = new DaemonLink(context, heard, Service.FENCER, this);
+  }
+
+  FencingStreaks streaks() {
+    return streaks;
   }
 
   void open() {
@@ -91,6 +96,9 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               body.attribute("boot")
                   .filter(_ -> target.equals(self))
                   .map(boot -> boot.equals(platform.runId()))));
+      if (counts(body)) {
+        streaks.fenced(target, body.attribute("finished", ""));
+      }
       askForEarlier(target);
       alerts.fenced(body);
     } catch (CibException e) {
@@ -105,7 +113,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
         answer ->
             link.report(
                 new ControllerEvent.FencingsRemembered(
-                    target, ages(answer, target, link.nowSeconds()))),
+                    target, ages(answer, target, link.nowSeconds()), streaks.length(target))),
         reason -> link.warn("the fencer did not return its history: " + reason.error()));
   }
 
@@ -115,14 +123,16 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     for (Element fenced : history.children("fenced")) {
       Long finished = Longs.tryParse(fenced.attribute("finished", ""));
       if (finished != null
-          && succeeded(fenced)
-          && isOfCluster(fenced)
-          && !fenced.attribute("action", "").equals("on")
+          && counts(fenced)
           && fenced.attribute("target", "").equals(target.value())) {
         ages.add(Duration.ofSeconds(nowSeconds - finished));
       }
     }
     return ages.build();
+  }
+
+  private static boolean counts(Element fenced) {
+    return succeeded(fenced) && isOfCluster(fenced) && !fenced.attribute("action", "").equals("on");
   }
 
   private static boolean isOfCluster(Element fenced) {

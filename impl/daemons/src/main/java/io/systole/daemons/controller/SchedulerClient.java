@@ -9,6 +9,7 @@ import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.nodes.Service;
+import io.systole.scheduler.state.FailureAges;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -44,16 +45,16 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
     link.log("the scheduler sent the unknown event <" + body.name() + ">");
   }
 
-  void ask(ControllerEffect.AskScheduler ask) {
+  void ask(ControllerEffect.AskScheduler ask, SharedFailureAges ages) {
     try {
-      ask(ask.number(), Cib.of(ask.cib()));
+      ask(ask.number(), Cib.of(ask.cib()), ages);
     } catch (CibException e) {
       throw new IllegalStateException("the controller asks about what is no CIB", e);
     }
   }
 
   /** Sends what has changed since the last question, or else all. */
-  private void ask(long number, Cib cib) {
+  private void ask(long number, Cib cib, SharedFailureAges ages) {
     long now = link.nowSeconds();
     Optional<Cib> before = sent;
     sent = Optional.of(cib);
@@ -66,13 +67,18 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
     } else {
       request.attribute("keep", "true").child(cib.root());
     }
+    ages.ages().ifPresent(request::child);
     link.ask(
         request.build(),
-        graph -> link.report(new ControllerEvent.Scheduled(number, graph, now)),
+        answer -> {
+          ages.planned(answer.child(FailureAges.ELEMENT).orElse(Element.of(FailureAges.ELEMENT)));
+          Element graph = answer.withoutChildren(child -> child.is(FailureAges.ELEMENT));
+          link.report(new ControllerEvent.Scheduled(number, graph, now));
+        },
         reason -> {
           sent = Optional.empty();
           if (before.isPresent() && reason.error().code().equals(SchedulerRole.OTHER_CIB.code())) {
-            ask(number, cib);
+            ask(number, cib, ages);
             return;
           }
           link.warn("the scheduler has no answer: " + reason.error());

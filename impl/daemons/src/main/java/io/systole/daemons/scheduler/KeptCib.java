@@ -45,6 +45,11 @@ final class KeptCib {
     return false;
   }
 
+  /** See {@link Planner#adopt}. */
+  void adopt(Element ages, Duration elapsed) {
+    planner.adopt(ages, elapsed);
+  }
+
   /** Plans for a DC, or else as {@code crm_simulate} does. */
   Plan plan(long nowSeconds, Duration elapsed, boolean forDc) {
     Element effective = EffectiveCib.of(cib.root());

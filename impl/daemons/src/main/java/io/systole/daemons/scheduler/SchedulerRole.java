@@ -24,6 +24,7 @@ import io.systole.node.journal.EventJournal;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
+import io.systole.scheduler.state.FailureAges;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -173,7 +174,8 @@ public final class SchedulerRole implements Role {
               "report this with the CIB and the log of the scheduler"));
       return;
     }
-    request.reply(graph);
+    Element ages = live.cluster().failureAges().written();
+    request.reply(ages.children().isEmpty() ? graph : graph.plus(ages));
     if (request.peer().role().equals("controller")) {
       keepInput(request, live, graph);
       reportDecisions(live);
@@ -205,6 +207,10 @@ public final class SchedulerRole implements Role {
       kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
     }
     Duration elapsed = context.orElseThrow().platform().elapsed();
+    request
+        .body()
+        .child(FailureAges.ELEMENT)
+        .ifPresent(ages -> kept.orElseThrow().adopt(ages, elapsed));
     return kept.orElseThrow()
         .plan(now, elapsed, Values.isTrue(request.body().attribute("ledger", "")));
   }

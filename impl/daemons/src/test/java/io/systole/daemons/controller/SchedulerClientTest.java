@@ -9,6 +9,7 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ class SchedulerClientTest extends DaemonClientTests {
   private static final Element FIRST = Cib.empty().root();
   private static final Element SECOND = FIRST.with("have-quorum", "1");
   private static final Element GRAPH = Element.of("transition_graph");
+
+  private final SharedFailureAges ages = new SharedFailureAges(OTHER, () -> Duration.ZERO, _ -> {});
 
   SchedulerClientTest() {
     super("scheduler");
@@ -49,7 +52,7 @@ class SchedulerClientTest extends DaemonClientTests {
   }
 
   private void ask(long number, Element cib) {
-    onLoop(() -> clients.scheduler().ask(new ControllerEffect.AskScheduler(number, cib)));
+    onLoop(() -> clients.scheduler().ask(new ControllerEffect.AskScheduler(number, cib), ages));
   }
 
   private void assertPlanned(long number, Element wholeCib) throws InterruptedException {

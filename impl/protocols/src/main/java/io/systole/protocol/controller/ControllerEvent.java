@@ -42,6 +42,9 @@ public sealed interface ControllerEvent {
   /** An epoch became known in the group {@code epoch}. */
   record EpochSeen(Epoch epoch) implements ControllerEvent {}
 
+  /** Another controller is in the view, and has sent no sign of life for a long time. */
+  record MemberSilent(NodeName member) implements ControllerEvent {}
+
   record TimerFired(Timer timer) implements ControllerEvent {}
 
   // From the daemons of this node.

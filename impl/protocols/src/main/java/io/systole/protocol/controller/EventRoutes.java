@@ -7,6 +7,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.election.ElectionPhase;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinEvent;
@@ -40,6 +41,16 @@ final class EventRoutes {
       case ControllerEvent.EpochRefused(Epoch refused, Epoch known) -> {
         to.join.send(new JoinEvent.EpochSeen(known));
         to.join.send(new JoinEvent.RoundRefused(refused));
+      }
+      case ControllerEvent.MemberSilent(NodeName member) -> {
+        // An election, or a round of this DC, has the member fenced unless it answers in time.
+        to.election.sendIfAny(now ->
+            now.state()
+                .join()
+                .dc()
+                .filter(member::equals)
+                .map(_ -> new ElectionEvent.ElectionCalled()));
+        to.nodes.send(new NodesEvent.ExecutorDoubted(member));
       }
       case ControllerEvent.TimerFired(Timer timer) -> TimerRoutes.route(to, timer);
       case ControllerEvent.Connected(Service daemon) -> connected(to, daemon);
@@ -184,9 +195,10 @@ final class EventRoutes {
       case ControllerEvent.FencingsRemembered past ->
           to.nodes.send(
               NodesEvent.FencingsCounted.within(
-                  past.target(),
-                  past.ago(),
-                  facts.options().duration(ClusterOption.FENCING_HOLD_PERIOD)));
+                      past.target(),
+                      past.ago(),
+                      facts.options().duration(ClusterOption.FENCING_HOLD_PERIOD))
+                  .orInARow(past.inARow()));
     }
   }
 

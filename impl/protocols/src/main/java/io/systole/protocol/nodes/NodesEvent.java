@@ -60,7 +60,7 @@ public sealed interface NodesEvent {
 
   record ReturnLimitPassed(NodeName node) implements NodesEvent {}
 
-  /** An operation of the node is overdue. */
+  /** An operation of the node is overdue, or its controller is silent. */
   record ExecutorDoubted(NodeName node) implements NodesEvent {}
 
   // The four reasons to fence.
@@ -142,13 +142,17 @@ public sealed interface NodesEvent {
       NodeName target, Optional<Epoch> asOf, boolean own, boolean remote, boolean reachable)
       implements NodesEvent {}
 
-  /** The cluster has fenced the node so often within {@code fencing-hold-period}. */
+  /** The cluster has fenced the node so often within {@code fencing-hold-period}, or in a row. */
   record FencingsCounted(NodeName target, int lately) implements NodesEvent {
 
     /** Requests that one reset has answered end at the same time, and count once. */
     public static FencingsCounted within(NodeName target, List<Duration> ago, Duration period) {
       return new FencingsCounted(
           target, (int) ago.stream().distinct().filter(one -> one.compareTo(period) <= 0).count());
+    }
+
+    public FencingsCounted orInARow(long inARow) {
+      return new FencingsCounted(target, (int) Math.max(lately, inARow));
     }
   }
 }

@@ -8,9 +8,10 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Holds back nodes that had to be fenced several times in a short while: whatever brings them down
- * would do so again as soon as they run something. Such a node joins, and votes, and is in standby
- * until an administrator lets it work again. The scheduler still uses it as the last choice.
+ * Holds back nodes that had to be fenced several times in a short while or in a row: whatever
+ * brings them down would do so again as soon as they run something. Such a node joins, and votes,
+ * and is in standby until an administrator lets it work again. The scheduler still uses it as the
+ * last choice.
  */
 final class RestlessNodes {
 

@@ -23,6 +23,12 @@ public final class FailureAges {
   /** Takes each age from the recorded date, as for a saved CIB. */
   public static final FailureAges BY_DATE = new FailureAges(ImmutableMap.of(), Duration.ZERO);
 
+  /** The name of the element in which ages pass from one scheduler to the next. */
+  public static final String ELEMENT = "failure-ages";
+
+  /** The only attribute of its children that changes while a failure lasts. */
+  public static final String AGE = "age-millis";
+
   /** The age of the failures that have one date on a node. */
   public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
 
@@ -62,6 +68,36 @@ public final class FailureAges {
                 one.getKey().seconds(),
                 elapsed.minus(one.getValue()).toSeconds()))
         .toList();
+  }
+
+  /** These ages as {@link #ELEMENT}. */
+  public Element written() {
+    Element.Builder all = Element.builder(ELEMENT);
+    failedAt.forEach((failure, at) ->
+        all.child(
+            Element.builder("failure")
+                .attribute("node-id", failure.date().nodeId())
+                .attribute("date", failure.date().seconds())
+                .attribute("resource", failure.resource())
+                .attribute("call", failure.call())
+                .attribute(AGE, elapsed.minus(at).toMillis())
+                .build()));
+    return all.build();
+  }
+
+  /** Adds the ages that another scheduler has {@link #written}, unless the failure is known. */
+  public FailureAges adopting(Element written, Duration newElapsed) {
+    Map<Failure, Duration> all = new LinkedHashMap<>(failedAt);
+    for (Element one : written.children()) {
+      Failure failure =
+          new Failure(
+              date(one.attribute("node-id", ""), one.attribute("date", "")),
+              one.attribute("resource", ""),
+              Values.integer(one.attribute("call", ""), 0));
+      long age = Math.max(0, Values.leadingNumber(one.attribute(AGE, "")).orElse(0));
+      all.putIfAbsent(failure, newElapsed.minusMillis(age));
+    }
+    return new FailureAges(all, newElapsed);
   }
 
   /**

@@ -1,0 +1,100 @@
+package io.systole.daemons.controller;
+
+import com.google.common.primitives.Longs;
+import io.systole.daemons.runtime.ViewConfirmations;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.state.FailureAges;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the ages of the failures on all controllers, so that they outlast the DC and its scheduler.
+ * The DC sends them when a plan has other failures, and each member when a node joins. A controller
+ * counts on by its own clock that never jumps.
+ */
+final class SharedFailureAges {
+
+  /** Replaces what the members have. */
+  private static final String PLANNED = "planned-failures";
+
+  /** Adds to it. */
+  private static final String KNOWN = "known-failures";
+
+  private final NodeName self;
+  private final Supplier<Duration> elapsed;
+  private final Consumer<Element> multicast;
+
+  /** When each failure began. A key is a {@code <failure>} without its age. */
+  private Map<Element, Duration> began = new LinkedHashMap<>();
+
+  private Set<NodeName> members = Set.of();
+
+  SharedFailureAges(NodeName self, Supplier<Duration> elapsed, Consumer<Element> multicast) {
+    this.self = self;
+    this.elapsed = elapsed;
+    this.multicast = multicast;
+  }
+
+  /** The present {@code <failure-ages>}, if there is any failure. */
+  Optional<Element> ages() {
+    return began.isEmpty() ? Optional.empty() : Optional.of(written(FailureAges.ELEMENT));
+  }
+
+  /** Takes the {@code <failure-ages>} of this node's scheduler. */
+  void planned(Element ages) {
+    Map<Element, Duration> before = began;
+    began = read(ages);
+    if (!began.keySet().equals(before.keySet())) {
+      send(PLANNED);
+    }
+  }
+
+  void membersChanged(Set<NodeName> now) {
+    if (!members.containsAll(now) && !began.isEmpty()) {
+      send(KNOWN);
+    }
+    members = now;
+  }
+
+  /** Sees each message of the group. */
+  void delivered(NodeName sender, Element message) {
+    if (sender.equals(self) || !message.is(ViewConfirmations.ECHO)) {
+      return;
+    }
+    if (message.id().equals(PLANNED)) {
+      began = read(message);
+    } else if (message.id().equals(KNOWN)) {
+      read(message).forEach(began::putIfAbsent);
+    }
+  }
+
+  private void send(String id) {
+    multicast.accept(written(ViewConfirmations.ECHO).with("id", id));
+  }
+
+  private Element written(String name) {
+    Duration now = elapsed.get();
+    Element.Builder all = Element.builder(name);
+    began.forEach((failure, at) ->
+        all.child(failure.with(FailureAges.AGE, Long.toString(now.minus(at).toMillis()))));
+    return all.build();
+  }
+
+  private Map<Element, Duration> read(Element ages) {
+    Duration now = elapsed.get();
+    Map<Element, Duration> all = new LinkedHashMap<>();
+    for (Element failure : ages.children()) {
+      Long age = Longs.tryParse(failure.attribute(FailureAges.AGE, ""));
+      if (age != null) {
+        all.put(failure.without(FailureAges.AGE), now.minusMillis(age));
+      }
+    }
+    return all;
+  }
+}
