@@ -20,6 +20,8 @@ Connections ==
   {Case(x, WithHistory(cib, "1", [r |-> Resource(Monitor :> Monitored(0, 1))]), Known, <<Result(1, name, entries)>>) :
      x \in {Member, AsMember}, cib \in Remotes \cup {Cluster}, name \in {"r", "web"},
      entries \in {Last :> entry : entry \in Ends} \cup {Monitor :> Monitored(0, 5)}}
+  \cup {Case(Member, WithHistory(cib, "1", Ran("r", Entry("migrate_to", rc, 4))), Known,
+             <<Result(1, "r", Last :> Entry("stop", 0, 5))>>) : cib \in Remotes, rc \in {0, 1}}
   \cup {Case(Member, cib, Known, <<event>>) :
           cib \in Remotes,
           event \in {Result(Remote, "db", entries) :
@@ -111,6 +113,11 @@ FencingIsSkippedOnlyIfNothingRuns ==
     \A fence \in {one \in Range(a.does) : Text(one, "type") = "Fence"} :
       fence.empty => ~MayRun(c.cib, "db") /\ \A intent \in Range(c.scope.ledger) :
           intent.call.node = Remote => intent.call.operation = "monitor")
+
+(* The old host may connect again. *)
+HandoverKeepsTheAttributes ==
+  After("WriteResult", LAMBDA c, e, a :
+    LastIs(ResourceOf(c.cib, 1, "r"), "migrate_to", 0) => Among(a.does, "PurgeAttributes") = {})
 
 (* A late report of the old host must not end the new host's connection. *)
 OnlyTheHostDisconnects ==

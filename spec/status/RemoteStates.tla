@@ -66,14 +66,14 @@ Reconnected(d, cib, start) ==
 Ceased(d, cib) ==
   WithoutResults(cib, SelectSeq(ResultsOf(d.cib, Remote), LAMBDA r : Recurs(r.slot, r.entry) \/ IsPending(r.entry)))
 
-(* The stop after a hand-over changes nothing. *)
+(* The stop after a hand-over changes nothing, also if no other host has connected. *)
 AfterConnection(d, name, resource) ==
   IF name # Connection \/ RunsEngine(d.x, Remote) THEN d
   ELSE IF LastIs(resource, "start", 0)
   THEN [d EXCEPT !.written = Reconnected(d, @, resource.entries[Last])]
   ELSE IF LastIs(resource, "migrate_from", 0)
   THEN [d EXCEPT !.written = Ceased(d, WithRemoteFacts(d, @, Remote, HeldBy(Self)))]
-  ELSE IF LastIs(resource, "stop", 0) /\ IsHost(d)
+  ELSE IF LastIs(resource, "stop", 0) /\ IsHost(d) /\ ~LastIs(ResourceOf(d.cib, Self, Connection), "migrate_to", 0)
   THEN Emit([d EXCEPT !.written = WithRemoteFacts(d, @, Remote, [in_ccm |-> "false"])], Purge(Remote))
   ELSE d
 

@@ -7,6 +7,8 @@ import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -24,6 +26,7 @@ final class RemoteNode implements Computer {
   private Optional<SimulatedConnection> holder = Optional.empty();
   private Duration silentUntil = Duration.ZERO;
   private BooleanSupplier canBoot = () -> true;
+  private final Set<NodeName> blockedHosts = new TreeSet<>();
   private boolean up;
   private boolean joins = true;
   private NodeName host;
@@ -83,6 +86,15 @@ final class RemoteNode implements Computer {
   /** No packet passes for a while. TCP delivers them afterwards. */
   void cutCable(Duration span) {
     silentUntil = now().plus(span);
+  }
+
+  /** From now on a cluster node cannot open a connection to this node. */
+  void block(NodeName blocked) {
+    blockedHosts.add(blocked);
+  }
+
+  boolean blocks(NodeName caller) {
+    return blockedHosts.contains(caller);
   }
 
   /** The daemon is killed and started again. The resources and the agents go on. */

@@ -151,7 +151,7 @@ final class SimulatedConnection implements RemoteConnection {
     if (isLost()) {
       return;
     }
-    if (!node.listens()) {
+    if (!node.listens() || node.blocks(host())) {
       process.after(RETRY, () -> dial(node, join, news));
     } else if (node.accepts(this, join, message -> answer(node, () -> news.accept(message)))) {
       cluster.story().told(process.self() + " connects to " + node.name());

@@ -158,13 +158,22 @@ final class RemoteNodeWriter {
         .toList();
   }
 
-  /** The stop after a hand-over changes nothing. */
+  /** The stop after a hand-over changes nothing, also if no other host has connected. */
   private static ImmutableList<CibEdit> disconnected(StatusStep step, NodeName node) {
-    if (!isHost(step, node)) {
+    if (!isHost(step, node) || hasHandedOver(step, node)) {
       return ImmutableList.of();
     }
     step.emit(new StatusEffect.PurgeAttributes(node));
     return ImmutableList.of(modify(state(step, node).with("in_ccm", "false")));
+  }
+
+  private static boolean hasHandedOver(StatusStep step, NodeName node) {
+    return Optional.ofNullable(
+            SeenResult.resources(step.cib().nodeState(step.self())).get(node.value()))
+        .flatMap(RemoteNodeWriter::last)
+        .map(OperationRecord::new)
+        .filter(last -> last.operation().equals("migrate_to") && last.rc() == 0)
+        .isPresent();
   }
 
   private static boolean isHost(StatusStep step, NodeName node) {

@@ -1,11 +1,13 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the location of a resource whose migration has begun. */
@@ -19,8 +21,12 @@ final class Migrations {
     this.activity = activity;
   }
 
-  /** {@code migrate_to} succeeded on the source. */
-  void sent(ResultReader.Outcome outcome, HistoryEntry to) {
+  /**
+   * {@code migrate_to} succeeded on the source.
+   *
+   * @param failedHandover whether a {@code migrate_from} is one for {@link #notHandedOver}
+   */
+  void sent(ResultReader.Outcome outcome, HistoryEntry to, Predicate<HistoryEntry> failedHandover) {
     Node source = node(to, "migrate_source");
     Node target = node(to, "migrate_target");
     if (source == null || target == null) {
@@ -36,7 +42,9 @@ final class Migrations {
     if (sourceNewer && targetNewer) {
       return;
     }
-    if (from != null && from.rc() == OcfResult.OK && from.status() == OperationRecord.DONE) {
+    boolean arrived =
+        from != null && from.rc() == OcfResult.OK && from.status() == OperationRecord.DONE;
+    if (arrived || (from != null && failedHandover.test(from))) {
       outcome.role(Role.STOPPED);
       resource.status.addDanglingMigration(outcome.node);
       return;
@@ -104,6 +112,37 @@ final class Migrations {
         && !changedSince(outcome.resource, source, from)) {
       activity.addRunning(outcome.resource, source, true);
     }
+  }
+
+  /**
+   * A new host could not connect. The remote node may be healthy, so the connection counts as
+   * stopped on both hosts, and not as failed. The old host connects again. The node is fenced only
+   * if that start fails.
+   */
+  void notHandedOver(ResultReader.Outcome outcome, HistoryEntry from) {
+    Resource connection = outcome.resource;
+    outcome.role(Role.STOPPED);
+    if (!actedSince(connection, outcome.node, from)) {
+      connection.status.addDanglingMigration(outcome.node);
+    }
+    cluster.bans.add(
+        new Ban(connection, outcome.node, -Score.INFINITY, "it could not connect from there"));
+    Node source = node(from, "migrate_source");
+    if (source != null && source.online && !wentOnSince(connection, from)) {
+      cluster.bans.add(
+          new Ban(connection, source, Score.INFINITY, "it could not move away from there"));
+    }
+  }
+
+  /** Whether any node has had more than a stop or a monitor of the connection since. */
+  private boolean wentOnSince(Resource connection, HistoryEntry since) {
+    return cluster.nodesByName.values().stream()
+        .anyMatch(node ->
+            entries(connection, node).stream()
+                .anyMatch(e ->
+                    !e.task().matches("stop|monitor")
+                        && !e.isOfSameOrder(since)
+                        && newer(e, since, node)));
   }
 
   private @Nullable Node node(HistoryEntry entry, String attribute) {

@@ -279,7 +279,7 @@ final class ResultReader {
         }
         case "migrate_to" -> {
           clears = wasRecovered(outcome.lastFailure, entry);
-          migrations.sent(outcome, entry);
+          migrations.sent(outcome, entry, from -> isFailedHandover(outcome, from));
         }
         default -> activateIfLess(outcome);
       }
@@ -326,8 +326,21 @@ final class ResultReader {
     return metas.onFail(outcome.resource, entry.task(), entry.intervalMillis(), meta);
   }
 
+  /** Whether a connection could not move, and {@code on-fail} leaves the response to a DC. */
+  private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
+    return entry.task().equals("migrate_from")
+        && !isAsExpected(entry)
+        && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        && onFail(outcome, entry) == OnFail.RESET_REMOTE;
+  }
+
   private void failure(Outcome outcome, HistoryEntry entry) {
     OnFail configured = onFail(outcome, entry);
+    if (isFailedHandover(outcome, entry)) {
+      cluster.noteFailure(outcome.resource, outcome.node, entry);
+      migrations.notHandedOver(outcome, entry);
+      return;
+    }
     boolean stop = entry.task().equals("stop");
     if (configured == OnFail.IGNORE || (configured == OnFail.RESTART_CONTAINER && stop)) {
       succeeded(outcome, entry, entry.targetRc());
