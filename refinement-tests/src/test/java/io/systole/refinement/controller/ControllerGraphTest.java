@@ -26,10 +26,12 @@ import io.systole.protocol.planning.Planner;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerState;
+import io.systole.protocol.signs.Signs;
 import io.systole.protocol.status.ProposalQueue;
 import io.systole.protocol.status.Proposals;
 import io.systole.protocol.status.ProposalsEffect;
 import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.streaks.Streaks;
 import io.systole.refinement.alphabet.AlphabetComposition;
 import io.systole.refinement.alphabet.AlphabetComposition.Subject;
 import io.systole.refinement.graph.Bounds;
@@ -46,7 +48,8 @@ class ControllerGraphTest implements GraphTests {
 
   @Override
   public Stream<GraphCheck> protocols() {
-    return Stream.of(nodes(), participation(), orders(), planning(), proposals(), terms());
+    return Stream.of(
+        nodes(), participation(), orders(), planning(), proposals(), terms(), signs(), streaks());
   }
 
   private static GraphCheck nodes() {
@@ -65,6 +68,21 @@ class ControllerGraphTest implements GraphTests {
                 new Participation(), ParticipationState.INITIAL, ParticipationEvent.class),
         ParticipationEvent.class,
         ParticipationEffect.class);
+  }
+
+  private static GraphCheck signs() {
+    return GraphCheck.onAlphabets(
+        "signs",
+        _ -> new Subject<>(new Signs(SELF, 3), Signs.State.INITIAL, Signs.Event.class),
+        Signs.Event.class,
+        Signs.Effect.class);
+  }
+
+  private static GraphCheck streaks() {
+    return GraphCheck.onAlphabets(
+        "streaks",
+        _ -> new Subject<>(new Streaks(), Streaks.State.INITIAL, Streaks.Event.class),
+        Streaks.Event.class);
   }
 
   private static GraphCheck orders() {

@@ -2,6 +2,7 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.CibException;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
@@ -97,7 +98,8 @@ final class ControllerGroups implements AutoCloseable {
 
   private void open() {
     signTimer =
-        Optional.of(context.loop().every(SignsOfLife.INTERVAL, "sign of life", signs::send));
+        Optional.of(
+            context.loop().every(SignsOfLife.INTERVAL, "sign of life", signs::intervalPassed));
     engine =
         Optional.of(
             EngineLink.open(
@@ -136,7 +138,7 @@ final class ControllerGroups implements AutoCloseable {
     rejoin.ifPresent(EventLoop.Timer::cancel);
     engine.ifPresent(EngineLink::close);
     signTimer.ifPresent(EventLoop.Timer::cancel);
-    signs.membersChanged(ImmutableSet.of());
+    signs.membersChanged(ImmutableSortedSet.of());
     inquiries.membersChanged(ImmutableSet.of());
     confirmations.viewChanged(false);
   }

@@ -1,90 +1,69 @@
 package io.systole.daemons.controller;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.streaks.Streaks;
 import io.systole.xml.Element;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/**
- * Counts the fencings of each node since it has last worked, however long they take. A node has not
- * worked between two fencings if it has reported no result, or if the stop of a resource has failed
- * that never ran there meanwhile.
- */
+/** Passes fencings, and the histories of fenced nodes, to {@link Streaks}. */
 final class FencingStreaks {
 
-  private final Map<NodeName, Streak> streaks = new TreeMap<>();
+  private static final Streaks MACHINE = new Streaks();
+
+  /** The last history of each node that was fenced. */
+  private final Map<NodeName, Optional<Element>> histories = new TreeMap<>();
+
+  private Streaks.State state = Streaks.State.INITIAL;
   private Optional<Cib> cib = Optional.empty();
-
-  /** The time since a node's last fencing. */
-  private static final class Streak {
-    final int length;
-    final String finished;
-    final Set<String> ran = new HashSet<>();
-    Optional<Element> history;
-    boolean worked;
-
-    Streak(int length, String finished, Optional<Element> history) {
-      this.length = length;
-      this.finished = finished;
-      this.history = history;
-    }
-
-    /** A fencing erases the history, so the last one before it decides. */
-    void see(Element resources) {
-      boolean stuck = false;
-      for (Element resource : resources.children()) {
-        for (OperationRecord result : OperationRecord.in(resource)) {
-          if (showsActive(result)) {
-            ran.add(resource.id());
-          }
-        }
-        stuck |=
-            !ran.contains(resource.id())
-                && OperationRecord.in(resource).stream().anyMatch(FencingStreaks::isFailedStop);
-      }
-      worked = !stuck;
-    }
-  }
 
   void cibChanged(Cib changed) {
     cib = Optional.of(changed);
-    streaks.forEach((node, streak) -> {
+    for (Map.Entry<NodeName, Optional<Element>> last : histories.entrySet()) {
+      NodeName node = last.getKey();
       Optional<Element> history = history(node);
-      if (history.isEmpty()) {
-        streak.ran.clear();
-      } else if (!history.equals(streak.history)) {
-        streak.see(history.get());
+      if (!history.equals(last.setValue(history))) {
+        step(
+            history.isEmpty()
+                ? new Streaks.HistoryErased(node)
+                : new Streaks.HistoryChanged(
+                    node,
+                    resources(history.get(), FencingStreaks::showsActive),
+                    resources(history.get(), FencingStreaks::isFailedStop)));
       }
-      streak.history = history;
-    });
-  }
-
-  /**
-   * Counts a successful fencing that the cluster has requested.
-   *
-   * @param finished its time. Requests that one reset has answered have the same, and count once
-   */
-  void fenced(NodeName node, String finished) {
-    Streak last = streaks.get(node);
-    if (last == null || !last.finished.equals(finished)) {
-      int length = last == null || last.worked ? 1 : last.length + 1;
-      streaks.put(node, new Streak(length, finished, history(node)));
     }
   }
 
+  void fenced(NodeName node, String finished) {
+    histories.put(node, history(node));
+    step(new Streaks.Fenced(node, finished));
+  }
+
   int length(NodeName node) {
-    Streak streak = streaks.get(node);
-    return streak == null ? 0 : streak.length;
+    return state.length(node);
+  }
+
+  private void step(Streaks.Event event) {
+    state = MACHINE.step(state, event).state();
+  }
+
+  private static ImmutableSortedSet<String> resources(
+      Element history, Predicate<OperationRecord> result) {
+    return history.children().stream()
+        .filter(resource -> OperationRecord.in(resource).stream().anyMatch(result))
+        .map(Element::id)
+        .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
   }
 
   private Optional<Element> history(NodeName node) {
     return cib.flatMap(known -> known.nodeState(node))
-        .flatMap(state -> state.at("lrm", "lrm_resources"));
+        .flatMap(one -> one.at("lrm", "lrm_resources"));
   }
 
   private static boolean showsActive(OperationRecord result) {

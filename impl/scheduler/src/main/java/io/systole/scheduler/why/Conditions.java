@@ -28,7 +28,7 @@ final class Conditions {
     if (node.held() && !node.maintenance()) {
       return "is held back, since it was fenced "
           + node.attribute("fencing-hold").orElseThrow()
-          + " times in a short while, and runs only what no other node can;"
+          + " times in a short while or in a row, and runs only what no other node can;"
           + " 'systole node unstandby "
           + node.name()
           + "' releases it";

@@ -1,0 +1,108 @@
+package io.systole.protocol.signs;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Step;
+
+/**
+ * Notices a controller that hangs in its group. Corosync keeps it there, and its supervisor may be
+ * unable to kill it. Each controller sends a sign of life at intervals. One of an older version
+ * sends none, and is not watched.
+ *
+ * <p>Time is counted in this controller's own signs that have come back. So its own pause, or one
+ * of the engine, makes nobody silent. Spec: {@code SignsNode}.
+ *
+ * @param patience after so many own signs a silent member is reported, again and again
+ */
+public record Signs(NodeName self, int patience)
+    implements Machine<Signs.State, Signs.Event, Signs.Effect> {
+
+  /**
+   * The members of the view, and what they have sent.
+   *
+   * @param missed for each watched member, the own signs since its last message or report
+   * @param underWay whether an own sign has not come back yet
+   */
+  public record State(
+      ImmutableSortedSet<NodeName> members,
+      ImmutableSortedMap<NodeName, Integer> missed,
+      boolean underWay) {
+    public static final State INITIAL =
+        new State(ImmutableSortedSet.of(), ImmutableSortedMap.of(), false);
+  }
+
+  /** The inputs. */
+  public sealed interface Event {}
+
+  public record IntervalPassed() implements Event {}
+
+  public record MembersChanged(ImmutableSortedSet<NodeName> members) implements Event {}
+
+  /** Any message of the group, maybe one's own. */
+  public record MessageDelivered(NodeName sender, boolean sign) implements Event {}
+
+  /** The outputs. */
+  public sealed interface Effect {}
+
+  public record SendSign() implements Effect {}
+
+  public record ReportSilence(NodeName member) implements Effect {}
+
+  @Override
+  public Step<State, Effect> step(State state, Event event) {
+    return switch (event) {
+      case IntervalPassed _ -> send(state);
+      case MembersChanged changed -> membersChanged(state, changed.members());
+      case MessageDelivered message -> delivered(state, message);
+    };
+  }
+
+  private static Step<State, Effect> send(State state) {
+    return !state.underWay() && state.members().size() > 1
+        ? Step.to(new State(state.members(), state.missed(), true), new SendSign())
+        : Step.to(state);
+  }
+
+  /** A new member learns at once whom it can watch. */
+  private static Step<State, Effect> membersChanged(
+      State state, ImmutableSortedSet<NodeName> members) {
+    State fresh =
+        new State(
+            members,
+            ImmutableSortedMap.copyOf(
+                Maps.toMap(Sets.intersection(state.missed().keySet(), members), _ -> 0)),
+            false);
+    return state.members().containsAll(members) ? Step.to(fresh) : send(fresh);
+  }
+
+  private Step<State, Effect> delivered(State state, MessageDelivered message) {
+    if (message.sender().equals(self)) {
+      return message.sign() ? ownSignDelivered(state) : Step.to(state);
+    }
+    Integer missed = state.missed().get(message.sender());
+    return (missed == null ? message.sign() : missed > 0)
+        ? Step.to(
+            new State(
+                state.members(),
+                SortedCollections.with(state.missed(), message.sender(), 0),
+                state.underWay()))
+        : Step.to(state);
+  }
+
+  private Step<State, Effect> ownSignDelivered(State state) {
+    ImmutableSortedMap<NodeName, Integer> missed =
+        ImmutableSortedMap.copyOfSorted(
+            Maps.transformValues(state.missed(), count -> (count + 1) % patience));
+    return Step.to(
+        new State(state.members(), missed, false),
+        Maps.filterValues(missed, count -> count == 0).keySet().stream()
+            .<Effect>map(ReportSilence::new)
+            .collect(ImmutableList.toImmutableList()));
+  }
+}
