@@ -23,7 +23,11 @@ Happens(e, kind, o) ==
   /\ does = <<>> /\ InBounds(node)
   /\ \E step \in {N!Step(1, node, e)} : step.outcome = o /\ node' = step.to /\ does' = step.does
 
-Next == \E e \in Events : \E kind \in {e.type} : \E o \in {"Taken"} : Happens(e, kind, o)
+EffectsCarriedOut == does # <<>> /\ does' = <<>> /\ UNCHANGED node
+
+Next ==
+  \/ EffectsCarriedOut
+  \/ \E e \in Events : \E kind \in {e.type} : \E o \in {"Taken"} : Happens(e, kind, o)
 
 Spec == Init /\ [][Next]_vars
 

@@ -13,8 +13,10 @@ Length(s, n) == IF Has(s.streaks, n) /\ ~s.streaks[n].worked THEN s.streaks[n].l
 (* Requests that one reset has answered end at the same time, and count once. *)
 Fenced(s, e) ==
   IF Has(s.streaks, e.node) /\ s.streaks[e.node].finished = e.finished THEN Draft(s)
-  ELSE Draft([streaks |-> With(s.streaks, e.node,
-                [length |-> Length(s, e.node) + 1, finished |-> e.finished, ran |-> {}, worked |-> FALSE])])
+  ELSE LET length == Length(s, e.node) + 1
+           streak == [length |-> length, finished |-> e.finished, ran |-> {}, worked |-> FALSE]
+       IN EmitIf(Draft([streaks |-> With(s.streaks, e.node, streak)]), length > 1,
+                 [type |-> "ReportStreak", node |-> e.node, length |-> length])
 
 HistoryChanged(s, e) ==
   LET ran == s.streaks[e.node].ran \cup e.active

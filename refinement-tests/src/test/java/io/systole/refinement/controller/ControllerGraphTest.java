@@ -82,7 +82,8 @@ class ControllerGraphTest implements GraphTests {
     return GraphCheck.onAlphabets(
         "streaks",
         _ -> new Subject<>(new Streaks(), Streaks.State.INITIAL, Streaks.Event.class),
-        Streaks.Event.class);
+        Streaks.Event.class,
+        Streaks.Effect.class);
   }
 
   private static GraphCheck orders() {

@@ -25,7 +25,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   private final Platform platform;
   private final AlertSender alerts;
   private final EventRecorder events;
-  private final FencingStreaks streaks = new FencingStreaks();
+  private final FencingStreaks streaks;
 
   FencerClient(
       RoleContext context,
@@ -35,6 +35,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();
+    this.streaks = new FencingStreaks(context.log());
     this.platform = context.platform();
     this.link = new DaemonLink(context, heard, Service.FENCER, this);
   }

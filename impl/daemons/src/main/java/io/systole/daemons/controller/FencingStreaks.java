@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
 import io.systole.protocol.streaks.Streaks;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -11,17 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.logging.Logger;
 
 /** Passes fencings, and the histories of fenced nodes, to {@link Streaks}. */
 final class FencingStreaks {
 
   private static final Streaks MACHINE = new Streaks();
 
+  private final Logger log;
+
   /** The last history of each node that was fenced. */
   private final Map<NodeName, Optional<Element>> histories = new TreeMap<>();
 
   private Streaks.State state = Streaks.State.INITIAL;
   private Optional<Cib> cib = Optional.empty();
+
+  FencingStreaks(Logger log) {
+    this.log = log;
+  }
 
   void cibChanged(Cib changed) {
     cib = Optional.of(changed);
@@ -50,7 +58,18 @@ final class FencingStreaks {
   }
 
   private void step(Streaks.Event event) {
-    state = MACHINE.step(state, event).state();
+    Step<Streaks.State, Streaks.Effect> step = MACHINE.step(state, event);
+    state = step.state();
+    for (Streaks.Effect effect : step.effects()) {
+      switch (effect) {
+        case Streaks.ReportStreak(NodeName node, int length) ->
+            log.warning(
+                node
+                    + " was fenced "
+                    + length
+                    + " times in a row, and has not worked between them");
+      }
+    }
   }
 
   private static ImmutableSortedSet<String> resources(

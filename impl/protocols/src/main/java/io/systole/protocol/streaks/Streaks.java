@@ -7,13 +7,14 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
+import java.util.function.UnaryOperator;
 
 /**
  * Counts the fencings of each node since it has last worked, however long they take. A node has not
  * worked between two fencings if it has not joined, or if the stop of a resource has failed that
  * never ran there meanwhile. Spec: {@code StreaksNode}.
  */
-public final class Streaks implements Machine<Streaks.State, Streaks.Event, Void> {
+public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
   /** The streak of each node that was ever fenced. */
   public record State(ImmutableSortedMap<NodeName, Streak> streaks) {
@@ -54,31 +55,49 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Void
 
   public record HistoryErased(NodeName node) implements Event {}
 
+  /** The outputs. */
+  public sealed interface Effect {}
+
+  /** Log that the node has not worked since its previous fencing. */
+  public record ReportStreak(NodeName node, int length) implements Effect {}
+
   @Override
-  public Step<State, Void> step(State state, Event event) {
-    Streak last = state.streaks().get(event.node());
-    Streak next =
-        switch (event) {
-          case Fenced fenced ->
-              last != null && last.finished().equals(fenced.finished())
-                  ? last
-                  : new Streak(
-                      state.length(fenced.node()) + 1,
-                      fenced.finished(),
-                      ImmutableSortedSet.of(),
-                      false);
-          case HistoryChanged changed -> last == null ? null : after(last, changed);
-          // A history may change once more between a fencing and its erasure.
-          case HistoryErased _ ->
-              last == null
-                  ? null
-                  : new Streak(
-                      last.length(), last.finished(), ImmutableSortedSet.of(), last.worked());
-        };
+  public Step<State, Effect> step(State state, Event event) {
+    return switch (event) {
+      case Fenced fenced -> fenced(state, fenced);
+      case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
+      // A history may change once more between a fencing and its erasure.
+      case HistoryErased(NodeName node) ->
+          change(
+              state,
+              node,
+              last ->
+                  new Streak(
+                      last.length(), last.finished(), ImmutableSortedSet.of(), last.worked()));
+    };
+  }
+
+  private static Step<State, Effect> fenced(State state, Fenced fenced) {
+    NodeName node = fenced.node();
+    Streak last = state.streaks().get(node);
+    if (last != null && last.finished().equals(fenced.finished())) {
+      return Step.to(state);
+    }
+    Streak streak =
+        new Streak(state.length(node) + 1, fenced.finished(), ImmutableSortedSet.of(), false);
+    State next = new State(SortedCollections.with(state.streaks(), node, streak));
+    return streak.length() > 1
+        ? Step.to(next, new ReportStreak(node, streak.length()))
+        : Step.to(next);
+  }
+
+  private static Step<State, Effect> change(
+      State state, NodeName node, UnaryOperator<Streak> change) {
+    Streak last = state.streaks().get(node);
     return Step.to(
-        next == null
+        last == null
             ? state
-            : new State(SortedCollections.with(state.streaks(), event.node(), next)));
+            : new State(SortedCollections.with(state.streaks(), node, change.apply(last))));
   }
 
   private static Streak after(Streak last, HistoryChanged changed) {
