@@ -167,7 +167,9 @@ public class Session implements AutoCloseable {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       requireOwnCluster();
     }
-    ClusterClient client = new ClusterClient(configuration().run(), caller.command(), user());
+    ClusterClient client =
+        new ClusterClient(configuration().run(), caller.command(), user())
+            .onRemoteNode(configuration().engine().type() == NodeConfiguration.EngineType.REMOTE);
     client.holdChanges(changeTimeout, caller);
     clients.add(client);
     return client;

@@ -204,6 +204,11 @@ public final class AgentRunner {
     return ImmutableSortedMap.copyOfSorted(all);
   }
 
+  /** The file of an OCF agent, if it is installed. */
+  public Optional<Path> program(AgentName agent) {
+    return agent.isSafe() ? find(agent).map(Found::program) : Optional.empty();
+  }
+
   private record Found(Path program, Path root) {}
 
   private Optional<Found> find(AgentName agent) {

@@ -28,6 +28,7 @@ public record TunnelMessage(Element element) {
     return new TunnelMessage(of("new", session).element.with("lrmd_ipc_server", server));
   }
 
+  /** Only a host of release 58dfd4b1 or older reads {@code user}. */
   public static TunnelMessage request(String session, String id, String user, Element body) {
     return new TunnelMessage(
         of("request", session)
@@ -52,11 +53,6 @@ public record TunnelMessage(Element element) {
 
   public String id() {
     return element.attribute("lrmd_ipc_msg_id", "0");
-  }
-
-  /** Returns the user that runs the tool. */
-  public String user() {
-    return element.attribute("lrmd_ipc_user", "nobody");
   }
 
   public Optional<Element> body() {

@@ -51,6 +51,7 @@ public final class ClusterClient implements AutoCloseable {
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
   private ChangeWait.Settings waits =
       new ChangeWait.Settings(Optional.empty(), "", Optional.empty(), _ -> {});
+  private boolean onRemoteNode;
 
   /**
    * @param run the folder in which the daemons' sockets lie
@@ -89,8 +90,14 @@ public final class ClusterClient implements AutoCloseable {
     return request("cib", query.build());
   }
 
+  /** On a remote node each user has the rights of the node's name, also root. */
+  public ClusterClient onRemoteNode(boolean remote) {
+    onRemoteNode = remote;
+    return this;
+  }
+
   boolean isRoot() {
-    return user.orElse(System.getProperty("user.name")).equals("root");
+    return !onRemoteNode && user.orElse(System.getProperty("user.name")).equals("root");
   }
 
   /** Answers {@code <query>}. */
@@ -146,7 +153,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /** A client with the same rights, and with connections of its own. */
   ClusterClient another() {
-    return new ClusterClient(run, command, user);
+    return new ClusterClient(run, command, user).onRemoteNode(onRemoteNode);
   }
 
   /**

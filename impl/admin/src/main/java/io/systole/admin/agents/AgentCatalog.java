@@ -1,5 +1,7 @@
 package io.systole.admin.agents;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
@@ -14,10 +16,15 @@ import io.systole.agents.InstalledAgents;
 import io.systole.agents.ResourceClass;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -33,6 +40,8 @@ public final class AgentCatalog {
   /** Debian's packages for the providers of OCF agents. */
   private static final ImmutableMap<String, String> PACKAGES =
       ImmutableMap.of("heartbeat", "resource-agents");
+
+  private static final int MAX_SCRIPT_BYTES = 4 << 20;
 
   private final Settings settings;
   private final Map<AgentName, AgentMetadata> described = new ConcurrentHashMap<>();
@@ -116,6 +125,21 @@ public final class AgentCatalog {
         return ConnectionAgent.metadata();
       }
       throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), remedy(agent));
+    }
+  }
+
+  /** The text of an OCF agent's file. It is empty if the agent is missing or cannot be read. */
+  public Optional<String> script(AgentName agent) {
+    try {
+      Optional<Path> program = new AgentRunner(settings.read()).program(agent);
+      if (program.isEmpty()) {
+        return Optional.empty();
+      }
+      try (InputStream in = Files.newInputStream(program.get())) {
+        return Optional.of(new String(in.readNBytes(MAX_SCRIPT_BYTES), ISO_8859_1));
+      }
+    } catch (IOException | AdminException e) {
+      return Optional.empty();
     }
   }
 

@@ -112,6 +112,10 @@ public final class ClusterCheck {
     fencing.check(conf.nodes().size());
     new EvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
+    for (RemoteRights.Refusal refusal :
+        RemoteRights.refusals(cluster, session.agentCatalog()::script)) {
+      out.add(Check.AGENT_REFUSED, refusal.text(), "a role for the node's name", refusal.remedy());
+    }
     try {
       if (session.redirection().isEmpty()) {
         fencing.ask(new RunningFencer(session.cluster(), cluster));

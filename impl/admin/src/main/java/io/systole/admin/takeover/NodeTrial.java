@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.checks.RemoteRights;
 import io.systole.admin.checks.Sbd;
 import io.systole.admin.shell.NodeShell;
 import io.systole.agents.AgentSettings;
@@ -44,6 +45,12 @@ public record NodeTrial(Session session, ClusterState cluster, Node node) {
       } catch (Handshake.RejectedException e) {
         found.add(TrialResult.OBSTACLE.saying("remote nodes can't be reached: " + e.getMessage()));
       }
+    }
+    for (RemoteRights.Refusal refusal :
+        RemoteRights.refusals(cluster, session.agentCatalog()::script)) {
+      found.add(
+          TrialResult.ADVICE.saying(
+              "warning: " + refusal.text() + "; under Systole: " + refusal.remedy()));
     }
     found.addAll(new WatchdogTrial(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
     HostSettings.withoutEffect(HostSettings.ofFiles(own))

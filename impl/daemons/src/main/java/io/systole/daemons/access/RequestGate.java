@@ -45,23 +45,28 @@ public final class RequestGate {
     this.served = served;
   }
 
-  /** As {@link #admit}, but not even root of a remote node counts as a daemon. */
+  /** As {@link #admit}, for a sender that has the name of a remote node. It is never a daemon. */
   public void admitRemote(IpcRequest request, Consumer<IpcRequest> role) {
     if (RequestRules.of(served, request.body()).senders() == RequestRule.Senders.DAEMONS) {
       request.fail(refused(request, "a remote node may not send this").error());
     } else {
-      admit(request, role);
+      judge(request, role);
     }
   }
 
   /** Hands a request on if its sender may send it, and fails it otherwise. */
   public void admit(IpcRequest request, Consumer<IpcRequest> role) {
+    String sender = request.peer().credentials().user();
+    if (sender.equals(ROOT) || sender.equals(own)) {
+      role.accept(request);
+    } else {
+      judge(request, role);
+    }
+  }
+
+  private void judge(IpcRequest request, Consumer<IpcRequest> role) {
     Credentials sender = request.peer().credentials();
     RequestRule rule = RequestRules.of(served, request.body());
-    if (sender.user().equals(ROOT) || sender.user().equals(own)) {
-      role.accept(request);
-      return;
-    }
     try {
       switch (rule.senders()) {
         case DAEMONS -> throw refused(request, "only the daemons may send this request");
@@ -170,7 +175,7 @@ public final class RequestGate {
                 + "' may not send <"
                 + request.body().name()
                 + "> to "
-                + context.role()
+                + served
                 + ": "
                 + why,
             "run this as root, or ask an administrator for the right"));

@@ -20,8 +20,7 @@ record ControllerTranslator(String node) implements Translator {
     Optional<Element> reply =
         switch (task) {
           case "hello" -> Optional.empty();
-          case "node-info" ->
-              Optional.of(reply(body, task, info(session.ask("cib", Element.of("query")), body)));
+          case "node-info" -> Optional.of(reply(body, task, info(session, body)));
           case "list-nodes" -> Optional.of(reply(body, task, clusterNodes(session)));
           case "ping" -> Optional.of(ping(session, body));
           case "lrm_delete", "lrm_fail", "probe_again" -> Optional.of(history(session, body, task));
@@ -107,8 +106,11 @@ record ControllerTranslator(String node) implements Translator {
     return reply(body, "lrm_invoke", Element.of("node_state"));
   }
 
-  private Element info(Element cib, Element body) {
+  /** Each agent may ask for the name of its node, so no access list hides that. */
+  private Element info(TunnelSession session, Element body) throws IpcException {
     String id = body.attribute("id").filter(given -> !given.equals("0")).orElse(node);
+    Element query = Element.of("query");
+    Element cib = id.equals(node) ? session.askAsCluster("cib", query) : session.ask("cib", query);
     return states(cib)
         .filter(state -> state.element().id().equals(id))
         .map(state -> describe(state, "crmd"))

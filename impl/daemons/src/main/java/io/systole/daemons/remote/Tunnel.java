@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Serves the tools of one remote node, each with the rights of its user. Never blocks. */
+/** Serves the tools of one remote node, with the rights of the node's name. Never blocks. */
 public final class Tunnel {
   /** The roles that Systole's tools reach from a remote node. */
   public static final ImmutableList<String> ROLES =
@@ -40,7 +40,8 @@ public final class Tunnel {
           translator(message.server())
               .filter(_ -> !closed && sessions.size() < MAX_SESSIONS && !sessions.containsKey(id))
               .ifPresentOrElse(
-                  translator -> sessions.put(id, TunnelSession.open(context, id, translator, out)),
+                  translator ->
+                      sessions.put(id, TunnelSession.open(context, node, id, translator, out)),
                   () -> out.accept(TunnelMessage.of("destroy", id)));
       case "request" ->
           Optional.ofNullable(sessions.get(id))
@@ -50,7 +51,7 @@ public final class Tunnel {
       case "destroy" -> Optional.ofNullable(sessions.remove(id)).ifPresent(TunnelSession::finish);
       case "shutdown_req" ->
           sessions
-              .computeIfAbsent(id, _ -> TunnelSession.open(context, id, this::shutDown, out))
+              .computeIfAbsent(id, _ -> TunnelSession.open(context, node, id, this::shutDown, out))
               .add(TunnelMessage.request(id, "0", "root", Element.of("shutdown")));
       default -> context.log().fine(node + " has sent the unknown " + message.operation());
     }
@@ -72,21 +73,25 @@ public final class Tunnel {
           ROLES.stream()
               .filter(role -> server.equals(TunnelMessage.NATIVE + role))
               .findFirst()
-              .map(Unchanged::new);
+              .map(role -> new Unchanged(role, node));
     };
   }
 
-  /** Nothing moves away from a node in maintenance, so its executor need not wait. */
+  /**
+   * No access list forbids a node to leave. Nothing moves away from a node in maintenance, so its
+   * executor need not wait.
+   */
   private void shutDown(TunnelSession session, TunnelMessage request, Element body)
       throws IpcException {
-    ClusterState cluster = TunnelNodes.read(session).cluster();
+    ClusterState cluster =
+        TunnelNodes.of(session.askAsCluster("cib", Element.of("query"))).cluster();
     long now = cluster.now();
     boolean managed =
         cluster.nodes().stream()
             .anyMatch(known -> known.name().equals(node) && !known.maintenance());
     if (managed) {
       Element _ =
-          session.ask(
+          session.askAsCluster(
               "attributes",
               Element.of("update", "node", node, "name", "shutdown", "value", Long.toString(now))
                   .with("essential", "true"));
@@ -95,7 +100,7 @@ public final class Tunnel {
   }
 
   /** For Systole's own tools. */
-  private record Unchanged(String role) implements Translator {
+  private record Unchanged(String role, String node) implements Translator {
     @Override
     public void requested(TunnelSession session, TunnelMessage request, Element body) {
       try {
@@ -105,8 +110,16 @@ public final class Tunnel {
         session.answer(
             request,
             Element.of(
-                "refused", "code", why.code(), "reason", why.reason(), "remedy", why.remedy()));
+                "refused", "code", why.code(), "reason", why.reason(), "remedy", remedy(why)));
       }
+    }
+
+    private String remedy(IpcError why) {
+      return why.code().endsWith("denied")
+          ? "run this on a cluster node, or give this node a role there: systole acl user "
+              + node
+              + " ROLE"
+          : why.remedy();
     }
 
     @Override

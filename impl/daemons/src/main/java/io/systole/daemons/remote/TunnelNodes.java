@@ -8,13 +8,16 @@ import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** The cluster as the user of a tool on a remote node may see it. */
+/** The cluster as a remote node may see it. */
 record TunnelNodes(ClusterState cluster) {
 
   static TunnelNodes read(TunnelSession session) throws IpcException {
+    return of(session.ask("cib", Element.of("query")));
+  }
+
+  static TunnelNodes of(Element cib) {
     long now = System.currentTimeMillis() / 1000;
-    return new TunnelNodes(
-        ClusterState.readPresent(session.ask("cib", Element.of("query")), now, Origin.LIVE));
+    return new TunnelNodes(ClusterState.readPresent(cib, now, Origin.LIVE));
   }
 
   /** Names of nodes are compared without their case. */

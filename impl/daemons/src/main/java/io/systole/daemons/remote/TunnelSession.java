@@ -1,5 +1,6 @@
 package io.systole.daemons.remote;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.daemons.access.RequestGate;
 import io.systole.daemons.runtime.RoleContext;
@@ -23,33 +24,49 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One tool on a remote node. A thread of its own handles its requests and events in order. */
+/**
+ * One tool on a remote node. A thread of its own handles its requests and events in order. The user
+ * that the node reports for the tool is ignored, since the node can report any.
+ */
 final class TunnelSession implements Peer {
   private static final int MAX_WAITING = 256;
 
   /** A fencing by several slow devices is the longest request. */
   private static final Duration LONGEST_REQUEST = Duration.ofMinutes(30);
 
+  /** The requests to which the CIB manager applies the access lists itself. */
+  private static final ImmutableSet<String> OF_A_USER =
+      ImmutableSet.of("query", "change", "subscribe", "history", "state");
+
   private final RoleContext context;
+  private final String node;
   private final String id;
   private final Translator translator;
   private final Consumer<TunnelMessage> out;
   private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
   private final Map<String, IpcClient> daemons = new ConcurrentHashMap<>();
-  private volatile String user = "nobody";
   private volatile boolean open = true;
 
   private TunnelSession(
-      RoleContext context, String id, Translator translator, Consumer<TunnelMessage> out) {
+      RoleContext context,
+      String node,
+      String id,
+      Translator translator,
+      Consumer<TunnelMessage> out) {
     this.context = context;
+    this.node = node;
     this.id = id;
     this.translator = translator;
     this.out = out;
   }
 
   static TunnelSession open(
-      RoleContext context, String id, Translator translator, Consumer<TunnelMessage> out) {
-    TunnelSession session = new TunnelSession(context, id, translator, out);
+      RoleContext context,
+      String node,
+      String id,
+      Translator translator,
+      Consumer<TunnelMessage> out) {
+    TunnelSession session = new TunnelSession(context, node, id, translator, out);
     Thread.ofVirtual().name("tunnel").start(session::run);
     return session;
   }
@@ -63,7 +80,7 @@ final class TunnelSession implements Peer {
     waiting.add(() -> open = false);
   }
 
-  /** Asks a daemon of this node with the rights of the tool's user. */
+  /** Asks a daemon of this node with the rights of the remote node's name. */
   Element ask(String role, Element body) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
     pass(
@@ -83,6 +100,11 @@ final class TunnelSession implements Peer {
     }
   }
 
+  /** Asks with the rights of the cluster. The remote node must not choose {@code body}. */
+  Element askAsCluster(String role, Element body) throws IpcException {
+    return daemon(role).request(body, LONGEST_REQUEST);
+  }
+
   /** As {@link #ask}, for a request that takes its answer itself. */
   void pass(String role, IpcRequest request) {
     new RequestGate(context, role)
@@ -90,15 +112,9 @@ final class TunnelSession implements Peer {
             request,
             admitted -> {
               Element body = admitted.body();
-              // The CIB manager applies the lists itself, to all that has a part of the CIB in it.
-              boolean named =
-                  role.equals("cib")
-                      && !user.equals("root")
-                      && !body.is("state")
-                      && !body.is("ping");
+              boolean named = role.equals("cib") && OF_A_USER.contains(body.name());
               try {
-                admitted.reply(
-                    daemon(role).request(named ? body.with("user", user) : body, LONGEST_REQUEST));
+                admitted.reply(askAsCluster(role, named ? body.with("user", node) : body));
               } catch (IpcException e) {
                 admitted.fail(e.error());
               }
@@ -133,7 +149,7 @@ final class TunnelSession implements Peer {
 
   @Override
   public Credentials credentials() {
-    return new Credentials(user, "");
+    return new Credentials(node, "");
   }
 
   @Override
@@ -156,7 +172,7 @@ final class TunnelSession implements Peer {
     if (open) {
       open = false;
       finish();
-      context.log().info("a tool of " + user + " on a remote node is disconnected: " + why);
+      context.log().info("a tool on " + node + " is disconnected: " + why);
       out.accept(TunnelMessage.of("destroy", id));
     }
   }
@@ -186,7 +202,6 @@ final class TunnelSession implements Peer {
   }
 
   private void handle(TunnelMessage request, Element body) {
-    user = request.user();
     try {
       translator.requested(this, request, body);
     } catch (IpcException e) {

@@ -2,11 +2,13 @@ package io.systole.daemons.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
+import io.systole.remote.TunnelMessage;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -28,6 +30,7 @@ final class TunnelTest {
   private static final String OWN = "3.20.5 pacemaker-4.0";
   private static final String SHOWN = "3.10.2 pacemaker-3.9";
   private static final int XPATH = 2;
+  private static final int DENIED = -13;
 
   private TunnelledTools tools;
 
@@ -211,6 +214,72 @@ final class TunnelTest {
     assertEquals("1", reply.attribute("rc-code", ""));
     assertTrue(reply.has("exit-reason"));
     assertEquals(List.of(), tools.fencerRequests());
+  }
+
+  @Test
+  void rootOfTheNodeHasTheRightsOfTheNodesName() throws Exception {
+    tools.restrict("read=/cib", "write=//constraints", "deny=//primitive[@id='db']");
+    Element ban = Element.of("rsc_location", "id", "l", "rsc", "web", "node", "n1", "score", "1");
+
+    assertEquals(DENIED, tools.write("cib_create", "resources", 0, primitive("new")));
+    assertEquals(0, tools.write("cib_create", "constraints", 0, ban));
+    assertEquals(
+        List.of("web", "far"),
+        tools.query("resources", 0).children().stream().map(Element::id).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "cib        | <query/>",
+        "cib        | <query user='root'/>",
+        "cib        | <change user='hacluster'><delete xpath='//primitive'/></change>",
+        "cib        | <history/>",
+        "cib        | <aside/>",
+        "attributes | <update node='far' name='a' value='1'/>",
+        "attributes | <subscribe/>",
+        "fencer     | <fence target='n2' confirmed='true'/>",
+        "fencer     | <test-device device='d'/>",
+        "controller | <alert-test alert='a'/>",
+        "controller | <ask-nodes/>"
+      })
+  void aNodeWithoutAListHasNoRights(String role, String request) throws Exception {
+    tools.restrict();
+
+    Element answer = tools.ask(TunnelMessage.NATIVE + role, Xml.parse(request));
+    assertEquals("refused", answer.name());
+    assertTrue(answer.attribute("remedy", "").contains("acl user far"), answer::toString);
+  }
+
+  @Test
+  void aNodeWritesTheAttributesThatItsListNames() throws Exception {
+    tools.restrict("write=//node_state[@uname='far']/transient_attributes");
+
+    assertEquals("updated", tools.askOwn("attributes", "<update node='far' name='a' value='1'/>"));
+    assertEquals("refused", tools.askOwn("attributes", "<update node='n1' name='a' value='1'/>"));
+    assertEquals(List.of("far a=1"), tools.updates());
+  }
+
+  @Test
+  void theDigestCoversOnlyWhatTheNodeMayRead() throws Exception {
+    tools.restrict("read=//nodes");
+
+    Element state = tools.ask(TunnelMessage.NATIVE + "cib", Element.of("state"));
+    assertEquals("cib-state", state.name());
+    assertNotEquals(Cib.of(tools.own()).digest().toString(), state.attribute("digest", ""));
+  }
+
+  @Test
+  void aNodeWithoutAListLearnsItsNameAndLeavesInOrder() throws Exception {
+    tools.restrict();
+
+    assertEquals("shutdown_ack", tools.leave());
+    assertTrue(tools.updates().getFirst().startsWith("far shutdown="));
+    Element request = Element.of("request", "crm_task", "node-info");
+    Element info =
+        tools.askController(request, Element.of("none")).orElseThrow().at("crm_xml", "node").get();
+    assertEquals("far true", info.attribute("uname", "") + " " + info.attribute("have-quorum", ""));
   }
 
   private static Element fencing(int options, String target, int tolerance) throws Exception {

@@ -134,6 +134,39 @@ final class TunnelledTools implements AutoCloseable {
     return take("event");
   }
 
+  /** Switches the access lists on. The node has these permissions, each as KIND=XPATH. */
+  void restrict(String... permissions) throws IpcException {
+    Element role = Element.of("acl_role", "id", "guest");
+    for (String permission : permissions) {
+      String[] parts = permission.split("=", 2);
+      String id = "p" + role.children().size();
+      role = role.plus(Element.of("acl_permission", "id", id, "kind", parts[0], "xpath", parts[1]));
+    }
+    String target = "<acl_target id='t' name='far'><role id='guest'/></acl_target>";
+    cib.ask(
+        """
+        <change><modify section='' create='true'><cib><configuration>
+          <crm_config><cluster_property_set id='o'>
+            <nvpair id='acl' name='enable-acl' value='true'/>
+          </cluster_property_set></crm_config>
+          <resources><primitive id='far' class='ocf' provider='pacemaker' type='remote'/></resources>
+          <acls>%s</acls>
+        </configuration></cib></modify></change>
+        """
+            .formatted(permissions.length == 0 ? "" : Xml.writeBare(role) + target));
+  }
+
+  /** Sends a request of Systole's tools, and returns the name of the answer. */
+  String askOwn(String role, String request) throws Exception {
+    return ask(TunnelMessage.NATIVE + role, Xml.parse(request)).name();
+  }
+
+  /** Returns the answer to the node's wish to leave. */
+  String leave() throws InterruptedException {
+    tunnel.received(TunnelMessage.of("shutdown_req", TunnelMessage.OWN_SESSION));
+    return received.take().operation();
+  }
+
   Element own() throws IpcException {
     return cib.ask("<query/>");
   }
