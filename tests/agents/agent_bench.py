@@ -23,6 +23,7 @@ class Step:
     before: str = ""  # a shell command, in the node's folder and the action's namespaces
     reason: str = ""  # a part of our agent's exit reason
     files: Mapping[str, str | None] = field(default_factory=dict)  # None: it does not exist
+    prints: str = ""  # a part of the output
 
 
 @dataclass(frozen=True)
@@ -81,7 +82,8 @@ class Node:
                 "HA_VARRUN": f"{self.folder}/run", "HA_RSCTMP": f"{self.folder}/run", **parameters}
 
     def read(self, folder: str) -> dict[str, str]:
-        return {file.name: file.read_text() for file in (self.folder / folder).iterdir()}
+        return {file.name: file.read_text() for file in (self.folder / folder).iterdir()
+                if file.is_file()}
 
 
 ISOLATED = ["unshare", "--net", "--mount", *([] if os.getuid() == 0 else ["--map-root-user"])]

@@ -3,7 +3,7 @@ import os
 
 from agent_bench import Case, Step
 
-ERROR, INVALID, UNIMPLEMENTED, NOT_INSTALLED, NOT_CONFIGURED = 1, 2, 3, 5, 6
+ERROR, INVALID, UNIMPLEMENTED, FORBIDDEN, NOT_INSTALLED, NOT_CONFIGURED = 1, 2, 3, 4, 5, 6
 STOPPED, PROMOTED = 7, 8
 UNIQUE = {"CRM_meta_globally_unique": "true"}
 NO_CLUSTER = "touch no-cluster"
@@ -21,6 +21,18 @@ END"""
 QUICK = {"attempts": "1", "timeout": "1", "use_fping": "0"}
 RECORDER = '#!/bin/sh\necho "$*" >"$NODE/asked"\n'
 FPING = RECORDER + "echo a is alive; echo b is unreachable; echo c is alive; exit 1\n"
+
+
+def level(number: int) -> str:
+    return f"export OCF_CHECK_LEVEL={number}"
+
+
+def needs_folder(agent: str, parameter: str, status: int, **more: str) -> Case:
+    """Only the level 10 of a validation looks at the machine."""
+    return Case(agent, f"validates the folder of {parameter}",
+                {parameter: "{node}/no/file", **more},
+                [Step("validate-all"), Step("validate-all", status, before=level(10), reason="/no"),
+                 Step("validate-all", before=f"mkdir no; {level(10)}")])
 
 
 def asks(title: str, parameters: dict[str, str], arguments: str) -> Case:
@@ -59,7 +71,14 @@ PING = [
          [Step("start", 0, {"pingd": "2"}, files={"asked": "-r 3 -t 1000 -B 1.0 -I near a b c\n"})],
          {"bin/fping": FPING}),
     asks("shares the operation's time", {"CRM_meta_timeout": "60000"}, "-n -q -W 18 -c 3 a"),
-    asks("waits at most 300 s", {"CRM_meta_timeout": "6000000"}, "-n -q -W 300 -c 3 a"),
+    asks("waits 300 s in place of an endless time", {"CRM_meta_timeout": "6000000"},
+         "-n -q -W 300 -c 3 a"),
+    *(asks(f"reads timeout={text}", {"timeout": text}, f"-n -q -W {seconds} -c 3 a")
+      for text, seconds in (("2000ms", 2), ("2500msec", 2), ("500ms", 5), ("2m", 120),
+                            ("10min", 600), ("1h", 300), ("1hr", 300), ("2000", 300), ("7sec", 7))),
+    Case("ping", "logs answers on request", {**QUICK, "host_list": "a", "debug": "verbose"},
+         [Step("start", prints="an answer")], {"bin/ping": "#!/bin/sh\necho an answer\n"}),
+    needs_folder("ping", "pidfile", INVALID, host_list="a"),
     asks("waits in a short operation", {"CRM_meta_timeout": "1000"}, "-n -q -W 5 -c 3 a"),
     asks("passes options", {"timeout": "4s", "options": "-I near"}, "-n -q -W 4 -c 3 -I near a"),
     *(Case("ping", f"refuses {name}={value}", {"host_list": "a", name: value},
@@ -87,10 +106,14 @@ ATTRIBUTE = [
          {"attributes/a": "1"}),
     Case("attribute", "without the cluster", {},
          [Step("start", ERROR, before=NO_CLUSTER, reason="cannot set"), Step("monitor", STOPPED)]),
+    Case("attribute", "takes an empty value", {"name": "a", "inactive_value": ""},
+         [Step("start", 0, {"a": "1"}), Step("stop", 0, {"a": ""}), Step("monitor", STOPPED)]),
+    needs_folder("attribute", "state", FORBIDDEN),
     Case("attribute", "needs two values", {"active_value": "0"},
          [Step("validate-all", NOT_CONFIGURED, reason="both '0'")]),
 ]
 
+BUSY = "run/Dummy-r.state.serialized"
 DUMMY = [
     Case("Dummy", "starts, moves and stops", {},
          [Step("monitor", STOPPED), Step("start", files={"run/Dummy-r.state": ""}), Step("start"),
@@ -105,6 +128,28 @@ DUMMY = [
          [Step("start", ERROR, reason="cannot write")]),
     Case("Dummy", "is slow", {"op_sleep": "7"},
          [Step("monitor", STOPPED, files={"slept": "7\n"})]),
+    Case("Dummy", "notices two operations at once", {"op_sleep": "1"},
+         [Step("monitor", ERROR, before=f"echo $PPID >{BUSY}"),
+          Step("start", before=f"rm {BUSY}", files={BUSY: None}),
+          Step("stop", before=f": >{BUSY}", files={BUSY: None})]),
+    Case("Dummy", "forgets an operation that was killed", {"op_sleep": "1"},
+         [Step("monitor", STOPPED, before=f"sh -c 'echo $$' >{BUSY}")], differs="it fails"),
+    Case("Dummy", "has deeper monitors", {},
+         [Step("monitor", STOPPED, before=level(30)), Step("start"),
+          Step("monitor", before=level(10), files={"slept": "30\n"}),
+          Step("monitor", ERROR, before=level(30), reason="level 30"),
+          Step("monitor", before=level(40)),
+          Step("monitor", 6, before=f"echo 6 >run/Dummy-r.state; {level(40)}", reason="status 6")]),
+    Case("Dummy", "starts by a reload of the agent", {}, [Step("reload-agent"), Step("monitor")]),
+    Case("Dummy", "with a wrong time", {"op_sleep": "long"},
+         [Step("validate-all", NOT_CONFIGURED, reason="op_sleep")]),
+    needs_folder("Dummy", "state", INVALID),
+    needs_folder("Dummy", "envfile", INVALID),
+    Case("Dummy", "traces itself", {},
+         [Step("start", before="export OCF_TRACE_RA=1 OCF_TRACE_FILE=/dev/stderr", prints="+ ")]),
+    Case("Dummy", "traces itself into a file", {"trace_ra": "1", "trace_dir": "{node}/traces"},
+         [Step("start", before="export OCF_RESOURCE_TYPE=Dummy"),
+          Step("stop", before="grep -q '^+ ' traces/Dummy/r:1.start.* || exit 99")]),
     Case("Dummy", "records its environment", {"envfile": "{node}/env", "fake": "x"},
          [Step("start"), Step("stop", before="grep -qx OCF_RESKEY_fake=x env || exit 99")]),
 ]
@@ -122,6 +167,8 @@ STATEFUL = [
          [Step("monitor", 0, {"score": "77"})], {ROLE: "Unpromoted\n", "attributes/score": "77"}),
     Case("Stateful", "with a damaged state", {}, [Step("monitor", ERROR), Step("stop")],
          {ROLE: "other\n"}),
+    Case("Stateful", "fails on request", {}, [Step("monitor", 9, reason="status 9")],
+         {ROLE: "Promoted\n", f"{ROLE}.rc": "9\n"}),
     Case("Stateful", "notifies slowly", {"notify_delay": "3"},
          [Step("notify", files={"slept": "3\n"})]),
 ]
@@ -144,6 +191,8 @@ CLUSTER_MON = [
          [Step("start", ERROR, reason="status 64")]),
     Case("ClusterMon", "with a wrong interval", {"update": "x"},
          [Step("validate-all", INVALID, reason="update")]),
+    Case("ClusterMon", "validates its user", {"user": "no-such-user"},
+         [Step("validate-all"), Step("validate-all", INVALID, before=level(10), reason="no user")]),
     Case("ClusterMon", "with an unknown user", {**MONITOR, "user": "no-such-user"},
          [Step("start", NOT_INSTALLED, reason="no user")], differs="it ends with 1"),
 ]

@@ -3,7 +3,8 @@ import os
 from dataclasses import replace
 
 from agent_bench import STAND_INS, Case, Step
-from agent_cases import INVALID, NOT_CONFIGURED, NOT_INSTALLED, STOPPED
+from agent_cases import (ERROR, INVALID, NO_CLUSTER, NOT_CONFIGURED, NOT_INSTALLED, STOPPED, level,
+                         needs_folder)
 
 
 def load(agent: str, idle: int, waiting: int, colour: str, **parameters: str) -> Case:
@@ -13,6 +14,12 @@ def load(agent: str, idle: int, waiting: int, colour: str, **parameters: str) ->
                  Step("stop", 0, health), Step("monitor", STOPPED)],
                 {"proc/stat": "cpu  0 0 0 0 0 0 0 0 0 0\n",
                  "later-stat": f"cpu  {100 - idle - waiting} 0 0 {idle} {waiting} 0 0 0 9 0\n"})
+
+
+def without_cluster(case: Case) -> Case:
+    """A value that cannot be set is no failure of the resource."""
+    return replace(case, title="without the cluster",
+                   steps=[Step("start"), Step("monitor", before=NO_CLUSTER)])
 
 
 LOAD = [
@@ -28,6 +35,10 @@ LOAD = [
          differs="it asks top"),
     Case("HealthCPU", "with a wrong limit", {"red_limit": "low"},
          [Step("start", NOT_CONFIGURED, reason="red_limit")], differs="it does not check numbers"),
+    Case("HealthCPU", "with a limit that is no percentage", {"yellow_limit": "101"},
+         [Step("validate-all", NOT_CONFIGURED, reason="yellow_limit")]),
+    *(needs_folder(agent, "state", INVALID) for agent in ("HealthCPU", "HealthIOWait")),
+    *(without_cluster(load(agent, 50, 0, "green")) for agent in ("HealthCPU", "HealthIOWait")),
 ]
 
 SMARTCTL = {"smartctl": str(STAND_INS / "smartctl")}
@@ -51,6 +62,13 @@ SMART = [
     drives("scsi-OK-70", "red", "it knows only ATA"),
     Case("HealthSMART", "without S.M.A.R.T.", {**SMARTCTL, "drives": "/dev/old"},
          [Step("start", NOT_INSTALLED, reason="not enabled on /dev/old")]),
+    Case("HealthSMART", "validates its drives", {**SMARTCTL, "drives": "/dev/old"},
+         [Step("validate-all"), Step("validate-all", NOT_INSTALLED, before=level(10))]),
+    needs_folder("HealthSMART", "state", INVALID, drives="/dev/ata-PASSED-30", **SMARTCTL),
+    without_cluster(drives("ata-PASSED-30", "green")),
+    Case("HealthSMART", "in an anonymous clone",
+         {**SMARTCTL, "drives": "/dev/ata-PASSED-30", "CRM_meta_globally_unique": "false"},
+         [Step("start", files={"run/HealthSMART-r.state": ""})]),
     Case("HealthSMART", "without smartctl", {"smartctl": "{node}/none"},
          [Step("start", NOT_INSTALLED, reason="smartmontools")]),
     Case("HealthSMART", "with a wrong drive", {"drives": "sda"},
@@ -89,6 +107,8 @@ SYSINFO = [
     facts({"var_log_free": "12"}, disks="/var/log", min_disk_free="11"),
     facts({"var_log_free": "12", "#health_disk": "red"}, disks="/var/log", min_disk_free="12G"),
     facts({"root_free": "20480", "#health_disk": "red"}, disk_unit="m", min_disk_free="1T"),
+    Case("SysInfo", "prints its values", {}, [Step("start", prints="cpu_cores:\t3")], MACHINE),
+    without_cluster(facts({})),
     Case("SysInfo", "with a wrong size", {"min_disk_free": "much"},
          [Step("start", NOT_CONFIGURED, {}, reason="'much'")], differs="it does not check sizes"),
 ]
@@ -149,6 +169,12 @@ IFSPEED = [
     replace(speed(1000, ip="192.0.2.7"), network=ROUTES),
     replace(speed(10000, ip="192.0.2.200"), network=ROUTES),
     replace(speed(0, ip="198.51.100.1"), network=ROUTES, differs="it fails"),
+    without_cluster(speed(1000, iface="a")),
+    Case("ifspeed", "starts only with its attribute", {"iface": "a"},
+         [Step("start", ERROR, before=NO_CLUSTER)], INTERFACES, differs="it has another status"),
+    *(Case("ifspeed", f"validates ip={address}", {"ip": address}, [Step("validate-all", status)])
+      for address, status in (("192.0.2.7", 0), ("2001:db8::1", 0), ("192.0.2.256", NOT_CONFIGURED),
+                              ("gateway", NOT_CONFIGURED))),
     Case("ifspeed", "without an interface", {}, [Step("start", NOT_CONFIGURED, reason="iface")]),
 ]
 

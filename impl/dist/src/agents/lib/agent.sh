@@ -10,6 +10,7 @@
   ERROR=1
   INVALID=2
   UNIMPLEMENTED=3
+  FORBIDDEN=4
   NOT_INSTALLED=5
   NOT_CONFIGURED=6
   NOT_RUNNING=7
@@ -19,6 +20,22 @@
 : "${OCF_RESOURCE_INSTANCE:=default}"
 : "${HA_RSCTMP:=/run/resource-agents}"
 : "${SYSTOLE_NODE:=${OCF_RESKEY_CRM_meta_on_node:-$(uname -n)}}"
+
+# As in the library of resource-agents: OCF_TRACE_RA or the parameter trace_ra starts the shell's trace.
+# It has the parameters' values, so only its owner may read a new file.
+case ${OCF_TRACE_RA:-${OCF_RESKEY_trace_ra:-}} in
+  1 | [Tt][Rr][Uu][Ee] | [Yy][Ee][Ss] | [Oo][Nn])
+    trace=${OCF_RESKEY_trace_dir:-/var/lib/heartbeat/trace_ra}/${OCF_RESOURCE_TYPE:-${0##*/}}
+    trace=${OCF_TRACE_FILE:-$trace/$OCF_RESOURCE_INSTANCE.${1:-}.$(date +%F.%T)}
+    case $trace in
+      /dev/stderr) ;;
+      [3-9]) eval "exec 2>&$trace" ;;
+      *) (umask 077 && mkdir -p "${trace%/*}" && : >>"$trace") && exec 2>>"$trace" ;;
+    esac
+    env | sort >&2
+    set -x
+    ;;
+esac
 
 # Says why, to the administrator and to whoever asked.
 reason() {

@@ -38,6 +38,17 @@ need_integer() {
   is_integer "$2" || fail "$NOT_CONFIGURED" "$1 is '$2', which is no whole number"
 }
 
+# A validation looks at the machine only with this level, since it may run on any machine.
+checks_host() {
+  [ "${OCF_CHECK_LEVEL:-}" = 10 ]
+}
+
+# need_folder_of FILE [STATUS]: a part of such a validation.
+need_folder_of() {
+  ! checks_host || { folder=$(dirname "$1") && [ -d "$folder" ] && [ -w "$folder" ] && [ -x "$folder" ]; } ||
+    fail "${2:-$INVALID}" "$folder is no folder in which $1 can be written"
+}
+
 is_unique_clone() {
   is_true "${OCF_RESKEY_CRM_meta_globally_unique:-false}"
 }
@@ -73,9 +84,23 @@ publish() {
     fail "$ERROR" "cannot set the node attribute $1 to '$2'"
 }
 
+# try_publish ATTRIBUTE VALUE DELAY: the next monitor tries again, so an error is only logged.
+try_publish() {
+  attrd_updater --name "$1" --update-both "$2" --delay "$3" ||
+    echo "cannot set the node attribute $1 to '$2'" >&2
+}
+
 # withdraw ATTRIBUTE: a failed stop would have the node fenced, which is too much for a stale value.
 withdraw() {
   attrd_updater --name "$1" --delete || echo "cannot delete the node attribute $1" >&2
+}
+
+# end_as_written FILE: ends the agent with the status that a test has put into the file.
+end_as_written() {
+  read -r written <"$1"
+  [ -n "$written" ] || return 0
+  is_integer "$written" || fail "$ERROR" "$1 has '$written', which is no status"
+  fail "$written" "$1 asks for the status $written"
 }
 
 # record_environment ACTION: for the parameter envfile.

@@ -3,7 +3,10 @@ package io.systole.agents;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The folders of a node's agents, and the environment that all agents receive.
@@ -55,6 +58,14 @@ public record AgentSettings(
       ImmutableList<Path> fenceFolders,
       ImmutableSortedMap<String, String> environment) {
     this(own, ocfRoots, fenceFolders, environment, ServiceSettings.NONE);
+  }
+
+  /** These settings with more variables, which replace those of the same names. */
+  public AgentSettings with(Map<String, String> variables) {
+    SortedMap<String, String> all = new TreeMap<>(environment);
+    all.putAll(variables);
+    return new AgentSettings(
+        own, ocfRoots, fenceFolders, ImmutableSortedMap.copyOfSorted(all), services, logs);
   }
 
   /** Pacemaker's folders of agents and ours, and nothing special in the environment. */

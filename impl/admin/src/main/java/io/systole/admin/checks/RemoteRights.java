@@ -43,7 +43,8 @@ public final class RemoteRights {
   /** A right that an agent needs if a line of its file matches. Our agents call {@code publish}. */
   private enum Need {
     READ("crm_(attribute|master|failcount|mon|resource|ticket)|cibadmin|ocf_promotion_score"),
-    TRANSIENT("attrd_updater|crm_(attribute|master|failcount)|ocf_promotion_score|\\bpublish \""),
+    TRANSIENT(
+        "attrd_updater|crm_(attribute|master|failcount)|ocf_promotion_score|publish ([\"']|;;)"),
     PERMANENT("crm_attribute.*forever"),
     PROPERTY("crm_attribute.*crm_config"),
     FENCE("stonith_admin");

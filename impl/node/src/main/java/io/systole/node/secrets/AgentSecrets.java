@@ -58,6 +58,20 @@ public final class AgentSecrets {
         result.took());
   }
 
+  /** Also hides them in the standard output, where a person reads that. */
+  public AgentResult hiddenInAll(AgentResult result) {
+    return values.isEmpty()
+        ? result
+        : hiddenIn(
+            new AgentResult(
+                result.status(),
+                result.exitCode(),
+                result.reason(),
+                hiddenIn(result.output()),
+                result.errors(),
+                result.took()));
+  }
+
   private Output hiddenIn(Output output) {
     // Output that was cut may begin with the end of a secret.
     String hidden = hiddenIn(output.text());

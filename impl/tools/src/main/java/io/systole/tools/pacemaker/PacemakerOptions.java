@@ -38,7 +38,7 @@ public final class PacemakerOptions {
   /** An option that may have a value, or go without. */
   public PacemakerOptions optional(String letter, String name, String argument, String what) {
     options.addOption(
-        Option.builder(letter)
+        (letter.isEmpty() ? Option.builder() : Option.builder(letter))
             .longOpt(name)
             .hasArg()
             .optionalArg(true)

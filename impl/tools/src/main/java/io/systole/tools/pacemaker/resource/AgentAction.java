@@ -5,14 +5,17 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRunner;
+import io.systole.agents.Command;
 import io.systole.cib.Cib;
 import io.systole.cib.values.Values;
 import io.systole.kernel.AgentName;
+import io.systole.node.secrets.AgentSecrets;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.scheduler.display.ResultWords;
@@ -47,16 +50,29 @@ final class AgentAction {
   private static final String PARAMETER = "OCF_RESKEY_";
   private static final Duration TIMEOUT = Duration.ofMillis(OperationOrder.DEFAULT_TIMEOUT_MILLIS);
 
+  private static final String LEVEL = "OCF_CHECK_LEVEL";
+
+  /** The trace of a database's start is far longer than the output that a daemon keeps. */
+  private static final int KEPT_TRACE_BYTES = 8 << 20;
+
   private AgentAction() {}
 
   static Options commands() {
     return new PacemakerOptions()
-        .flag("", "validate", "Have the agent check the parameters. NAME=VALUE overrides one.")
-        .flag("", "force-check", "Monitor the resource here, without the cluster.")
-        .flag("", "force-start", "Start it so.")
-        .flag("", "force-stop", "Stop it so.")
-        .flag("", "force-promote", "Promote it so.")
-        .flag("", "force-demote", "Demote it so.")
+        .optional(
+            "",
+            "validate",
+            "LEVEL",
+            "Have the agent check the parameters. NAME=VALUE overrides one.")
+        .optional(
+            "",
+            "force-check",
+            "LEVEL",
+            "Monitor the resource here, without the cluster. LEVEL is its OCF_CHECK_LEVEL.")
+        .optional("", "force-start", "LEVEL", "Start it so.")
+        .optional("", "force-stop", "LEVEL", "Stop it so.")
+        .optional("", "force-promote", "LEVEL", "Promote it so.")
+        .optional("", "force-demote", "LEVEL", "Demote it so.")
         .get();
   }
 
@@ -84,16 +100,23 @@ final class AgentAction {
     parameters.putAll(known.parameters());
     parameters.put("CRM_meta_timeout", Long.toString(timeout.toMillis()));
     parameters.put("crm_feature_set", Cib.empty().root().attribute("crm_feature_set", ""));
-    parameters.putAll(pairs(line.getArgList()));
+    parameters.putAll(overrides(line, what));
+    ImmutableSortedMap<String, String> given = ImmutableSortedMap.copyOf(parameters);
+    if (line.hasOption("resource")) {
+      given = revealed(context, known.resource(), given);
+    }
     AgentResult result =
-        new AgentRunner(context.agents())
-            .run(
-                AgentCall.of(
-                    known.agent(),
-                    known.resource(),
-                    action,
-                    ImmutableSortedMap.copyOf(parameters),
-                    timeout));
+        AgentSecrets.of(parameters, given)
+            .hiddenInAll(
+                new AgentRunner(context.agents().with(variables(context, line, what)))
+                    .run(
+                        new AgentCall(
+                            known.agent(),
+                            known.resource(),
+                            action,
+                            given,
+                            new Command.Limits(timeout, KEPT_TRACE_BYTES),
+                            "")));
     answer.note(
         lenientFormat(
             "Operation %s%s (%s) returned %s (%s%s)",
@@ -112,6 +135,47 @@ final class AgentAction {
     return code == ExitCode.OK
         ? answer.end(code)
         : answer.fail(code, FailureTexts.OPERATION + code.description());
+  }
+
+  /** The variables by which an agent learns its check level, and that it has to trace itself. */
+  private static Map<String, String> variables(Context context, CommandLine line, String what)
+      throws AdminException {
+    Map<String, String> variables = new TreeMap<>();
+    variables.put("OCF_TRACE_FILE", "/dev/stderr");
+    for (String name : List.of(LEVEL, "OCF_TRACE_RA", "OCF_TRACE_FILE")) {
+      if (!context.environment(name).isEmpty()) {
+        variables.put(name, context.environment(name));
+      }
+    }
+    long verbosity =
+        Arrays.stream(line.getOptions()).filter(one -> "verbose".equals(one.getLongOpt())).count();
+    if (verbosity > 0) {
+      variables.put("HA_debug", "1");
+      variables.put("PCMK_debug", "1");
+    }
+    if (verbosity > 1) {
+      variables.put("OCF_TRACE_RA", "1");
+    }
+    String level = line.getOptionValue(what);
+    if (level != null && !level.contains("=")) {
+      Integer number = Ints.tryParse(level);
+      if (number == null) {
+        throw AdminException.usage(
+            "Invalid check level setting: " + level, "Give a number, as in --" + what + "=10.");
+      }
+      variables.put(LEVEL, Integer.toString(Math.max(0, number)));
+    }
+    return variables;
+  }
+
+  /** The parser takes a {@code NAME=VALUE} right after the command for its level. */
+  private static Map<String, String> overrides(CommandLine line, String what)
+      throws AdminException {
+    return pairs(
+        Stream.concat(
+                Stream.ofNullable(line.getOptionValue(what)).filter(word -> word.contains("=")),
+                line.getArgList().stream())
+            .toList());
   }
 
   static AgentName agent(Resource primitive) {
@@ -194,11 +258,7 @@ final class AgentAction {
             .findFirst()
             .orElse(TIMEOUT);
     return AgentCall.of(
-        agent(resource),
-        id,
-        action,
-        revealed(request.context(), id, ImmutableSortedMap.copyOf(parameters)),
-        timeout);
+        agent(resource), id, action, ImmutableSortedMap.copyOf(parameters), timeout);
   }
 
   private static ImmutableSortedMap<String, String> revealed(
@@ -219,7 +279,7 @@ final class AgentAction {
   private static Element xml(CommandLine line, String what, AgentName agent, AgentResult result)
       throws AdminException {
     Element.Builder overrides = Element.builder("overrides");
-    pairs(line.getArgList())
+    overrides(line, what)
         .forEach(
             (name, value) -> overrides.child(Element.of("override", "name", name, "value", value)));
     Element.Builder action =

@@ -112,7 +112,10 @@ public final class ResourceTool implements PacemakerCommand {
         .flag("", "all", "With --list-options: also those that are deprecated.")
         .flag("f", "force", "Mean this very resource, not its parent or child. Skip safety checks.")
         .flag("Q", "quiet", "Print less.")
-        .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .flag(
+            "V",
+            "verbose",
+            "Print the reason of a failure, as on a terminal. An agent also logs more; with -VV it traces itself.")
         .addFormat()
         .get();
   }
