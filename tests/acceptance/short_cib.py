@@ -5,7 +5,7 @@ import xml.etree.ElementTree as ET
 SETS = {"params": "instance_attributes", "meta": "meta_attributes",
         "options": "cluster_property_set"}
 REQUIRED = ("crm_config", "nodes", "resources", "constraints")
-OPTIONAL = ("fencing-topology", "op_defaults", "rsc_defaults", "alerts")
+OPTIONAL = ("fencing-topology", "op_defaults", "rsc_defaults", "alerts", "acls")
 
 
 def repeated(text: str) -> list[str]:
