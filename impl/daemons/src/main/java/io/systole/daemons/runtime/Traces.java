@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceWriter;
@@ -7,70 +8,119 @@ import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.NodeFolders;
 import io.systole.node.secrets.HiddenSecrets;
 import io.systole.posix.PrivateFiles;
-import java.io.BufferedWriter;
+import io.systole.posix.Threads;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 
-/** Where a role's machine writes its steps, if the node's configuration wants them. */
+/**
+ * The file to which a role's machine writes its steps, if the node's configuration wants them. A
+ * disk that fails or hangs ends the trace, and not the daemon.
+ */
 final class Traces {
 
-  /** Of the files. */
-  private Traces() {}
+  /** The event loop waits this long at most, once. */
+  private static final Duration LONGEST_WRITE = Duration.ofSeconds(3);
 
-  /**
-   * The trace of the machine {@code spec} in the configured folder, a file a process.
-   *
-   * @throws RoleException if the file can't be made
-   */
-  static Trace open(RoleContext context, String spec) throws RoleException {
-    Optional<Path> folder = context.configuration().trace();
-    if (folder.isEmpty()) {
-      return Trace.NONE;
-    }
-    Path file =
-        folder
-            .get()
-            .resolve(
-                spec
-                    + "-"
-                    + context.node()
-                    + "-"
-                    + context.incarnation()
-                    + NodeFolders.TRACE_SUFFIX);
-    try {
-      PrivateFiles.folder(folder.get());
-      BufferedWriter out =
-          new BufferedWriter(
-              new OutputStreamWriter(PrivateFiles.stream(file), StandardCharsets.UTF_8));
-      TraceHeader header =
-          TraceHeader.ofProcess(
-              spec,
-              context.build(),
-              context.node(),
-              context.configuration().engine().members().stream()
-                  .map(NodeConfiguration.Member::node)
-                  .toList());
-      return new TraceWriter(header, lines(context, file, out), HiddenSecrets::in);
-    } catch (IOException e) {
-      throw RoleException.misconfigured(
-          "can't write the trace " + file + ": " + e + "; correct trace in systole.xml", e);
-    }
+  private final RoleContext context;
+  private final Path file;
+  private final Executor thread = Threads.occasional("trace", 1);
+
+  /** Only {@link #thread} uses it. */
+  private Writer out = Writer.nullWriter();
+
+  private volatile boolean ended;
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  private Traces(RoleContext context, Path file) {
+    this.context = context;
+    this.file = file;
+  }
+
+  /** The trace of the machine {@code spec} in the configured folder, one file per process. */
+  static Trace open(RoleContext context, String spec) {
+    String name =
+        spec + "-" + context.node() + "-" + context.incarnation() + NodeFolders.TRACE_SUFFIX;
+    return context
+        .configuration()
+        .trace()
+        .map(folder -> open(context, spec, folder.resolve(name)))
+        .orElse(Trace.NONE);
+  }
+
+  static Trace open(RoleContext context, String spec, Path file) {
+    TraceHeader header =
+        TraceHeader.ofProcess(
+            spec,
+            context.build(),
+            context.node(),
+            context.configuration().engine().members().stream()
+                .map(NodeConfiguration.Member::node)
+                .toList());
+    Traces trace = new Traces(context, file);
+    trace.await(trace::create);
+    TraceWriter writer =
+        new TraceWriter(header, line -> trace.await(() -> trace.write(line)), HiddenSecrets::in);
+    return step -> {
+      if (!trace.ended) {
+        writer.stepped(step);
+      }
+    };
+  }
+
+  private void create() throws IOException {
+    PrivateFiles.folder(Objects.requireNonNull(file.getParent()));
+    out = new OutputStreamWriter(PrivateFiles.stream(file), StandardCharsets.UTF_8);
+  }
+
+  private void write(String line) throws IOException {
+    out.write(line + "\n");
+    out.flush();
   }
 
   /** Each line is out before the next step: a trace is wanted most when a process dies. */
-  private static Consumer<String> lines(RoleContext context, Path file, BufferedWriter out) {
-    return line -> {
-      try {
-        out.write(line);
-        out.newLine();
-        out.flush();
-      } catch (IOException e) {
-        context.fatal(new RoleException("can't write the trace " + file + ": " + e, e));
-      }
-    };
+  private void await(Work work) {
+    if (ended) {
+      return;
+    }
+    FutureTask<Boolean> task =
+        new FutureTask<>(() -> {
+          work.run();
+          return true;
+        });
+    try {
+      thread.execute(task);
+      var _ = Uninterruptibles.getUninterruptibly(task, LONGEST_WRITE);
+    } catch (ExecutionException e) {
+      end(String.valueOf(e.getCause()));
+    } catch (RejectedExecutionException e) {
+      end(String.valueOf(e.getMessage()));
+    } catch (TimeoutException e) {
+      end("a write takes more than " + LONGEST_WRITE.toSeconds() + " s");
+    }
+  }
+
+  private void end(String cause) {
+    ended = true;
+    context
+        .log()
+        .warning(
+            "the trace "
+                + file
+                + " has ended: "
+                + cause
+                + "; check its disk and trace in systole.xml. A new trace begins when this daemon restarts");
   }
 }
