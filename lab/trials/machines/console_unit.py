@@ -30,23 +30,27 @@ class Client:
             raise Failure(f"the console answers {path} with:\n{answer[:1500]}")
         return answer.partition("\n\n")[2]
 
-    def act(self, action: str, fields: dict[str, Any]) -> None:
+    def act(self, action: str, fields: dict[str, Any], **only_applied: str) -> None:
         path = f"/api/v1/actions/{action}"
         preview = json.loads(self.ask(f"{path}/preview", json.dumps(fields)))["preview"]
-        self.ask(path, json.dumps(fields | {"basis": preview["basis"]}))
+        self.ask(path, json.dumps(fields | only_applied | {"basis": preview["basis"]}))
 
 
-def try_console(node: Node) -> None:
-    """The node runs a cluster, and has no certificate of the console."""
-    if node.run("systemctl is-active systole-console || true").strip() != "inactive":
-        raise Failure("the console runs although nobody has enabled it")
+def start_console(node: Node) -> Client:
     node.run("systemctl enable --now systole-console")
     # The console has a low priority, so repeated commands would delay its start.
     # The socket's file may be left from an earlier console.
     node.run("until ss -xl | grep -q /run/systole/console.sock; do sleep 0.2;"
              " systemctl --quiet is-active systole-console || systemctl status systole-console;"
              " done; systole console link")
-    client = Client(node)
+    return Client(node)
+
+
+def try_console(node: Node) -> None:
+    """The node runs a cluster, and has no certificate of the console."""
+    if node.run("systemctl is-active systole-console || true").strip() != "inactive":
+        raise Failure("the console runs although nobody has enabled it")
+    client = start_console(node)
     client.act("create-resource", {"resource": "unit", "agent": "ocf:systole:Dummy"})
     node.run("crm_resource --wait")
     client.act("restart", {"resource": "unit"})

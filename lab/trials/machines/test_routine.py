@@ -15,6 +15,7 @@ from harness.plugin import options_of, use
 from harness.software import debian_archive, make_packages
 from harness.waiting import Failure
 from harness.web_cluster import INSTALL, primitive
+from machines.console_unit import start_console
 from machines.shop import LEDGER, NEEDED, UNWANTED, WEB_GROUP, Shop, install_shop
 
 RECONFIGURE = "dpkg-reconfigure --frontend=noninteractive"  # runs the scripts of an upgrade
@@ -116,6 +117,22 @@ def test_secret(shop: Shop) -> None:
         for node in shop.nodes:
             other.run(f"cibsecret stash power-{node.name} password")
     shop.expect("systole fence-test --all", "can be fenced")
+
+
+def test_console_secret(shop: Shop) -> None:
+    """Under its unit the console reaches the other nodes by ssh, with root's keys."""
+    here, there = shop.nodes[:2]
+    file = "/var/lib/systole/secrets/app/spare"
+    secret = {"resource": "app", "parameter": "spare"}
+    with shop.work("secrets in the console", ["app"]):
+        console = start_console(here)
+        console.act("set-secret", {**secret, "force": True}, value="third")
+        there.run(f"grep -qx third {file}; rm {file}; crm_resource --wait")
+        console.act("sync-secrets", {})
+        there.run(f"grep -qx third {file}")
+        console.act("delete-secret", secret)
+        there.run(f"test ! -e {file}")
+        here.run("systemctl disable --now systole-console")
 
 
 def test_maintenance(shop: Shop) -> None:

@@ -54,7 +54,7 @@ public final class Redaction {
 
   /** Learns the secrets that are stored in a folder. */
   public void learnFiles(Path folder) throws AdminException {
-    try (Stream<Path> all = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+    try (Stream<Path> all = Files.notExists(folder) ? Stream.empty() : Files.walk(folder)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         learn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
       }

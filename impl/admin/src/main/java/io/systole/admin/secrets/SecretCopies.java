@@ -21,10 +21,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The secrets on the other nodes. They travel by ssh, as with Pacemaker: the cluster's own messages
@@ -75,10 +78,12 @@ public final class SecretCopies {
 
   /**
    * Prints each secret's file, with its digest if that fits. Pacemaker adds a line end to a value.
+   * A folder that cannot be reached is an error, and not empty.
    */
   private static final String LIST =
       """
-      [ -d "$folder" ] || exit 0
+      near=$folder; until [ -e "$near" ]; do near=$(dirname "$near"); done
+      [ "$near" = "$folder" ] || [ ! -x "$near" ] || exit 0
       cd "$folder" || exit
       for file in */*; do
         case $file in *.sign) continue ;; esac
@@ -118,13 +123,16 @@ public final class SecretCopies {
   public SecretCopies(Session session, NodeConfiguration self, Element cib) {
     this.session = session;
     this.self = self;
-    this.nodes =
+    Stream<String> ofCib =
         cib.child("configuration").stream()
             .flatMap(configuration -> NodeDefinition.all(configuration).stream())
             .filter(node -> node.kind() == NodeKind.MEMBER)
-            .map(NodeDefinition::name)
-            .filter(name -> !NodeName.same(name, self.node().value()))
-            .toList();
+            .map(NodeDefinition::name);
+    // The CIB gets a node only when it joins, and it may run agents from then on.
+    Stream<String> ofEngine = self.engine().members().stream().map(one -> one.node().value());
+    Set<String> seen = new HashSet<>(Set.of(NodeName.key(self.node().value())));
+    this.nodes =
+        Stream.concat(ofCib, ofEngine).filter(name -> seen.add(NodeName.key(name))).toList();
   }
 
   /** The parameters whose values a CIB leaves to the secrets. */

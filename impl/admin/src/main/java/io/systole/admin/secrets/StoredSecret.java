@@ -1,5 +1,6 @@
 package io.systole.admin.secrets;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -13,6 +14,7 @@ import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -185,7 +187,10 @@ public final class StoredSecret {
     try {
       return work.run();
     } catch (Secrets.SecretException e) {
-      throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), "");
+      String problem = String.valueOf(e.getMessage());
+      throw Throwables.getRootCause(e) instanceof AccessDeniedException
+          ? new AdminException(Kind.NOT_ALLOWED, problem, "Run this as root.")
+          : new AdminException(Kind.NO_SUCH, problem, "");
     }
   }
 

@@ -140,7 +140,8 @@ public final class Secrets implements SecretSource {
 
   /** The names of the secrets that this node has, as parameters by resource. */
   public ImmutableSetMultimap<String, String> names() throws SecretException {
-    if (!Files.isDirectory(folder)) {
+    // A folder that cannot be reached is not empty.
+    if (Files.notExists(folder)) {
       return ImmutableSetMultimap.of();
     }
     try (Stream<Path> files = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
@@ -153,7 +154,10 @@ public final class Secrets implements SecretSource {
               ImmutableSetMultimap.toImmutableSetMultimap(
                   path -> path.getName(0).toString(), path -> path.getName(1).toString()));
     } catch (IOException | UncheckedIOException e) {
-      throw new SecretException("the secrets in " + folder + " are out of reach: " + e);
+      SecretException told =
+          new SecretException("the secrets in " + folder + " are out of reach: " + e);
+      told.initCause(e);
+      throw told;
     }
   }
 

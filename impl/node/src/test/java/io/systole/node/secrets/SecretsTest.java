@@ -63,6 +63,15 @@ final class SecretsTest {
         Files.readString(file.resolveSibling("passwd.sign")).strip());
   }
 
+  /** Permissions do not hold for root, so a loop of links stands for a closed folder. */
+  @Test
+  void aFolderThatCannotBeReachedIsNotEmpty() throws Exception {
+    Path loop = Files.createSymbolicLink(folder.resolve("loop"), Path.of("loop"));
+
+    assertThrows(Secrets.SecretException.class, Secrets.in(loop.resolve("secrets"))::names);
+    assertTrue(Secrets.in(folder.resolve("absent/secrets")).names().isEmpty());
+  }
+
   @Test
   void aDamagedOneIsNotUsed() throws Exception {
     secrets.set("power", "passwd", "s3cret");

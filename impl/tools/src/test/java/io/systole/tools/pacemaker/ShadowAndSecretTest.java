@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code crm_shadow} and {@code cibsecret} on a CIB in a file. Exit statuses and what scripts look
@@ -255,9 +257,10 @@ final class ShadowAndSecretTest {
     }
   }
 
-  /** As in a demo, whose nodes have names that no machine has. */
-  @Test
-  void nodesOfOneMachineGetTheirCopyWithoutSsh() throws Exception {
+  /** As in a demo, whose nodes have names that no machine has. The second may never have joined. */
+  @ParameterizedTest
+  @ValueSource(strings = {"<node id='2' uname='n2'/>", ""})
+  void nodesOfOneMachineGetTheirCopyWithoutSsh(String second) throws Exception {
     Path key = folder.resolve("key");
     for (String node : List.of("n1", "n2")) {
       Files.createDirectories(folder.resolve(node));
@@ -271,7 +274,7 @@ final class ShadowAndSecretTest {
               + "'><member node='n1' id='1' address='127.0.0.1' port='7801'/>"
               + "<member node='n2' id='2' address='127.0.0.1' port='7802'/></engine></systole>");
     }
-    Files.writeString(folder.resolve("cib.xml"), CIB.formatted("<node id='2' uname='n2'/>"));
+    Files.writeString(folder.resolve("cib.xml"), CIB.formatted(second));
     environment.put("SYSTOLE_CONFIG", folder.resolve("n1/systole.xml").toString());
     environment.put("CIBSECRET_SSH", "/bin/false");
     assertEquals(0, run("cibsecret", "set", "p", "token", "t"), said(err));
