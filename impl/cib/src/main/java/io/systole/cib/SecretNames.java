@@ -34,7 +34,8 @@ public final class SecretNames {
           "auth_key",
           "cookie",
           "community",
-          "credential");
+          "credential",
+          "hexadecimal_kg");
 
   /**
    * Too short to count anywhere in a name: {@code db_pass} and {@code dbPass}, not {@code bypass}.

@@ -110,11 +110,19 @@ public final class SecretRule {
             .toList();
   }
 
-  /** A pair names its value by {@code name}, and the expression of a rule by {@code attribute}. */
+  /**
+   * A pair names its value by {@code name}, the expression of a rule by {@code attribute}, and a
+   * fencing level by {@code target-attribute}. With a source, a rule's value is only a name.
+   */
   private static String settingName(Element element, String attribute) {
-    return attribute.equals("value")
-        ? element.attribute("name", element.attribute("attribute", ""))
-        : attribute;
+    return switch (attribute) {
+      case "value" ->
+          element.attribute("value-source", "literal").equals("literal")
+              ? element.attribute("name", element.attribute("attribute", ""))
+              : "";
+      case "target-value" -> element.attribute("target-attribute", "");
+      default -> attribute;
+    };
   }
 
   private Set<Range<Integer>> find(String text) {

@@ -3,6 +3,7 @@ package io.systole.admin.catalog;
 import com.google.common.base.Splitter;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,5 +41,16 @@ public record ActionDescription<A extends Action<?>>(
                 .flatMap(field ->
                     values.all(field).stream().flatMap(value -> field.words(value).stream())))
         .toList();
+  }
+
+  /** The same words for people. Each field marks its secrets while it still knows their names. */
+  public List<String> shownWords(ActionValues values) throws AdminException {
+    List<String> words = new ArrayList<>(Splitter.on(' ').splitToList(command));
+    for (ActionField field : fields) {
+      for (String value : values.all(field)) {
+        words.addAll(field.words(field.shown(value)));
+      }
+    }
+    return words;
   }
 }

@@ -1,6 +1,9 @@
 package io.systole.admin.catalog;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.edits.NodeRule;
+import io.systole.cib.SecretRule;
 import java.util.List;
 
 /**
@@ -19,6 +22,9 @@ public record ActionField(
     String placeholder,
     String help,
     ImmutableList<String> choices) {
+
+  /** The name of the field whose value is a {@link NodeRule}. */
+  static final String RULE = "rule";
 
   /** The type of a field. */
   public enum Shape {
@@ -91,6 +97,13 @@ public record ActionField(
     return shape == Shape.REQUIRED && syntax == Syntax.ARGUMENT
         ? placeholder
         : "[" + placeholder + (isPairs() ? "...]" : "]");
+  }
+
+  /** One value without its secrets. */
+  String shown(String value) throws AdminException {
+    return name.equals(RULE) && !value.isEmpty()
+        ? NodeRule.withoutSecrets(value)
+        : SecretRule.STANDARD.word(value);
   }
 
   /** One value as words of a command line. */

@@ -26,7 +26,7 @@ public final class ClusterEdits {
           "setting", Shape.NEW_PAIRS, "SETTING=VALUE", "Attributes of the constraint.");
   private static final ActionField RULE =
       ActionField.option(
-          "rule",
+          ActionField.RULE,
           Shape.OPTIONAL,
           "RULE",
           "For a location: tests of node attributes, in place of a node.");

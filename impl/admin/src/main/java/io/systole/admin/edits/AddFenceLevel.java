@@ -6,6 +6,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
+import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.cib.resources.FencingTopology;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
@@ -59,7 +61,9 @@ public record AddFenceLevel(
   }
 
   private String defaultId() {
-    return CibFragments.pairId("level", target.text() + "-" + index);
+    // An id is shown everywhere, so it takes no part of a secret.
+    String name = SecretRule.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
+    return CibFragments.pairId("level", name + "-" + index);
   }
 
   @Override

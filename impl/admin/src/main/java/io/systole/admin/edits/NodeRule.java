@@ -3,13 +3,14 @@ package io.systole.admin.edits;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
+import io.systole.cib.Shown;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A rule on node attributes as people write it: {@code site eq east and defined pingd}. */
-final class NodeRule {
+public final class NodeRule {
 
   private static final ImmutableSet<String> COMPARISONS =
       ImmutableSet.of("eq", "ne", "lt", "lte", "gt", "gte");
@@ -19,6 +20,13 @@ final class NodeRule {
   private static final Pattern WORD = Pattern.compile("(['\"])(.*?)\\1(?= |$)|[^ ]+");
 
   private NodeRule() {}
+
+  /** The text of a rule without the secrets that it compares. */
+  public static String withoutSecrets(String text) throws AdminException {
+    Element rule = parse(text, "rule");
+    Element shown = Shown.of(rule).get();
+    return shown.equals(rule) ? text : text(shown);
+  }
 
   /** The {@code <rule>}, with ids that begin with {@code id}. */
   static Element parse(String text, String id) throws AdminException {

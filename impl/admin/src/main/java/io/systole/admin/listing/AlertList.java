@@ -2,6 +2,7 @@ package io.systole.admin.listing;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.CreateAlert;
+import io.systole.cib.Shown;
 import io.systole.xml.Element;
 
 /** The alerts of a configuration. Their parameters are left out, since they may be secrets. */
@@ -15,9 +16,9 @@ public record AlertList(ImmutableList<Alert> alerts) {
   public record Alert(
       String id, String path, ImmutableList<String> recipients, ImmutableList<String> selected) {}
 
-  public static AlertList of(Element cib) {
+  public static AlertList of(Shown<Element> cib) {
     return new AlertList(
-        cib.at("configuration", "alerts").stream()
+        cib.get().at("configuration", "alerts").stream()
             .flatMap(all -> all.children().stream())
             .map(CreateAlert::of)
             .map(one -> new Alert(one.id(), one.path(), one.recipients(), one.selected()))

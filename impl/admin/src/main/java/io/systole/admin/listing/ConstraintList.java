@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.edits.AddConstraint;
+import io.systole.cib.Shown;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -50,7 +51,9 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
   }
 
   /** All constraints, or those that name a resource or node. */
-  public static ConstraintList of(Element cib, Optional<String> subject) throws AdminException {
+  public static ConstraintList of(Shown<Element> shown, Optional<String> subject)
+      throws AdminException {
+    Element cib = shown.get();
     if (subject.isPresent()
         && CibFragments.resource(cib, subject.get()).isEmpty()
         && CibFragments.node(cib, subject.get()).isEmpty()) {

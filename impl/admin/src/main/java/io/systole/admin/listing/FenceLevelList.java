@@ -3,6 +3,7 @@ package io.systole.admin.listing;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.LevelTarget;
+import io.systole.cib.Shown;
 import io.systole.xml.Element;
 import java.util.Comparator;
 
@@ -12,9 +13,9 @@ public record FenceLevelList(ImmutableList<Level> levels) {
   /** One level. All its devices have to succeed. */
   public record Level(String id, LevelTarget target, int index, ImmutableList<String> devices) {}
 
-  public static FenceLevelList of(Element cib) {
+  public static FenceLevelList of(Shown<Element> cib) {
     return new FenceLevelList(
-        cib.at("configuration", "fencing-topology").stream()
+        cib.get().at("configuration", "fencing-topology").stream()
             .flatMap(all -> all.children().stream())
             .map(AddFenceLevel::of)
             .map(one -> new Level(one.id().orElse(""), one.target(), one.index(), one.devices()))

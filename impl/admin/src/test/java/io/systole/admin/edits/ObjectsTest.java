@@ -16,6 +16,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.status.Running;
+import io.systole.cib.Shown;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
@@ -85,7 +86,10 @@ final class ObjectsTest {
         List.of(0L, 1L), Stream.of("a", "c").map(id -> Running.count(live.state(), id)).toList());
     assertEquals(
         words("a b c"),
-        ConstraintList.of(live.root(), Optional.empty()).constraints().getFirst().subjects());
+        ConstraintList.of(Shown.of(live.root()), Optional.empty())
+            .constraints()
+            .getFirst()
+            .subjects());
   }
 
   @Test

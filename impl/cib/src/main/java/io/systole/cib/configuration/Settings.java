@@ -35,11 +35,12 @@ final class Settings {
               .flatMap(name -> object.attribute(name).stream())
               .collect(Collectors.joining(":")));
     }
+    Element shown = SecretRule.STANDARD.attributes(object);
     object
         .attributes()
         .forEach((name, value) -> {
           if (!name.matches(hasAgent ? "id|class|provider|type" : "id|uname")) {
-            settings.put(name, value);
+            settings.put(name, new Value(value, shown.attribute(name, "")));
           }
         });
     List<String> members =

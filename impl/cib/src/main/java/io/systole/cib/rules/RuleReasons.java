@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Shown;
 import io.systole.xml.Element;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains rules. What holds is asked of {@link Rules}, the one evaluator; here it is put in words.
+ * The evaluator gets the real values, and the words are made of {@link Shown} ones.
  */
 public final class RuleReasons {
 
@@ -46,44 +48,56 @@ public final class RuleReasons {
                 .reduce((first, second) -> any ? second : first)
                 .map(Explanation::status)
                 .orElse(RuleStatus.UNSATISFIED);
-    return new Explanation(rule, status, reason, all);
+    return new Explanation(Shown.of(rule).get(), status, reason, all);
   }
 
   private static Explanation leaf(Element condition, RuleInput input) {
     boolean holds = Rules.test(condition, input, moment -> {});
     RuleStatus otherwise =
         condition.is("date_expression") ? time(condition, input) : RuleStatus.UNSATISFIED;
+    Shown<Element> shown = Shown.of(condition);
     String reason =
         switch (condition.name()) {
-          case "expression" -> attribute(condition, input);
+          case "expression" ->
+              attribute(
+                  shown,
+                  Rules.name(condition, input),
+                  Optional.ofNullable(input.node()).map(Shown::of),
+                  Shown.of(source(condition).equals("meta") ? input.meta() : input.parameters()));
           case "date_expression" -> date(condition, input);
           case "rsc_expression" -> agent(condition, input);
           default -> operation(condition, input);
         };
     return new Explanation(
-        condition, holds ? RuleStatus.IN_EFFECT : otherwise, reason, ImmutableList.of());
+        shown.get(), holds ? RuleStatus.IN_EFFECT : otherwise, reason, ImmutableList.of());
   }
 
-  private static String attribute(Element condition, RuleInput input) {
-    String name = Rules.name(condition, input);
-    Map<String, String> node = input.node();
-    if (node == null) {
+  /**
+   * @param ofResource the settings of which the condition may name one as its value
+   */
+  private static String attribute(
+      Shown<Element> condition,
+      String name,
+      Optional<Shown<Map<String, String>>> node,
+      Shown<Map<String, String>> ofResource) {
+    if (node.isEmpty()) {
       return lenientFormat("no node is meant, so its attribute %s can't be known", name);
     }
-    String operation = Ascii.toLowerCase(condition.attribute("operation", ""));
-    String actual = quoted(node.get(name));
-    return switch (operation) {
-      case "defined", "not_defined" ->
-          lenientFormat("%s is %s, and is to be %s", name, actual, operation.replace('_', ' '));
-      default ->
-          lenientFormat(
-              "%s is %s, and is to be %s %s%s",
-              name,
-              actual,
-              comparison(operation),
-              quoted(Rules.wanted(condition, input)),
-              source(condition));
-    };
+    String operation = Ascii.toLowerCase(condition.get().attribute("operation", ""));
+    String actual = quoted(node.get().get().get(name));
+    if (operation.equals("defined") || operation.equals("not_defined")) {
+      return lenientFormat("%s is %s, and is to be %s", name, actual, operation.replace('_', ' '));
+    }
+    String value = condition.get().attributes().get("value");
+    String named = quoted(value == null ? null : ofResource.get().get(value));
+    String wanted =
+        switch (source(condition.get())) {
+          case "param" -> lenientFormat("%s (the resource's parameter %s)", named, value);
+          case "meta" -> lenientFormat("%s (the resource's meta-attribute %s)", named, value);
+          default -> quoted(value);
+        };
+    return lenientFormat(
+        "%s is %s, and is to be %s %s", name, actual, comparison(operation), wanted);
   }
 
   private static String quoted(@Nullable String value) {
@@ -103,12 +117,7 @@ public final class RuleReasons {
   }
 
   private static String source(Element condition) {
-    String value = condition.attribute("value", "");
-    return switch (condition.attribute("value-source", "literal")) {
-      case "param" -> lenientFormat(" (the resource's parameter %s)", value);
-      case "meta" -> lenientFormat(" (the resource's meta-attribute %s)", value);
-      default -> "";
-    };
+    return condition.attribute("value-source", "literal");
   }
 
   private static RuleStatus time(Element condition, RuleInput input) {

@@ -165,7 +165,7 @@ public final class Rules {
     return name;
   }
 
-  static @Nullable String wanted(Element condition, RuleInput input) {
+  private static @Nullable String wanted(Element condition, RuleInput input) {
     String value = condition.attributes().get("value");
     if (value == null) {
       return null;

@@ -10,7 +10,6 @@ import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandFile;
 import io.systole.cib.SecretNames;
-import io.systole.cib.SecretRule;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import java.util.List;
@@ -62,7 +61,7 @@ public final class ActionType {
   public Proposal propose(Request request, Fields fields) throws AdminException {
     ActionValues values = read(request, fields);
     List<String> words = described.words(values);
-    List<String> shown = words.stream().map(SecretRule.STANDARD::word).toList();
+    List<String> shown = described.shownWords(values);
     return new Proposal(
         described.maker().make(values), CommandFile.line(shown), !shown.equals(words));
   }

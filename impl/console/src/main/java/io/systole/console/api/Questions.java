@@ -41,6 +41,7 @@ import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.Visibility;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.CibSection;
+import io.systole.cib.Shown;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Cluster;
 import io.systole.console.web.Request;
@@ -81,10 +82,13 @@ final class Questions {
           Question.of(
               "/constraints",
               "constraint list",
-              request -> ConstraintList.of(cib(request), request.fields().optional("subject")),
+              request ->
+                  ConstraintList.of(Shown.of(cib(request)), request.fields().optional("subject")),
               "subject"),
           Question.of(
-              "/fence-levels", "fence-level list", request -> FenceLevelList.of(cib(request))),
+              "/fence-levels",
+              "fence-level list",
+              request -> FenceLevelList.of(Shown.of(cib(request)))),
           Question.of(
               "/fence-history",
               "fence-history",
@@ -94,7 +98,7 @@ final class Questions {
           Question.of("/acls", "acl list", request -> AclList.of(request.session().cib())),
           Question.of(
               "/secrets", "secret list", request -> SecretList.ofThisNode(request.session())),
-          Question.of("/alerts", "alert list", request -> AlertList.of(cib(request))),
+          Question.of("/alerts", "alert list", request -> AlertList.of(Shown.of(cib(request)))),
           Question.of(
               "/options",
               "options",

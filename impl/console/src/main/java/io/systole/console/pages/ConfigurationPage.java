@@ -14,6 +14,7 @@ import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.ResourceList;
+import io.systole.cib.Shown;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -48,7 +49,7 @@ final class ConfigurationPage {
       return Page.live("Configuration", element(visit.value("element")));
     }
     List<ConstraintList.Constraint> constraints =
-        ConstraintList.of(cib, Optional.empty()).constraints();
+        ConstraintList.of(Shown.of(cib), Optional.empty()).constraints();
     List<ClusterStatus.Resource> resources = ResourceList.of(now.status()).resources();
     return Page.live(
         "Configuration",
@@ -244,7 +245,7 @@ final class ConfigurationPage {
             .findFirst()
             .orElseThrow(() -> AdminException.noSuch("element", id, List.of()));
     Optional<ConstraintList.Constraint> constraint =
-        ConstraintList.of(cib, Optional.empty()).constraints().stream()
+        ConstraintList.of(Shown.of(cib), Optional.empty()).constraints().stream()
             .filter(one -> one.id().equals(whole.id()))
             .findFirst();
     return all(

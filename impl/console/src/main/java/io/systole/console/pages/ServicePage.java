@@ -20,6 +20,7 @@ import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
 import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
+import io.systole.cib.Shown;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
@@ -63,7 +64,7 @@ final class ServicePage {
   Page page() throws AdminException {
     Reasons reasons = now.reasons(id);
     List<ConstraintList.Constraint> constraints =
-        ConstraintList.of(now.configuration(), Optional.of(id)).constraints();
+        ConstraintList.of(Shown.of(now.configuration()), Optional.of(id)).constraints();
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(id);
     return Page.live(

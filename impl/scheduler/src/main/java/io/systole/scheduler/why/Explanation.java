@@ -9,7 +9,7 @@ import io.systole.xml.Element;
  *
  * @param answer in plain words, a sentence each, the most important first
  * @param tables for each resource that it is about, how each node scores
- * @param elements the elements of the configuration that decided
+ * @param elements the elements of the configuration that decided, without secrets
  */
 public record Explanation(
     ImmutableList<String> answer, ImmutableList<Table> tables, ImmutableList<Element> elements) {

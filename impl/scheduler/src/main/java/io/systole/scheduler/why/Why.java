@@ -1,8 +1,11 @@
 package io.systole.scheduler.why;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import io.systole.cib.Shown;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Contribution;
@@ -73,7 +76,9 @@ public final class Why {
 
   private Explanation explanation() {
     return new Explanation(
-        ImmutableList.copyOf(answer), ImmutableList.copyOf(shown), evidence.all());
+        ImmutableList.copyOf(answer),
+        ImmutableList.copyOf(shown),
+        evidence.all().stream().map(one -> Shown.of(one).get()).collect(toImmutableList()));
   }
 
   // Nodes

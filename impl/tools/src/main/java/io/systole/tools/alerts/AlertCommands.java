@@ -6,6 +6,7 @@ import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.edits.Pairs;
 import io.systole.admin.listing.AlertList;
+import io.systole.cib.Shown;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
@@ -71,7 +72,7 @@ public final class AlertCommands {
     @Override
     public AlertList ask(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      return AlertList.of(context.cib().query(""));
+      return AlertList.of(Shown.of(context.cib().query("")));
     }
 
     @Override

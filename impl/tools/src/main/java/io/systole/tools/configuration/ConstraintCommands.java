@@ -6,6 +6,7 @@ import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.CibVersion;
+import io.systole.cib.Shown;
 import io.systole.tools.ActionSyntax;
 import io.systole.tools.Arguments;
 import io.systole.tools.Command;
@@ -94,7 +95,7 @@ public final class ConstraintCommands {
     @Override
     public ConstraintList ask(Context context, CommandLine line) throws AdminException {
       Optional<String> subject = new Arguments(usage(), line).optionalLast(0);
-      return ConstraintList.of(context.cib().query(""), subject);
+      return ConstraintList.of(Shown.of(context.cib().query("")), subject);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.DeleteFenceLevels;
 import io.systole.admin.edits.LevelTarget;
 import io.systole.admin.listing.FenceLevelList;
+import io.systole.cib.Shown;
 import io.systole.tools.Arguments;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
@@ -94,7 +95,7 @@ public final class FenceLevelCommands {
     @Override
     public FenceLevelList ask(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      return FenceLevelList.of(context.cib().query(""));
+      return FenceLevelList.of(Shown.of(context.cib().query("")));
     }
 
     @Override

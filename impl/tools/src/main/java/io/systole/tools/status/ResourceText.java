@@ -9,6 +9,7 @@ import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.Watch;
 import io.systole.cib.SecretRule;
+import io.systole.cib.Shown;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.tools.Terminal;
@@ -44,10 +45,13 @@ final class ResourceText {
     section(
         "Constraints",
         ConstraintList.of(
-                Element.of("cib")
-                    .plus(
-                        Element.of("configuration")
-                            .plus(Element.of("constraints").withChildren(resource.constraints()))),
+                Shown.of(
+                    Element.of("cib")
+                        .plus(
+                            Element.of("configuration")
+                                .plus(
+                                    Element.of("constraints")
+                                        .withChildren(resource.constraints())))),
                 Optional.empty())
             .constraints()
             .stream()
