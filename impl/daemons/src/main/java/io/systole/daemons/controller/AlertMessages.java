@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.Output;
+import io.systole.cib.SecretRule;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.xml.Element;
 
@@ -36,7 +37,7 @@ final class AlertMessages {
   private static Element.Builder result(AlertCall call, long sequence, boolean succeeded) {
     return Element.builder("alert-result")
         .attribute("alert", call.alert())
-        .attribute("recipient", call.recipient())
+        .attribute("recipient", SecretRule.STANDARD.text(call.recipient()))
         .attribute("kind", call.event().kind())
         .attribute("sequence", sequence)
         .attribute("finished", System.currentTimeMillis() / 1000)

@@ -115,7 +115,8 @@ final class AlertRuns implements AutoCloseable {
       Waiting next = lane.waiting.remove();
       AgentRun run = agents.start(next.call().path(), next.environment(), next.call().timeout());
       CompletableFuture<AgentResult> result =
-          run.result().thenApply(AgentSecrets.of(next.environment(), next.environment())::hiddenIn);
+          run.result()
+              .thenApply(AgentSecrets.of(next.environment(), next.environment())::hiddenInAll);
       lane.running.put(next.sequence(), result);
       var _ =
           result.thenAcceptAsync(

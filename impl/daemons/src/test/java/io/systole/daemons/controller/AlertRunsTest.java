@@ -1,6 +1,7 @@
 package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -14,6 +15,7 @@ import io.systole.cib.alerts.AlertEvent;
 import io.systole.testing.roles.Inbox;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +102,15 @@ class AlertRunsTest {
             "CRM_alert_version=1.0",
             "colour=red"),
         told);
+  }
+
+  @Test
+  void theResultHasNoPasswordOfTheRecipient() throws Exception {
+    String agent = agent("echo", "echo $CRM_alert_recipient; echo $CRM_alert_recipient >&2; false");
+    call("a", agent, "https://ann:Sesame42@host/", Timeouts.HANG);
+
+    String result = Xml.write(ended.next());
+    assertFalse(result.contains("Sesame42"), result);
   }
 
   @Test
