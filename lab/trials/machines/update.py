@@ -25,7 +25,17 @@ def run(cluster: WebCluster, rounds: list[bool]) -> None:
         cluster.each(f"grep -qF {build} /var/log/systole/core.log;"
                      f"test -s /usr/lib/systole/archive/tools.{build}.aot")
         cluster.expect("crm_mon -1", "Online: [ node1 node2 node3 ]", "nginx): Started")
+        if kills:
+            kill_beside_new_daemons(cluster)
         cluster.expect("systole node drain node3; ssh node3 systole node stop;"
                        "! systole node drain node2", "node3 is drained", "would have no quorum")
         cluster.each(f"dpkg --remove systole; {NOTHING_LEFT}; test -d /var/lib/systole/cib;"
                      "dpkg --purge systole; test ! -e /var/lib/systole; test ! -e /etc/systole")
+
+
+def kill_beside_new_daemons(cluster: WebCluster) -> None:
+    """The standby of a killed update ends without a further command."""
+    cluster.run("systole node attribute node2 systole-update=")
+    cluster.interrupt(UPDATE, "node2: returning")
+    cluster.run("systole cib log | grep 'by a running command'")
+    cluster.until("crm_mon -1 | grep -F 'Online: [ node1 node2 node3 ]'")

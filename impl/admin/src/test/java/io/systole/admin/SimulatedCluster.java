@@ -57,6 +57,7 @@ public class SimulatedCluster extends Session {
   private final List<String> operations = new ArrayList<>();
   private Cib cib;
   private Optional<CibUser> user = Optional.empty();
+  private Author writer = Author.Simple.ADMINISTRATOR;
   private boolean live = true;
 
   public SimulatedCluster(Element cib) {
@@ -94,6 +95,11 @@ public class SimulatedCluster extends Session {
   public SimulatedCluster as(String name) {
     user = Optional.of(CibUser.of(name, List.of()));
     return this;
+  }
+
+  /** Names the author of the following changes. */
+  public void writtenBy(Author author) {
+    writer = author;
   }
 
   public <R> Changes.Done<R> apply(Action<R> action) throws AdminException {
@@ -224,7 +230,7 @@ public class SimulatedCluster extends Session {
   }
 
   private Cib withAuthors(CibChange change, Cib after) {
-    Optional<Author> author = change.author().or(() -> Optional.of(Author.Simple.ADMINISTRATOR));
+    Optional<Author> author = change.author().or(() -> Optional.of(writer));
     EditResult recorded = CibEdits.apply(after, Authors.edits(cib.root(), after.root(), author));
     return assertInstanceOf(EditResult.Applied.class, recorded).cib().withVersion(after.version());
   }

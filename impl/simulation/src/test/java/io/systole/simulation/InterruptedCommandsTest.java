@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.Session;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.StopFirst;
 import io.systole.admin.actions.Switchover;
@@ -13,6 +14,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.edits.RenameResource;
+import io.systole.admin.nodes.NodeActions;
 import io.systole.simulation.calls.Service;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
@@ -45,7 +47,9 @@ final class InterruptedCommandsTest {
     SWITCHOVER("promotable,notifies,companion"),
     DELETE("follower"),
     DELETE_LAST_MEMBER("group,follower"),
-    RENAME("follower");
+    RENAME("follower"),
+    /** The steps of a rolling update in the CIB. */
+    UPDATE("follower");
 
     private final String features;
 
@@ -61,6 +65,21 @@ final class InterruptedCommandsTest {
         case DELETE -> delete("front");
         case DELETE_LAST_MEMBER -> delete("app2");
         case RENAME -> new StopFirst(new RenameResource("front", "back"), false, LIMIT);
+        case UPDATE -> standby(layout.target());
+      };
+    }
+
+    private static Action<?> standby(String node) {
+      return target -> {
+        Session session = target.session();
+        target.call(() -> {
+          for (Action<String> step :
+              List.of(NodeActions.holdInStandby(node), NodeActions.releaseFromStandby(node))) {
+            var _ = Changes.apply(session, step, Instant.now(), _ -> {});
+            Element _ = session.settled(Set.of("app", "front"), LIMIT);
+          }
+        });
+        return node;
       };
     }
 

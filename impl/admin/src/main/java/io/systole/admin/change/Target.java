@@ -115,6 +115,11 @@ public final class Target {
     }
   }
 
+  /** Makes a temporary change that outlasts the action. The cluster undoes it after the session. */
+  public void holdForSession(Element held) throws AdminException {
+    Element _ = copy.change(change(held, ""));
+  }
+
   /**
    * Stops resources for a time.
    *

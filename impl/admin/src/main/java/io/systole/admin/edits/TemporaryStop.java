@@ -21,6 +21,9 @@ public record TemporaryStop(Instant end) {
 
   private static final String PREFIX = TemporaryChanges.PREFIX;
 
+  /** The id of the set that {@link #standby} adds. */
+  public static final String STANDBY = PREFIX + "standby";
+
   /**
    * Bans a resource from one node or from all. The ban of a cloned resource means its whole clone.
    */
@@ -81,6 +84,15 @@ public record TemporaryStop(Instant end) {
     }
     ids.forEach(id -> draft.replaceResource(id, List.of()));
     draft.put(Draft.RESOURCES, content.getFirst());
+  }
+
+  /** Stops all resources of a node. An update has no known duration, so this stop has no end. */
+  public static void standby(Draft draft, String node) throws AdminException {
+    Element pair = Element.of("nvpair", "id", STANDBY + "-on", "name", "standby", "value", "true");
+    Element set =
+        Element.of(
+            SetKind.PARAMETERS.tag(), "id", STANDBY, "score", Integer.toString(Score.INFINITY));
+    draft.put("nodes", draft.node(node).plus(set.plus(pair)));
   }
 
   /** Removes the stops of a resource and its members that have an end, and returns their ids. */

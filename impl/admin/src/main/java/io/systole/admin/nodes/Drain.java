@@ -98,17 +98,25 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */
-  public void set(boolean drained, boolean force) throws AdminException {
-    var _ = Changes.apply(session, action(drained, force, _ -> {}), Instant.now(), _ -> {});
+  /** Like {@link #action}, but the cluster ends the standby when the session has ended. */
+  public void setForSession(boolean drained, boolean force) throws AdminException {
+    Action<String> edit =
+        drained ? NodeActions.holdInStandby(node) : NodeActions.releaseFromStandby(node);
+    var _ = Changes.apply(session, around(edit, drained, force, _ -> {}), Instant.now(), _ -> {});
   }
 
   /**
-   * The same as an action. It refuses a drain with obstacles unless that is forced.
+   * Puts the node in standby or ends that, waits, and fails if a service has stopped working. It
+   * refuses a drain with obstacles unless that is forced.
    *
    * @param shown receives the consequences of a drain first
    */
   public Action<String> action(boolean drained, boolean force, Consumer<Outlook> shown) {
+    return around(NodeActions.set(node, NodeActions.STANDBY, drained), drained, force, shown);
+  }
+
+  private Action<String> around(
+      Action<String> edit, boolean drained, boolean force, Consumer<Outlook> shown) {
     return target -> {
       if (drained && target.access().isLive()) {
         requireSafe(force, shown);
@@ -120,7 +128,7 @@ public record Drain(Session session, String node, Duration limit) {
           });
         }
       }
-      String name = NodeActions.set(node, NodeActions.STANDBY, drained).perform(target);
+      String name = edit.perform(target);
       Set<String> ending = drained ? Set.of() : ending(target);
       target.call(() -> awaitMoves(target.cib(), ending, drained, force));
       return name;

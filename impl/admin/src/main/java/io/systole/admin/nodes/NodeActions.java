@@ -7,6 +7,8 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Goal;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SetNodeAttributes;
+import io.systole.admin.edits.TemporaryStop;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,28 @@ public final class NodeActions {
       }
       return name;
     };
+  }
+
+  /** A standby that ends with the session. Only one node has it at a time. */
+  public static Action<String> holdInStandby(String node) {
+    return target -> {
+      Draft draft = new Draft(withoutHold(target.cib()), Optional.empty());
+      TemporaryStop.standby(draft, node);
+      target.holdForSession(draft.cib());
+      return node;
+    };
+  }
+
+  /** Ends {@link #holdInStandby}, and the lasting standby that an older command has set instead. */
+  public static Action<String> releaseFromStandby(String node) {
+    return target -> {
+      target.merge(withAttribute(withoutHold(target.cib()), node, STANDBY, "false"));
+      return node;
+    };
+  }
+
+  private static Element withoutHold(Element cib) {
+    return TemporaryChanges.undone(cib, TemporaryStop.STANDBY::equals);
   }
 
   /** For a preview only: the node asks to leave. */

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /**
  * Installs a package on one node after another. Its progress is an attribute of each node, so the
- * same request continues it from any node.
+ * same request continues it from any node. A node is in standby only while the session lasts.
  *
  * @param limit of each wait
  * @param force whether a service may pause
@@ -66,14 +66,14 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
     drain.requireSafe(force, _ -> {});
     if (returns) {
       note(drain, DRAINED);
-      drain.set(true, force);
+      drain.setForSession(true, force);
     }
     steps.progress().accept(node.name() + ": installing");
     software.install(steps, shell(node));
     steps.progress().accept(node.name() + ": returning");
     ClusterState _ = drain.await(state -> state.online() && !state.pending() && !state.shutdown());
     if (returns) {
-      drain.set(false, force);
+      drain.setForSession(false, force);
     }
     note(drain, software.digest());
   }

@@ -29,6 +29,7 @@ import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.status.Running;
+import io.systole.cib.Author;
 import io.systole.cib.CibEdit;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -299,9 +300,11 @@ final class StepsOfActionsTest {
                 AdminException.class,
                 () -> Changes.applyWithoutInterruption(cluster, parameters("a", "fake=1"), basis))
             .kind());
+    cluster.writtenBy(new Author.Agent("a"));
     assertEquals(
         "0.2.0",
         Changes.applyAsPreviewed(cluster, attributes("n1", "a-state=1"), basis).toString());
+    cluster.writtenBy(Author.Simple.ADMINISTRATOR);
     assertEquals(
         "0.3.0", Changes.applyWithoutInterruption(cluster, meta("a", "note=1"), basis).toString());
     assertEquals(

@@ -78,7 +78,7 @@ final class PromiseTest {
     cluster.interfere(
         new CibEdit.Create(
             "constraints", ShortXml.xml("<rsc_ticket rsc='a' ticket='t' loss-policy='stop'/>")));
-    new Drain(cluster, "n2", LIMIT).set(false, false);
+    cluster.apply(new Drain(cluster, "n2", LIMIT).action(false, false, _ -> {}));
     assertEquals(List.of("stop a n1"), cluster.operations());
   }
 
@@ -86,7 +86,7 @@ final class PromiseTest {
   void theDrainOfANodeWithoutAStatusEnds() throws Exception {
     Element cib = running("<p id='a'/>", THREE).root();
     SimulatedCluster cluster = new LawCluster(cib, cib);
-    new Drain(cluster, "n3", LIMIT).set(true, false);
+    cluster.apply(new Drain(cluster, "n3", LIMIT).action(true, false, _ -> {}));
     cluster.exports("+node attribute n3 standby=true");
   }
 

@@ -14,16 +14,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.Requests;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Changes;
 import io.systole.admin.status.Running;
+import io.systole.cib.configuration.TemporaryChanges;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,16 +40,32 @@ final class NodeCommandsTest {
   @Test
   void anUnsafeDrainNeedsForce() throws Exception {
     FolderCluster cluster = new FolderCluster(folder, "<p id='a'/>");
-    new Drain(cluster, "n1", LIMIT).set(true, false);
+    new Drain(cluster, "n1", LIMIT).setForSession(true, false);
     assertEquals(List.of("stop a n1", "start a n2"), cluster.operations());
     Drain last = new Drain(cluster, "n2", LIMIT);
     List<Drain.Outlook> shown = new ArrayList<>();
     cluster.refuses(
         last.action(true, false, shown::add), "n2 must not go down now: a would run nowhere");
     assertEquals(1, shown.size());
-    last.set(true, true);
-    last.set(false, false);
+    cluster.apply(last.action(true, true, _ -> {}));
+    cluster.apply(last.action(false, false, _ -> {}));
     assertEquals(List.of("n2"), Running.places(cluster.state(), "a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "standby=off", "standby=true"})
+  void theStandbyOfASessionBelongsToItsCommand(String before) throws Exception {
+    FolderCluster cluster = new FolderCluster(folder, "<p id='a'/>");
+    cluster.apply(Requests.attributes("n1", before));
+    Drain drain = new Drain(cluster, "n1", LIMIT);
+    // A CIB manager of 0.2.0 keeps the standby of a killed command.
+    drain.setForSession(true, false);
+    drain.setForSession(true, false);
+    assertEquals(List.of("n2"), Running.places(cluster.state(), "a"));
+    assertEquals(1, TemporaryChanges.byCommand(cluster.root()).size());
+    drain.setForSession(false, false);
+    assertEquals(Set.of(), TemporaryChanges.ids(cluster.root()));
+    cluster.exports("+node attribute n1 standby=false");
   }
 
   @Test

@@ -96,7 +96,7 @@ final class CibHistoryTest {
             "2  version 0\\.2\\.0  " + time + "  anna on n1  \\(\\d changes\\)",
             "1  version 0\\.1\\.0  " + time + "  " + whoAmI + " on n1  \\(\\d changes\\)");
     for (int i = 0; i < 3; i++) {
-      assertTrue(lines.get(i).matches(wanted.get(i)), lines.get(i));
+      assertTrue(lines.get(i).matches(wanted.get(i) + "  [~+] .+"), lines.get(i));
     }
   }
 
