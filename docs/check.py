@@ -2,7 +2,8 @@
 """Finds what is broken in the Markdown pages of the project: docs/check.py [FOLDER]
 
 Links and anchors must lead somewhere, prose must fit into 110 columns, and a page below docs must
-be linked from another page. The status is 1 if something is wrong.
+be linked from another page. The limits of the promises stand on one page, each in its class.
+The status is 1 if something is wrong.
 """
 
 import re
@@ -16,6 +17,9 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 CODE = re.compile(r"^```.*?^```|^ {4,}.*?$|`[^`\n]+`", re.MULTILINE | re.DOTALL)
 MANUAL = ("README", "ARCHITECTURE", "CONTRIBUTING", "docs/")
 GENERATED = ("docs/reference/ipc/", "docs/reference/output/")
+LIMITS = "docs/reference/limits.md"
+CLASSES = ["Assumptions about the world", "Choices of the administrator",
+           "Upgrades from an older release"]
 
 
 def pages(top: Path) -> list[Path]:
@@ -39,12 +43,27 @@ def anchors(page: Path) -> set[str]:
     return found
 
 
+def unclassified_limits(name: str, text: str) -> list[str]:
+    """A limit that fits into no class is a defect, and is mended instead."""
+    if name != LIMITS:
+        own = re.search(r"^#+ (Limits|Known .*)$", text, re.MULTILINE)
+        about_product = name.startswith(("docs/operate/", "docs/reference/"))
+        return [f"{name}: its limits belong into {LIMITS}"] if own and about_product else []
+    sections = [part.splitlines() for part in re.split(r"^##+ ", text, flags=re.MULTILINE)[1:]]
+    if [lines[0] for lines in sections] != CLASSES:
+        return [f"{name}: the sections must be {CLASSES}"]
+    rows = [line for lines in sections for line in lines if line.startswith(("|", "- "))]
+    return [f"{name}: a case, its consequence and its cause are needed: {row}"
+            for row in rows if not re.fullmatch(r"(\| [^|]+ ){3}\|", row)]
+
+
 def faults(top: Path) -> list[str]:
     found = []
     linked = {top / "docs/README.md"}
     for page in pages(top):
         name = page.relative_to(top).as_posix()
         text = page.read_text(encoding="utf-8")
+        found += unclassified_limits(name, text)
         for link in LINK.findall(CODE.sub("", text)):
             if "://" in link or link.startswith("mailto:"):
                 continue
