@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.xml.Element;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.Duty;
@@ -73,7 +74,7 @@ final class Rounds {
     Map<Place, String> fenced = new LinkedHashMap<>();
     if (task.equals("stop")) {
       Stream.of("demote", "start", "promote")
-          .forEach(other -> fenced.putAll(of(clone, other).lost(this::isGone)));
+          .forEach(other -> fenced.putAll(of(clone, other).lost(place -> isGone(place) && !isLeftBehind(place))));
       fenced.keySet().removeAll(of(clone, task).listed(task).keySet());
       fenced.keySet().removeAll(of(clone, task).reached(this::isGone).keySet());
     }
@@ -105,6 +106,20 @@ final class Rounds {
                       && !Subjects.isReachable(cluster.node(place.node()))));
     }
     return all;
+  }
+
+  /** An unmanaged instance runs on when its node leaves in order. A fencing erases its history. */
+  private boolean isLeftBehind(Place place) {
+    Node node = cluster.node(place.node());
+    return node != null
+        && !node.online()
+        && !node.expectedUp()
+        && subjects.named(place.name()).stream().noneMatch(one -> one.status().managed())
+        && cluster.cib().child("status").stream()
+            .flatMap(status -> status.children("node_state").stream())
+            .filter(state -> state.id().equals(node.id()))
+            .flatMap(Element::descendants)
+            .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
   }
 
   /** A clean-up also erases an instance from the status, but then a probe follows. */
