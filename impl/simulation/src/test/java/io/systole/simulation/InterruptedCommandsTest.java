@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * configuration is then as if the command had finished or never begun, and all services run.
  */
 final class InterruptedCommandsTest {
-  /** The temporary change would end by itself only after this time. */
-  private static final Duration LIMIT = Duration.ofHours(2);
+  /** A temporary change expires by the DC's clock, and a simulated one may be centuries ahead. */
+  private static final Duration LIMIT = Duration.ofDays(300 * 365);
 
   private static final RecordedAgents.Pace SLOW =
       new RecordedAgents.Pace(Duration.ofSeconds(4), true, RecordedAgents.Pace.AT_THE_END);

@@ -30,6 +30,9 @@ final class SimulatedCommand extends Session implements CibAccess {
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
+  /** It replaces the command's own limit, which is also the lifetime of its temporary change. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
   private final RecordedCluster cluster;
   private final SimNode node;
   private final Conversation connection;
@@ -101,7 +104,7 @@ final class SimulatedCommand extends Session implements CibAccess {
   @Override
   public Element settled(Set<String> primitives, Duration limit) throws AdminException {
     List<?> running = List.of();
-    for (Duration left = limit; left.isPositive(); left = left.minus(TICK.multipliedBy(5))) {
+    for (Duration left = LONGEST_WAIT; left.isPositive(); left = left.minus(TICK.multipliedBy(5))) {
       Element cib = query("");
       if (!running.equals(RunningOperations.in(cib))) {
         running = RunningOperations.in(cib);
