@@ -18,6 +18,7 @@ import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.CibView;
+import io.systole.cib.configuration.Authors;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.node.secrets.Secrets;
@@ -110,6 +111,17 @@ public record HiddenParts(Set<String> shared) {
               .anyMatch(pair -> !Ascii.equalsIgnoreCase(pair.attribute("value", value), value))) {
         throw refusal("a hidden value of a member overrules " + name + " of " + id);
       }
+    }
+  }
+
+  /**
+   * Fails if the author of a visible part is hidden. A whole configuration would remove that part.
+   */
+  public static void checkAuthors(CibView view) throws AdminException {
+    if (Authors.areHidden(view.whole(), view.visibility().seen())) {
+      throw refusal(
+          "you may not read the property set systole-authors,"
+              + " which names the parts that agents keep");
     }
   }
 

@@ -8,6 +8,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -59,6 +60,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
       throw AdminException.usage(
           "only a running cluster can revert a change", "Unset CIB_file and CIB_shadow.");
     }
+    var _ = new CibQuestion.Owners().askIfRestricted(target.session().cib());
     Element file = wanted.on(target);
     Element merged = merged(target, file);
     target.tolerate(_ -> force);

@@ -104,6 +104,20 @@ public sealed interface CibQuestion<R> {
     }
   }
 
+  /** It is refused if the caller could not distinguish the parts of programs from the others. */
+  record Owners() implements CibQuestion<Visibility.Extent> {
+    @Override
+    public Class<Visibility.Extent> result() {
+      return Visibility.Extent.class;
+    }
+
+    @Override
+    public Visibility.Extent answer(CibView view) throws AdminException {
+      HiddenParts.checkAuthors(view);
+      return view.visibility().extent();
+    }
+  }
+
   /** The nodes and resources alone. */
   record Summary() implements CibQuestion<ClusterStatus> {
     @Override

@@ -5,13 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.change.Action;
+import io.systole.admin.edits.CloneResource;
+import io.systole.admin.edits.RenameResource;
+import io.systole.admin.edits.Ungroup;
+import io.systole.admin.nodes.NodeActions;
 import io.systole.cib.Author;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.configuration.ChangeUndo;
+import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.testing.seeds.Cases;
@@ -22,9 +29,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Administrators and programs write drawn parts, and whole configurations are applied in between. A
@@ -65,8 +75,7 @@ final class OwnersLawTest {
     int writes;
 
     void write(Slot slot, Author author) throws AdminException {
-      Element fragment = ShortXml.parse(slot.fragment().formatted(++writes));
-      change(cluster, author, new CibEdit.Modify(slot.section(), fragment, true));
+      OwnersLawTest.write(cluster, author, slot, ++writes);
       values.put(slot.id(), new Value(writes, !author.isAdministrator()));
     }
 
@@ -237,6 +246,105 @@ final class OwnersLawTest {
     model.cluster.apply(file(file));
     model.cluster.noted(
         "the utilization memory of db keeps its present value, because the agent of db has");
+  }
+
+  static Stream<Action<?>> restructurings() {
+    return Stream.of(
+        new RenameResource("db", "base"),
+        new RenameResource("g", "all"),
+        new CloneResource("g", Optional.empty(), false, ImmutableMap.of()),
+        new Ungroup("g"),
+        file(ShortXml.cib("<group id='h'>" + RESOURCES + "</group>").with("epoch", "0")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("restructurings")
+  void aPartThatFollowsItsResourceKeepsItsAuthor(Action<?> action) throws Exception {
+    SimulatedCluster cluster = SimulatedCluster.saved("<group id='g'>" + RESOURCES + "</group>");
+    write(cluster, AGENT, SLOTS.get(5), 1);
+    for (String id : List.of("outdated", "cli-ban-g-on-n2")) {
+      Element ban = xml("<rsc_location id='" + id + "' rsc='g' node='n2' score='-INFINITY'/>");
+      change(cluster, AGENT, new CibEdit.Create("constraints", ban));
+    }
+    cluster.apply(action);
+    cluster.exports("-memory", "-n2");
+    assertTrue(cluster.configured().child("constraints").orElseThrow().children().size() >= 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFileIsValidIfAnElementRefersToThePairOfAnAgent(boolean byPermission) throws Exception {
+    String db = "<p id='db'><use id='primitiveiddbutilization'>%s</use></p>";
+    String pair = "<nvpair id='memory' name='memory' value='0'/>";
+    SimulatedCluster cluster =
+        byPermission
+            ? SimulatedCluster.saved(db.formatted(pair), ShortXml.acls("write memory"))
+            : SimulatedCluster.saved(
+                db.formatted(pair) + "<p id='web'><use><nvpair id-ref='memory'/></use></p>");
+    write(cluster, AGENT, SLOTS.get(5), 1);
+    Element exported = ConfigurationFile.exported(cluster.root());
+    for (Element saved : List.of(exported, cluster.root())) {
+      assertTrue(SimulatedCluster.saved("").apply(file(saved)).result().changes());
+    }
+    write(cluster, AGENT, SLOTS.get(5), 2);
+    assertFalse(cluster.apply(file(exported)).result().changes());
+  }
+
+  @Test
+  void aFileMayUseTheIdsOfAnAgentsPairAndSet() throws Exception {
+    SimulatedCluster cluster = SimulatedCluster.saved(RESOURCES);
+    write(cluster, AGENT, SLOTS.get(5), 1);
+    String set =
+        "<use id='primitiveiddbutilization'><nvpair id='memory' name='cpu' value='2'/></use>";
+    Apply file = file(ShortXml.cib("<p id='db'/><p id='web'>" + set + "</p>").with("epoch", "0"));
+    cluster.apply(file);
+    assertEquals("memory=1 cpu=2", cluster.values("db") + " " + cluster.values("web"));
+    assertFalse(cluster.apply(file).result().changes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aUserWhoCannotReadTheAuthorOfAPartAppliesNoFile(boolean readsRecord) throws Exception {
+    String record = readsRecord ? "read //*[@id='systole-authors']" : "read /cib";
+    SimulatedCluster cluster =
+        SimulatedCluster.saved(RESOURCES, ShortXml.acls("write /cib", "deny //crm_config", record));
+    Apply file = file(ConfigurationFile.exported(cluster.asAlice().cib().query("")));
+    assertFalse(cluster.apply(file).result().changes());
+    write(cluster, AGENT, SLOTS.get(9), 1);
+    if (readsRecord) {
+      assertFalse(cluster.apply(file).result().changes());
+    } else {
+      cluster.refuses(file, "systole-authors");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', a, ab", "ab, b, ''"})
+  void noPairIsTakenOutOfItsRule(String before, String after, String now) {
+    assertEquals(
+        List.of("instance_attributes s"),
+        ChangeUndo.of(ruled(before), ruled(after), ruled(now)).conflicts());
+  }
+
+  /** Each letter is the name of a parameter in a set with a rule. */
+  private static Element ruled(String names) {
+    String pairs = names.replaceAll("[a-z]", "<nvpair id='$0' name='$0' value='1'/>");
+    String set = names.isEmpty() ? "" : "<params id='s'>ON_N1" + pairs + "</params>";
+    return ShortXml.cib("<p id='db'>" + set + "</p>");
+  }
+
+  @Test
+  void aSummaryIsOneLine() throws Exception {
+    SimulatedCluster cluster = SimulatedCluster.saved(RESOURCES);
+    Element after = NodeActions.withAttribute(cluster.root(), "n1", "a\nb", "1");
+    assertEquals(
+        "~ node n1: attribute a b", ConfigurationDiff.between(cluster.root(), after).summary());
+  }
+
+  private static void write(SimulatedCluster cluster, Author author, Slot slot, int value)
+      throws AdminException {
+    Element fragment = ShortXml.parse(slot.fragment().formatted(value));
+    change(cluster, author, new CibEdit.Modify(slot.section(), fragment, true));
   }
 
   private static Author program(Random random) {

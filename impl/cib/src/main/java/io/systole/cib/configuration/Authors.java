@@ -1,23 +1,29 @@
 package io.systole.cib.configuration;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
 import io.systole.cib.Author;
 import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.Ownership.Owner;
 import io.systole.cib.configuration.Parts.Part;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The record of who has written the parts of a configuration. It is a set of cluster properties, so
  * it changes atomically with those parts, and older versions store it unread. The CIB manager
- * writes it, and discards what a client has written there.
+ * writes it. A client's entry counts only for a part that the same change adds.
  *
  * <p>A part of an administrator is listed only if its name suggests another author. So a cluster
  * whose agents write nothing usually has no record. See docs/adr/0067.
@@ -29,14 +35,20 @@ public final class Authors {
 
   private static final String SET_TAG = "cluster_property_set";
 
-  private final Element before;
+  private final Supplier<Set<String>> oldIds;
+  private final Supplier<Set<String>> stranded;
   private final Parts oldParts;
   private final Ownership oldOwners;
   private final Ownership newOwners;
   private final Parts newParts;
 
-  private Authors(Element before, Element after) {
-    this.before = before;
+  private Authors(Element oldCib, Element newCib) {
+    Element before = ConfigurationFile.configuration(oldCib);
+    Element after = ConfigurationFile.configuration(newCib);
+    this.oldIds =
+        Suppliers.memoize(() -> before.descendants().map(Element::id).collect(toImmutableSet()));
+    this.stranded =
+        Suppliers.memoize(() -> TemporaryChanges.ids(TemporaryChanges.undone(newCib, _ -> true)));
     this.oldParts = new Parts(without(before));
     this.oldOwners = new Ownership(before);
     this.newOwners = new Ownership(after);
@@ -51,8 +63,7 @@ public final class Authors {
   public static ImmutableList<CibEdit> edits(
       Element oldCib, Element newCib, Optional<Author> author) {
     Element after = ConfigurationFile.configuration(newCib);
-    Optional<Element> wanted =
-        written(new Authors(ConfigurationFile.configuration(oldCib), after).record(author));
+    Optional<Element> wanted = written(new Authors(oldCib, newCib).record(author));
     Optional<Element> present = set(after);
     if (wanted.equals(present)) {
       return ImmutableList.of();
@@ -64,6 +75,14 @@ public final class Authors {
         present.isEmpty()
             ? new CibEdit.Create(Parts.PROPERTIES, wanted.get())
             : new CibEdit.Replace(Parts.PROPERTIES, wanted.get()));
+  }
+
+  /** Whether a user's view of a CIB has a part, and lacks the entry with its author. */
+  public static boolean areHidden(Element wholeCib, Element seenCib) {
+    Element seen = ConfigurationFile.configuration(seenCib);
+    Set<String> hidden =
+        Sets.difference(of(ConfigurationFile.configuration(wholeCib)).keySet(), of(seen).keySet());
+    return !Collections.disjoint(hidden, new Parts(seen).keys());
   }
 
   /** The recorded authors of a configuration, by {@link Part#key}. */
@@ -89,18 +108,42 @@ public final class Authors {
   private SortedMap<String, Author> record(Optional<Author> author) {
     // A takeover copies a whole configuration, with the values of agents, into an empty cluster.
     boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
+    MovedParts moved = new MovedParts(oldParts, oldOwners, newParts);
     SortedMap<String, Author> record = new TreeMap<>();
     for (String key : newParts.keys()) {
       Part part = newParts.get(key).getFirst();
-      boolean changed = !oldParts.content(key).equals(newParts.content(key));
-      author
-          .filter(_ -> changed && !(copies && newOwners.hasResources()))
-          .flatMap(one -> writer(part, one))
+      Optional<Author> changer =
+          oldParts.content(key).equals(newParts.content(key))
+              ? Optional.empty()
+              : moved
+                  .author(part)
+                  .or(() -> broughtAlong(part))
+                  .or(() ->
+                      author
+                          .filter(_ -> !(copies && newOwners.hasResources()))
+                          .flatMap(one -> writer(part, one)));
+      changer
           .or(() -> earlier(key))
           .filter(one -> !one.isAdministrator() || newOwners.byName(part) != Owner.ADMINISTRATOR)
+          .filter(one -> !(one instanceof Author.Command) || canBeUndone(part))
           .ifPresent(one -> record.put(key, one));
     }
     return record;
+  }
+
+  /**
+   * An older copy of the configuration, such as a shadow, brings a part back with its author. So a
+   * temporary change in that copy ends again.
+   */
+  private Optional<Author> broughtAlong(Part part) {
+    return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
+        ? newOwners.author(part)
+        : Optional.empty();
+  }
+
+  /** Members whose group has gone stay in its copy. That is left to an administrator. */
+  private boolean canBeUndone(Part part) {
+    return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
 
   /** The author of a part that a change has written; empty if the change does not show that. */
@@ -123,13 +166,11 @@ public final class Authors {
     };
   }
 
-  /** An export has each resource, so it needs the settings with which a resource was created. */
+  /** The settings with which a program creates a resource are exported, as that resource is. */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
     String id = part.holder().substring(slash + 1);
-    return slash >= 0
-        && !part.isOfNode()
-        && before.descendants().noneMatch(one -> one.id().equals(id));
+    return slash >= 0 && !part.isOfNode() && !oldIds.get().contains(id);
   }
 
   /** An administrator's part stays so when a new resource makes its name look like an agent's. */

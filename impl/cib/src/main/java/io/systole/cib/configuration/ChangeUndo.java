@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Takes one change of administrators out of a configuration, and keeps the later ones.
@@ -32,7 +33,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * A file that has all sections. Otherwise the first object of a section would be that section.
+   * An export with all sections, also empty ones. Otherwise a change that has added the first
+   * object of a section would conflict with each later object there.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -87,8 +89,12 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
       return before;
     }
     Element any = now.or(() -> before).orElseThrow();
-    // A set comes with its first pair, and goes with its last one.
-    boolean container = Equivalence.isSet(any) || any.is("operations") || any.is("node");
+    // A set comes with its first pair, and goes with its last one. No pair may lose its rule.
+    boolean container =
+        (Equivalence.isSet(any) || any.is("operations") || any.is("node"))
+            && Stream.of(before, after, now)
+                .flatMap(Optional::stream)
+                .allMatch(one -> one.child("rule").isEmpty());
     if (container || (before.isPresent() && after.isPresent() && now.isPresent())) {
       Element empty = any.withChildren(List.of());
       return Optional.of(

@@ -1,6 +1,7 @@
 package io.systole.cib.configuration;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
@@ -113,7 +114,9 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
   private static String abridged(List<String> parts, String separator) {
     return parts.stream()
             .limit(SUMMARIZED)
-            .map(part -> Ascii.truncate(part, MAX_SUMMARY_CHARS, "..."))
+            .map(part ->
+                Ascii.truncate(
+                    CharMatcher.javaIsoControl().replaceFrom(part, ' '), MAX_SUMMARY_CHARS, "..."))
             .collect(Collectors.joining(separator))
         + (parts.size() > SUMMARIZED ? separator + (parts.size() - SUMMARIZED) + " more" : "");
   }

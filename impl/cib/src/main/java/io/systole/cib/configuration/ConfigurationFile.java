@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -44,14 +45,19 @@ public final class ConfigurationFile {
 
   private ConfigurationFile() {}
 
-  /** The file for a CIB: a valid {@code <cib>} of version 0.0.0 without status. */
+  /**
+   * The file for a CIB: a valid {@code <cib>} of version 0.0.0 without status. It has a program's
+   * part only if another element refers to that.
+   */
   public static Element exported(Element cib) {
-    return file(cib, owner -> owner == Owner.PROGRAM);
+    Equivalence references = new Equivalence(configuration(cib));
+    return file(
+        cib, (part, owner) -> owner == Owner.PROGRAM && !references.isReferenced(part.element()));
   }
 
   /** The file without any value that an agent may have written. Only administrators change it. */
   public static Element ofAdministrators(Element cib) {
-    return file(cib, ConfigurationFile::mayBeOfProgram);
+    return file(cib, (_, owner) -> mayBeOfProgram(owner));
   }
 
   /**
@@ -82,13 +88,13 @@ public final class ConfigurationFile {
     return owner == Owner.PROGRAM || owner == Owner.UNKNOWN;
   }
 
-  private static Element file(Element cib, Predicate<Owner> leftOut) {
+  private static Element file(Element cib, BiPredicate<Part, Owner> leftOut) {
     Element configuration = configuration(withoutCommands(cib));
     Ownership ownership = new Ownership(configuration);
     return Element.builder("cib")
         .attribute(SCHEMA, cib.attribute(SCHEMA))
         .attributes("admin_epoch", "0", "epoch", "0", "num_updates", "0")
-        .child(sections(configuration, part -> leftOut.test(ownership.of(part))))
+        .child(sections(configuration, part -> leftOut.test(part, ownership.of(part))))
         .child(Element.of("status"))
         .build();
   }
@@ -117,6 +123,13 @@ public final class ConfigurationFile {
   /** A CIB without the temporary changes of running commands. */
   static Element withoutCommands(Element cib) {
     return TemporaryChanges.undone(cib, TemporaryChanges.byCommand(cib)::containsValue);
+  }
+
+  /** Whether the cluster rewrites or removes a set. A setting in such a set would be lost. */
+  public static boolean isSetOfCluster(Element set) {
+    return TemporaryChanges.isTemporary(set)
+        || set.id().equals(Authors.SET)
+        || set.id().equals(PendingRevert.SET);
   }
 
   /** Identifies an object within its section. */

@@ -109,7 +109,7 @@ public final class ConfigurationMerge {
   private boolean stays(Part part) {
     List<Part> own = present.get(part.key());
     if (own.isEmpty()) {
-      return isOfProgramInFile(part);
+      return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
     // An export has the epoch 0. A CIB from a backup or from the history lacks nothing.

@@ -48,6 +48,10 @@ public final class Equivalence {
         .forEach(referenced::add);
   }
 
+  boolean isReferenced(Element element) {
+    return referenced.contains(element.id());
+  }
+
   public boolean same(Element one, Element other) {
     return one.equals(other) || essence(one).equals(essence(other));
   }

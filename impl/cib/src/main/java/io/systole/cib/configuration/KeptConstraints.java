@@ -18,7 +18,8 @@ import java.util.TreeSet;
  */
 final class KeptConstraints {
 
-  private static final ImmutableList<String> REFERENCES =
+  /** The attributes by which a constraint names resources. */
+  static final ImmutableList<String> REFERENCES =
       ImmutableList.of("rsc", "with-rsc", "first", "then");
 
   private final Element before;

@@ -8,8 +8,11 @@ import com.google.common.collect.MultimapBuilder;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -137,7 +140,10 @@ final class Parts {
     return kept.equals(element.children()) ? element : element.withChildren(kept);
   }
 
-  /** A configuration with further parts. A part whose holder is missing is left out. */
+  /**
+   * A configuration with further parts. A part whose holder is missing is left out. A pair or set
+   * whose id is in use gets another one.
+   */
   static Element with(Element configuration, List<Part> parts) {
     ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();
     parts.forEach(part -> byHolder.put(part.holder(), part));
@@ -147,27 +153,50 @@ final class Parts {
         sections = sections.plus(Element.of(section));
       }
     }
-    return parts.isEmpty() ? configuration : with(sections, byHolder);
+    if (parts.isEmpty()) {
+      return configuration;
+    }
+    Set<String> ids = new TreeSet<>();
+    configuration.descendants().forEach(one -> ids.add(one.id()));
+    return with(sections, byHolder, ids);
   }
 
-  private static Element with(Element element, ListMultimap<String, Part> byHolder) {
+  private static Element with(
+      Element element, ListMultimap<String, Part> byHolder, Set<String> ids) {
     if (Equivalence.isSet(element)) {
       return element;
     }
     List<Element> children = new ArrayList<>();
-    element.children().forEach(child -> children.add(with(child, byHolder)));
+    element.children().forEach(child -> children.add(with(child, byHolder, ids)));
+    Map<Element, Integer> places = new LinkedHashMap<>();
     for (Part part : byHolder.get(holder(element, ""))) {
-      Element set = part.parent();
-      int at = Iterables.indexOf(children, one -> one.is(set.name()) && one.id().equals(set.id()));
-      if (!part.isPair()) {
-        children.add(part.element());
-      } else if (at >= 0) {
-        children.set(at, children.get(at).plus(part.element()));
+      if (part.isPair()) {
+        int at = places.computeIfAbsent(part.parent(), set -> place(set, children, ids));
+        children.set(at, children.get(at).plus(withFreeIds(part.element(), ids)));
       } else {
-        children.add(set.withoutChildren(one -> one.is("nvpair")).plus(part.element()));
+        children.add(part.element());
       }
     }
     return element.withChildren(ImmutableList.copyOf(children));
+  }
+
+  /** The index of a set among some elements. A missing one is added, without its pairs. */
+  private static int place(Element set, List<Element> elements, Set<String> ids) {
+    int at = Iterables.indexOf(elements, one -> one.is(set.name()) && one.id().equals(set.id()));
+    if (at >= 0) {
+      return at;
+    }
+    elements.add(withFreeIds(set.withoutChildren(one -> one.is("nvpair")), ids));
+    return elements.size() - 1;
+  }
+
+  private static Element withFreeIds(Element element, Set<String> ids) {
+    String id = element.id();
+    for (int count = 2; element.has("id") && !ids.add(id); count++) {
+      id = element.id() + "-" + count;
+    }
+    return (element.has("id") ? element.with("id", id) : element)
+        .withChildren(element.children().stream().map(one -> withFreeIds(one, ids)).toList());
   }
 
   private static boolean isPart(Part part) {

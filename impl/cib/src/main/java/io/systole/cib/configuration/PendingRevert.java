@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  */
 public record PendingRevert(long deadline, ImmutableList<String> services) {
 
-  private static final String SET = "systole-revert";
+  static final String SET = "systole-revert";
   private static final String DEADLINE = SET + "-deadline";
   private static final String SERVICES = SET + "-services";
 

@@ -72,7 +72,8 @@ public final class TemporaryChanges {
         cib, changes.regrouped(changes.without(configuration)));
   }
 
-  static boolean isTemporary(Element element) {
+  /** Whether an element has the id and the kind of a temporary one. */
+  public static boolean isTemporary(Element element) {
     return element.id().startsWith(PREFIX)
         && (Equivalence.isSet(element)
             || Equivalence.isResource(element)

@@ -2,12 +2,14 @@ package io.systole.daemons.revert;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
+import io.systole.cib.configuration.Authors;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.configuration.ConfigurationMerge;
 import io.systole.cib.configuration.PendingRevert;
@@ -84,6 +86,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     Element restored =
         new ConfigurationMerge(cib.root(), step.get().before().root(), false).merged();
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
+    edits.addAll(Authors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
     // Nobody is there to clean up first, as a command would ask.
     for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())

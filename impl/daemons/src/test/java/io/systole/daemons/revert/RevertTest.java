@@ -12,6 +12,7 @@ import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.configuration.Authors;
+import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.PlayedRole;
@@ -108,12 +109,33 @@ final class RevertTest {
   }
 
   @Test
+  void aPartThatComesBackIsAnAdministratorsWhateverItsName() throws Exception {
+    Element set =
+        Element.of("cluster_property_set", "id", "own")
+            .plus(Element.of("nvpair", "id", "note", "name", "hana_note", "value", "1"));
+    change(List.of(new CibEdit.Create("crm_config", set)));
+    record(Optional.of(Author.Simple.ADMINISTRATOR));
+    Element exported = ConfigurationFile.exported(history.getLast().root());
+    change(
+        ImmutableList.<CibEdit>builder()
+            .add(new CibEdit.Replace("crm_config", Element.of("crm_config")))
+            .addAll(ORDER.edits())
+            .build());
+    assertEquals(Optional.of(RevertOutcome.REVERTED), attempt(ORDER, false));
+    record(Optional.empty());
+    assertEquals(exported, ConfigurationFile.exported(history.getLast().root()));
+  }
+
+  /** Records the author of the last change. */
+  private void record(Optional<Author> author) throws IOException {
+    change(Authors.edits(history.get(history.size() - 2).root(), history.getLast().root(), author));
+  }
+
+  @Test
   void aRunningCommandPostponesTheRevert() throws Exception {
     apply(ORDER, "bad");
-    Cib before = history.getLast();
     change(List.of(location("cli-restart-db")));
-    Optional<Author> command = Optional.of(new Author.Command("n1", "1", ""));
-    change(Authors.edits(before.root(), history.getLast().root(), command));
+    record(Optional.of(new Author.Command("n1", "1", "")));
     assertEquals(Optional.empty(), attempt(ORDER, true));
     assertEquals(Optional.of(ORDER), PendingRevert.of(history.getLast().root()));
   }
