@@ -10,6 +10,7 @@ import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
+import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.NodeName;
@@ -197,9 +198,9 @@ public final class CibFragments {
     return false;
   }
 
-  /** Whether a set of pairs always counts, and is no reference to another. */
+  /** Whether a set of pairs always counts, lasts, and is no reference to another. */
   public static boolean isPlainSet(Element set) {
-    return set.has("id") && set.child("rule").isEmpty();
+    return set.has("id") && set.child("rule").isEmpty() && !ConfigurationFile.isSetOfCluster(set);
   }
 
   /** A copy of a CIB with a fragment merged into a section. */

@@ -3,7 +3,9 @@ package io.systole.admin.attributes;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibFragments;
 import io.systole.cib.UtilizationAttributes;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +87,25 @@ public record AttributeHome(
     return sets.equals("utilization") ? UtilizationAttributes.attribute(name) : name;
   }
 
-  /** The pairs that are meant, in the order of the document. */
+  /** The lasting pairs that are meant, in the order of the document. */
   public ImmutableList<Element> pairs(Predicate<Element> meant) {
+    return pairs(set -> !TemporaryChanges.isTemporary(set), meant);
+  }
+
+  /** The same, but the pair of a temporary change stands for all others of its name. */
+  public ImmutableList<Element> presentPairs(Predicate<Element> meant) {
+    ImmutableList<Element> temporary = pairs(TemporaryChanges::isTemporary, meant);
+    List<Optional<String>> names = temporary.stream().map(pair -> pair.attribute("name")).toList();
+    return ImmutableList.<Element>builder()
+        .addAll(temporary)
+        .addAll(pairs(meant.and(pair -> !names.contains(pair.attribute("name")))))
+        .build();
+  }
+
+  private ImmutableList<Element> pairs(Predicate<Element> meantSet, Predicate<Element> meant) {
     return holder.stream()
         .flatMap(h -> h.children(sets).stream())
-        .filter(set -> onlySet.isEmpty() || set.id().equals(onlySet))
+        .filter(meantSet.and(set -> onlySet.isEmpty() || set.id().equals(onlySet)))
         .flatMap(set -> set.children("nvpair").stream())
         .filter(meant)
         .collect(ImmutableList.toImmutableList());

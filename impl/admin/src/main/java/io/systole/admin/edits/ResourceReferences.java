@@ -8,6 +8,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.LocationConstraint;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
@@ -187,6 +189,9 @@ final class ResourceReferences {
   private static Set<String> naming(Element element) {
     if (element.is("nvpair")) {
       return element.attribute("name", "").equals("container") ? Set.of("value") : Set.of();
+    }
+    if (CibFragments.isResource(element) && TemporaryChanges.isTemporary(element)) {
+      return Set.of(TemporaryChanges.ORIGINAL);
     }
     return isMember(element)
         ? Set.of("id")

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
+import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.AttributeSets;
@@ -129,9 +130,11 @@ public final class SettingWriter {
         .collect(toImmutableSet());
   }
 
-  /** The sets of the element and of its template, in the order in which they count. */
+  /** The lasting sets of the element and of its template, in the order in which they count. */
   List<Element> ranked() {
-    return sets.sets(references.withTemplate(owner), kind);
+    return sets.sets(references.withTemplate(owner), kind).stream()
+        .filter(set -> !ConfigurationFile.isSetOfCluster(set))
+        .toList();
   }
 
   Map<String, String> values(Element set) {

@@ -21,8 +21,8 @@ public record TemporaryStop(Instant end) {
 
   private static final String PREFIX = TemporaryChanges.PREFIX;
 
-  /** The id of the set that {@link #standby} adds. */
-  public static final String STANDBY = PREFIX + "standby";
+  /** The id of the set that {@link #standby} adds. No id of a resource begins with a hyphen. */
+  public static final String STANDBY = PREFIX + "-standby";
 
   /**
    * Bans a resource from one node or from all. The ban of a cloned resource means its whole clone.
@@ -95,9 +95,12 @@ public record TemporaryStop(Instant end) {
     draft.put("nodes", draft.node(node).plus(set.plus(pair)));
   }
 
-  /** Removes the stops of a resource and its members that have an end, and returns their ids. */
+  /** Removes the stops of a resource and its members, and returns their ids. */
   public static List<String> lift(Draft draft, String id) throws AdminException {
     List<String> lifted = new ArrayList<>();
+    if (draft.resource(id).is("primitive")) {
+      regroup(draft, draft.path(id).getFirst()).ifPresent(lifted::add);
+    }
     for (Element part :
         draft.resource(id).descendants().filter(CibFragments::isResource).toList()) {
       for (Element ban : draft.objects(Draft.CONSTRAINTS)) {
@@ -114,8 +117,21 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
+  /** Undoes {@link #setAside} if {@code top} is its copy, and returns the id of that. */
+  private static Optional<String> regroup(Draft draft, Element top) {
+    Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
+    if (undone.equals(draft.cib())) {
+      return Optional.empty();
+    }
+    draft.remove(Draft.RESOURCES, top);
+    new Draft(undone, Optional.empty())
+        .objects(Draft.RESOURCES)
+        .forEach(resource -> draft.put(Draft.RESOURCES, resource));
+    return Optional.of(top.id());
+  }
+
   private static boolean isStop(Element element) {
-    return element.id().startsWith(PREFIX) && element.child("rule").isPresent();
+    return TemporaryChanges.isTemporary(element) && !CibFragments.isResource(element);
   }
 
   private static Element onNode(String owner, String node) {

@@ -102,7 +102,12 @@ public record Drain(Session session, String node, Duration limit) {
   public void setForSession(boolean drained, boolean force) throws AdminException {
     Action<String> edit =
         drained ? NodeActions.holdInStandby(node) : NodeActions.releaseFromStandby(node);
-    var _ = Changes.apply(session, around(edit, drained, force, _ -> {}), Instant.now(), _ -> {});
+    Action<String> awaited =
+        target ->
+            !drained && NodeActions.isInStandby(target.cib(), node)
+                ? edit.perform(target)
+                : around(edit, drained, force, _ -> {}).perform(target);
+    var _ = Changes.apply(session, awaited, Instant.now(), _ -> {});
   }
 
   /**

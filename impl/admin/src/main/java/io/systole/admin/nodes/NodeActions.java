@@ -9,6 +9,8 @@ import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SetNodeAttributes;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +25,17 @@ public final class NodeActions {
 
   /**
    * Sets a lasting attribute, and removes a value that was set until the node leaves. The end of a
-   * standby also releases a node that is held back. Returns the node's name as the CIB spells it.
+   * standby also releases a node that is held back, or that an update holds. Returns the node's
+   * name as the CIB spells it.
    */
   public static Action<String> set(String node, String attribute, boolean on) {
     return target -> {
       Element cib = target.cib();
       String name = CibFragments.knownNode(cib, node);
-      target.merge(edit(name, attribute, Boolean.toString(on)).edited(target, cib));
+      boolean lifts = attribute.equals(STANDBY) && !on && isHeld(cib, name);
+      target.merge(
+          edit(name, attribute, Boolean.toString(on))
+              .edited(target, lifts ? withoutHold(cib) : cib));
       if (attribute.equals(STANDBY) && on) {
         target.expect(Goal.empty(name));
       }
@@ -46,22 +52,38 @@ public final class NodeActions {
     };
   }
 
-  /** A standby that ends with the session. Only one node has it at a time. */
+  /**
+   * A standby that ends with the session. Only one node has it at a time. It replaces a lasting
+   * standby, which the interrupted update of an older version leaves.
+   */
   public static Action<String> holdInStandby(String node) {
     return target -> {
       Draft draft = new Draft(withoutHold(target.cib()), Optional.empty());
+      edit(node, STANDBY, "false").edit(draft);
       TemporaryStop.standby(draft, node);
       target.holdForSession(draft.cib());
       return node;
     };
   }
 
-  /** Ends {@link #holdInStandby}, and the lasting standby that an older command has set instead. */
+  /** Ends {@link #holdInStandby}. A standby that an administrator has set meanwhile stays. */
   public static Action<String> releaseFromStandby(String node) {
     return target -> {
-      target.merge(withAttribute(withoutHold(target.cib()), node, STANDBY, "false"));
+      target.merge(withoutHold(target.cib()));
       return node;
     };
+  }
+
+  /** Whether a node is in standby by anything else than {@link #holdInStandby}. */
+  static boolean isInStandby(Element cib, String node) {
+    Node found = Services.present(withoutHold(cib)).node(node);
+    return found != null && found.standby();
+  }
+
+  private static boolean isHeld(Element cib, String node) {
+    return CibFragments.node(cib, node).stream()
+        .flatMap(Element::descendants)
+        .anyMatch(one -> one.id().equals(TemporaryStop.STANDBY));
   }
 
   private static Element withoutHold(Element cib) {

@@ -83,6 +83,7 @@ final class DraftTest {
   void membersThatAreSetAsideKeepTheirContainers(String set) throws Exception {
     Draft draft =
         draft("<clone id='k'>" + set + "<group id='g'><p id='a'/><p id='b'/></group></clone>");
+    Element before = draft.cib();
     TemporaryStop.setAside(draft, List.of("b"));
     assertEquals(
         words("cli-restart-k cli-restart-g b"), draft.path("b").stream().map(Element::id).toList());
@@ -90,7 +91,8 @@ final class DraftTest {
         List.of(Element.of("meta_attributes", "id-ref", "s"), draft.resource("cli-restart-g")),
         draft.resource("cli-restart-k").children());
     assertEquals(List.of(draft.resource("a")), draft.resource("g").children());
-    assertEquals(List.of(), TemporaryStop.lift(draft, "b"));
+    assertEquals(List.of("cli-restart-k"), TemporaryStop.lift(draft, "b"));
+    assertEquals(before, draft.cib());
   }
 
   @Test

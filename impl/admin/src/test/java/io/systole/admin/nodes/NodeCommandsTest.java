@@ -69,6 +69,17 @@ final class NodeCommandsTest {
   }
 
   @Test
+  void anUpdateLeavesAStandbyThatWasSetMeanwhile() throws Exception {
+    FolderCluster cluster = new FolderCluster(folder, "<p id='a'/>");
+    Drain drain = new Drain(cluster, "n1", LIMIT);
+    drain.setForSession(true, false);
+    cluster.apply(NodeActions.set("n1", NodeActions.STANDBY, true));
+    drain.setForSession(false, false);
+    assertEquals(Set.of(), TemporaryChanges.ids(cluster.root()));
+    cluster.exports("+node attribute n1 standby=true");
+  }
+
+  @Test
   void theEndOfAStandbyRemovesTransientValues() throws Exception {
     SimulatedCluster cluster = running("<p id='a'/>");
     cluster.cib().setTransient("n2", "standby", Optional.of("on"));

@@ -1,6 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
@@ -179,6 +180,47 @@ final class ResourceToolTest {
       assertEquals(0, run("-r a -B"));
       assertTrue(new String(held.readAllBytes(), StandardCharsets.UTF_8).contains("cli-ban-a"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          nodes      | crm_standby -N n1 -v on
+          nodes      | crm_attribute -N n1 -n state -v on
+          crm_config | crm_attribute -n maintenance-mode -v on
+          resources  | -r a -m -p target-role -v on
+          """)
+  void noValueGoesIntoASetOfTheCluster(String section, String command) throws IOException {
+    addSetsOfTheCluster();
+    assertEquals(0, run(command), this::said);
+    assertEquals(0, run("cibadmin -Q -e -A //" + section + "//nvpair[@value='on']/.."), this::said);
+    assertFalse(said().contains("cli-restart") || said().contains("authors"), this::said);
+  }
+
+  @Test
+  void theStandbyOfAnUpdateHidesTheLastingValue() throws IOException {
+    addSetsOfTheCluster();
+    assertEquals(0, run("crm_standby -N n1 -v off"), this::said);
+    assertEquals(0, run("crm_attribute -N n1 -n standby -q"), this::said);
+    assertEquals("true", said().strip());
+  }
+
+  private void addSetsOfTheCluster() throws IOException {
+    Path sets =
+        Files.writeString(
+            folder.resolve("sets.xml"),
+            """
+            <configuration><crm_config><cluster_property_set id="systole-authors"/></crm_config>
+              <nodes><node id="1"><instance_attributes id="cli-restart--standby" score="INFINITY">
+                <nvpair id="held" name="standby" value="true"/></instance_attributes></node></nodes>
+              <resources><primitive id="a"><meta_attributes id="cli-restart-a">
+                <nvpair id="stop" name="target-role" value="Stopped"/></meta_attributes></primitive>
+              </resources></configuration>
+            """);
+    assertEquals(0, run("cibadmin -R -o crm_config -X <crm_config/>"), this::said);
+    assertEquals(0, run("cibadmin -M -c -x " + sets), this::said);
   }
 
   private String said() {

@@ -184,7 +184,7 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   private static void query(Context context, CommandLine line, Asked asked) throws AdminException {
-    ImmutableList<Element> found = asked.home().pairs(asked.names());
+    ImmutableList<Element> found = asked.home().presentPairs(asked.names());
     if (found.isEmpty() && line.hasOption("default")) {
       found =
           ImmutableList.of(

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
+import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.resources.SetKind;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -217,7 +218,8 @@ final class ResourceParameter {
   }
 
   private Stream<Element> sets(Element owner) {
-    return owner.children(kind.tag()).stream().filter(set -> isMeant(set, "set-name"));
+    return owner.children(kind.tag()).stream()
+        .filter(set -> isMeant(set, "set-name") && !TemporaryChanges.isTemporary(set));
   }
 
   private Stream<Element> pairs(Element set) {
