@@ -96,7 +96,7 @@ public sealed interface Author {
         .orElse("");
   }
 
-  /** Has room for the longest id of a resource, and for the longest name of a node. */
+  /** Limits the size of the record. The longest resource id and node name still fit. */
   private static boolean isShort(String word) {
     return word.length() <= 300;
   }

@@ -118,8 +118,8 @@ final class LookAhead {
   }
 
   /**
-   * The assignment ignores wishes that would leave a primary no node, so a dependent may get none.
-   * The stickiness of the started primary lets the next plan hear those wishes.
+   * The assignment ignores a dependent's scores if they would leave its primary no node, so the
+   * dependent may get none. Once the primary runs, its stickiness lets the next plan apply them.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =

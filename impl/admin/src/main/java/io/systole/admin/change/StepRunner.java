@@ -193,6 +193,7 @@ final class StepRunner {
                 + held.map(ChangeStep.Hold::name).orElse("temporary change")
                 + " may still hold: "
                 + reason
-                + ". The cluster undoes it as soon as it can, and so does 'systole resource clear'.");
+                + ". The cluster undoes it as soon as it can,"
+                + " and so does 'systole resource clear'.");
   }
 }

@@ -55,9 +55,7 @@ public final class CibRole implements Role {
   /** The group of the replicas. */
   private static final String GROUP = "cib";
 
-  /**
-   * How long an engine that was lost is left alone; one that is lost again and again costs little.
-   */
+  /** The pause before a lost engine is joined again. */
   private static final Duration REJOIN = Duration.ofMillis(200);
 
   private final FilesOpener opener;

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
  */
 final class SharedFailureAges {
 
-  /** Replaces what the members have. */
+  /** The id of a message whose ages replace those of each member. */
   private static final String PLANNED = "planned-failures";
 
-  /** Adds to it. */
+  /** The id of a message whose ages a member takes only for failures that it lacks. */
   private static final String KNOWN = "known-failures";
 
   private final NodeName self;

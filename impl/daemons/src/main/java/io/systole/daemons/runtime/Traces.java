@@ -121,6 +121,7 @@ final class Traces {
                 + file
                 + " has ended: "
                 + cause
-                + "; check its disk and trace in systole.xml. A new trace begins when this daemon restarts");
+                + "; check its disk and trace in systole.xml."
+                + " A new trace begins when this daemon restarts");
   }
 }

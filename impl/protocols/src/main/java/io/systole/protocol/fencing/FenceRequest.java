@@ -28,7 +28,7 @@ public record FenceRequest(
     boolean isEarly,
     @OmittedIfEmpty Optional<String> boot) {
 
-  /** A wish that names no boot yet. */
+  /** A request that names no boot yet. */
   public FenceRequest(
       long handle,
       String client,

@@ -31,7 +31,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    * The fencings in a row, and the time since the last one.
    *
    * @param ran the resources that have been active since
-   * @param worked by the node's last history. A fencing erases the history, and this stays
+   * @param worked whether the node's last history shows that it has worked. The value outlasts the
+   *     erasure of that history
    */
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}

@@ -24,7 +24,7 @@ final class Migrations {
   /**
    * {@code migrate_to} succeeded on the source.
    *
-   * @param failedHandover whether a {@code migrate_from} is one for {@link #notHandedOver}
+   * @param failedHandover whether a {@code migrate_from} is a new host's failure to connect
    */
   void sent(ResultReader.Outcome outcome, HistoryEntry to, Predicate<HistoryEntry> failedHandover) {
     Node source = node(to, "migrate_source");

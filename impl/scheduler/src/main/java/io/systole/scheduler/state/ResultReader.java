@@ -326,7 +326,7 @@ final class ResultReader {
     return metas.onFail(outcome.resource, entry.task(), entry.intervalMillis(), meta);
   }
 
-  /** Whether a connection could not move, and {@code on-fail} leaves the response to a DC. */
+  /** Whether a new host could not connect, in a live plan and with the default {@code on-fail}. */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
     return entry.task().equals("migrate_from")
         && !isAsExpected(entry)

@@ -37,9 +37,11 @@ public final class MarkedSecrets {
             <primitive id='web' class='ocf' provider='heartbeat' type='Dummy'>
               <operations><op id='web-monitor' name='monitor' interval='10s'/></operations>
             </primitive>
-            <group id='pair'><primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/></group>
+            <group id='pair'><primitive id='db'
+              class='ocf' provider='heartbeat' type='Dummy'/></group>
             <clone id='all'>
-              <meta_attributes id='m'><nvpair id='p' name='promotable' value='true'/></meta_attributes>
+              <meta_attributes id='m'><nvpair id='p'
+                name='promotable' value='true'/></meta_attributes>
               <primitive id='one' class='ocf' provider='heartbeat' type='Dummy'/>
             </clone>
             <bundle id='box'><docker image='i' options='--env DB_PASSWORD=MARK'/></bundle>
@@ -64,8 +66,9 @@ public final class MarkedSecrets {
             <transient_attributes id='1'/>
             <lrm id='1'><lrm_resources>
               <lrm_resource id='web' class='ocf' provider='heartbeat' type='Dummy'>
-                <lrm_rsc_op id='web_last_0' operation='start' operation_key='web_start_0' call-id='2'
-                  rc-code='0' op-status='0' interval='0' op-digest='0' transition-key='1:1:0:x'/>
+                <lrm_rsc_op id='web_last_0' operation='start' operation_key='web_start_0'
+                  call-id='2' rc-code='0' op-status='0' interval='0' op-digest='0'
+                  transition-key='1:1:0:x'/>
               </lrm_resource>
               <lrm_resource id='db' class='ocf' provider='heartbeat' type='Dummy'>
                 <lrm_rsc_op id='db_last_failure_0' operation='start' operation_key='db_start_0'
@@ -73,7 +76,8 @@ public final class MarkedSecrets {
               </lrm_resource>
             </lrm_resources></lrm>
           </node_state>
-          <node_state id='2' uname='n2' in_ccm='true' crmd='online' join='member' expected='member'/>
+          <node_state id='2' uname='n2' in_ccm='true' crmd='online' join='member'
+            expected='member'/>
           <tickets><ticket_state id='east' granted='true' site_token='MARK'/></tickets>
         </status>
       </cib>

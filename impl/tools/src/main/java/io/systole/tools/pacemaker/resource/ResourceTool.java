@@ -115,7 +115,8 @@ public final class ResourceTool implements PacemakerCommand {
         .flag(
             "V",
             "verbose",
-            "Print the reason of a failure, as on a terminal. An agent also logs more; with -VV it traces itself.")
+            "Print the reason of a failure, as on a terminal."
+                + " An agent also logs more; with -VV it traces itself.")
         .addFormat()
         .get();
   }
