@@ -19,7 +19,8 @@ class Holder:
     def has_written(self, _: int) -> bool:
         """Whether the server has acknowledged a write since the last call."""
         alive, count = self.machine.run(
-            "ls /run/systemd/units | grep -c holder || true; wc -l </run/written").split()
+            "ls /run/systemd/units | grep -c holder || true;"
+            " touch /run/written; wc -l </run/written").split()
         if alive == "0":
             raise Failure(f"the client has got an error:\n{self.machine.run('dmesg | tail')}")
         before, self.written = self.written, int(count)
