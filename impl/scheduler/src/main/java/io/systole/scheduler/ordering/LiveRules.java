@@ -7,8 +7,10 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Digests;
@@ -251,17 +253,31 @@ final class LiveRules {
    * A deleted clone counts as one resource on several nodes. Each plan would demote it on all of
    * them while it is promoted on one.
    */
-  private static boolean repeatsDemotion(Action action) {
+  private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
     if (resource == null || !resource.orphan() || !action.is("demote")) {
       return false;
     }
     ResourceStatus.History history = resource.status().histories().get(action.node());
-    return Stream.ofNullable(history)
-        .flatMap(known -> known.entries().reversed().stream())
-        .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
-        .limit(1)
-        .anyMatch(last -> last.rc() == OcfResult.OK && !last.task().equals("promote"));
+    return isClaimedUnpromoted(resource.nameOnNodes(), requireNonNull(action.node()))
+        || Stream.ofNullable(history)
+            .flatMap(known -> known.entries().reversed().stream())
+            .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
+            .limit(1)
+            .anyMatch(last -> last.rc() == OcfResult.OK && !last.task().equals("promote"));
+  }
+
+  /** A claim has the role also after a refresh has erased the history. */
+  private boolean isClaimedUnpromoted(String name, Node node) {
+    return underWay.entriesOf(name).stream()
+            .noneMatch(one -> one.call().is("promote") && isOn(one.call().node(), node))
+        && underWay.claims().stream()
+            .filter(one -> one.resource().equals(name) && isOn(one.node(), node))
+            .anyMatch(one -> one.role() != Claim.Role.PROMOTED);
+  }
+
+  private static boolean isOn(NodeName name, Node node) {
+    return NodeName.same(name.value(), node.name());
   }
 
   /** The history of one node may call for a stop or demotion on another until all is done. */
