@@ -255,11 +255,12 @@ final class LiveRules {
    */
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
-    if (resource == null || !resource.orphan() || !action.is("demote")) {
+    Node node = action.node();
+    if (resource == null || node == null || !resource.orphan() || !action.is("demote")) {
       return false;
     }
-    ResourceStatus.History history = resource.status().histories().get(action.node());
-    return isClaimedUnpromoted(resource.nameOnNodes(), requireNonNull(action.node()))
+    ResourceStatus.History history = resource.status().histories().get(node);
+    return isClaimedUnpromoted(resource.nameOnNodes(), node)
         || Stream.ofNullable(history)
             .flatMap(known -> known.entries().reversed().stream())
             .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
