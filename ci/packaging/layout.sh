@@ -19,6 +19,7 @@ lay_out() {
   install -D -m 644 -t "$root/usr/lib/firewalld/services" "$parts"/firewalld/*
   install -D -m 644 -t "$root/etc/systole" "$parts/systole.xml.example"
   install -D -m 755 -t "$root/usr/share/systole/recipes" "$top"/docs/recipes/*.sh
+  install -D -m 644 -t "$root/usr/share/systole" "$top/docs/operate/prometheus-rules.yml"
   write_documents "$root" "$home"
 }
 

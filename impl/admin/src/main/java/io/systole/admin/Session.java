@@ -24,11 +24,11 @@ import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -40,7 +40,7 @@ public class Session implements AutoCloseable {
 
   private final Path file;
   private final Caller caller;
-  private final List<ClusterClient> clients = new ArrayList<>();
+  private final List<ClusterClient> clients = new CopyOnWriteArrayList<>();
   private Optional<AgentCatalog> catalog = Optional.empty();
   private Optional<Duration> changeTimeout = Optional.empty();
   private boolean showsProgress;

@@ -102,7 +102,7 @@ final class Handovers {
   private static Optional<List<Object>> taken(Object event) {
     return Optional.ofNullable(
         switch (event) {
-          // The CIB manager undoes an abandoned change by itself.
+          // The shells undo abandoned changes and store durations without a machine.
           case CibEvent.ChangeProposed e
               when !e.change().author().equals(Optional.of(Author.Simple.CLUSTER)) ->
               change(e.change().edits(), e.change().epoch());

@@ -51,7 +51,7 @@ final class JsonOutputTest {
           web        | cib query     | --section nodes | {"xml":{"name":"nodes"
           web        | why           | web | {"score":100,"element":"web-likes-1"
           lost       | why           | node2 | "kind":"FENCE"
-          web        | plan          | ''  | "kind":"MOVE","resource":"web","from":"node1","to":"node2"
+          web        | plan          | ''  | "kind":"MOVE","resource":"web","name":"web","from":"node1","to":"node2"
           web        | plan          | --with looser.xml | "withChange":true
           web        | plan          | --wiht | "exitStatus":64,"error":{"kind":"USAGE"
           web        | diagram       | web | "constraint":"db-first","kind":"ORDER","primary":"db"

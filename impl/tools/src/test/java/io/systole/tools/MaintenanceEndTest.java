@@ -22,7 +22,7 @@ class MaintenanceEndTest {
     assertEquals(
         List.of(
             "warning: resources are managed again, and the cluster will now do this:",
-            "  Start db ( n1 )"),
+            "  Start db on n1"),
         MaintenanceEnd.warning(cib(true, "stop"), cib(false, "start")));
   }
 

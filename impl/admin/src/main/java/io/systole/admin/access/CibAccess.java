@@ -28,6 +28,11 @@ public interface CibAccess extends CibHolder {
     return Optional.empty();
   }
 
+  /** The answer that a running CIB manager keeps for a question. Empty if it keeps none. */
+  default Optional<Element> keptAnswer(Supplier<Element> question) throws AdminException {
+    return Optional.empty();
+  }
+
   /** Applies a {@code <change>} and returns the resulting version. */
   Element change(Element change) throws AdminException;
 

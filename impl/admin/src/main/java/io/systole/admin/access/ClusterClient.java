@@ -23,6 +23,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A client for the daemons of one node. It connects on demand. */
 public final class ClusterClient implements AutoCloseable {
@@ -324,13 +325,22 @@ public final class ClusterClient implements AutoCloseable {
    * return.
    */
   public List<String> missingControllers() {
+    return nodesInView(node -> node.attribute("member", "").equals("false"));
+  }
+
+  /** The nodes whose engine runs, with or without daemons. Empty if the controller is silent. */
+  public List<String> engineNodes() {
+    return nodesInView(_ -> true);
+  }
+
+  private List<String> nodesInView(Predicate<Element> wanted) {
     ClientOptions brief = options("controller").withConnectTimeout(CONTROLLER_STATUS);
     try (IpcClient client = IpcClient.connect(brief, ClientListener.NONE)) {
       return client
           .request(Element.of("controller-state"), CONTROLLER_STATUS)
           .children("node")
           .stream()
-          .filter(node -> node.attribute("member", "").equals("false"))
+          .filter(wanted)
           .map(node -> node.attribute("name", ""))
           .toList();
     } catch (IpcException e) {

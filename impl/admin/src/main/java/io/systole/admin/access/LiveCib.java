@@ -26,12 +26,21 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
     return filteredAnswer(cluster, user, question);
   }
 
+  @Override
+  public Optional<Element> keptAnswer(Supplier<Element> question) throws AdminException {
+    return answer(cluster, user, question.get());
+  }
+
   static Optional<Element> filteredAnswer(
       ClusterClient cluster, String user, Supplier<Element> question) throws AdminException {
-    if (user.isEmpty() && cluster.isRoot()) {
-      return Optional.empty();
-    }
-    Element query = Element.of("query", "children", "false").plus(question.get());
+    return user.isEmpty() && cluster.isRoot()
+        ? Optional.empty()
+        : answer(cluster, user, question.get());
+  }
+
+  private static Optional<Element> answer(ClusterClient cluster, String user, Element question)
+      throws AdminException {
+    Element query = Element.of("query", "children", "false").plus(question);
     return Optional.of(cluster.query(user.isEmpty() ? query : query.with("user", user)))
         .filter(reply -> reply.is(CibQuestions.ANSWER));
   }

@@ -2,10 +2,12 @@ package io.systole.admin.change;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Caller;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
 import io.systole.xml.Element;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
@@ -101,6 +103,25 @@ public final class Changes {
     Target target = new Target(session, cib, session.cib().isLive());
     var _ = action.perform(target);
     return target.copy().root();
+  }
+
+  /** The same without a cluster or a caller. The action may use nothing but the CIB. */
+  public static Element onCopy(Element cib, Action<?> action) throws AdminException {
+    CibAccess copy = new RecordingCib(cib, true);
+    try (Session session =
+        new Session(Path.of(""), new Caller("", _ -> "", false, _ -> {})) {
+          @Override
+          public CibAccess cib() {
+            return copy;
+          }
+
+          @Override
+          public boolean isNode() {
+            return false;
+          }
+        }) {
+      return onCopy(session, cib, action);
+    }
   }
 
   /** The caller's part of the CIB as an action would leave it. The result is not verified. */

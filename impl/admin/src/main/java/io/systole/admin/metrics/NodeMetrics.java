@@ -2,22 +2,27 @@ package io.systole.admin.metrics;
 
 import com.google.common.collect.Multimaps;
 import io.systole.admin.AdminException;
+import io.systole.admin.Caller;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.shell.NodeShell;
+import io.systole.admin.status.StatusReport;
 import io.systole.admin.store.StoreStatus;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.access.CertificateFile;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** Collects all metrics of a node. A part that does not answer is a metric, too. */
 public final class NodeMetrics implements AutoCloseable {
+  private final Path file;
   private final NodeConfiguration node;
   private final Availability availability = new Availability();
   private final long begun = System.nanoTime();
@@ -29,8 +34,10 @@ public final class NodeMetrics implements AutoCloseable {
     boolean collect(Exposition out) throws AdminException, CorosyncConf.MalformedException;
   }
 
-  public NodeMetrics(NodeConfiguration node) {
-    this.node = node;
+  /** Reads the node of a session. Each scrape has a session of its own. */
+  public NodeMetrics(Session session) throws AdminException {
+    this.file = session.configurationFile();
+    this.node = session.configuration();
     this.watcher = new ClusterClient(node.run());
   }
 
@@ -69,9 +76,11 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   private boolean ofCib(Exposition out) throws AdminException {
-    try (ClusterClient client = new ClusterClient(node.run())) {
-      ClusterState cluster = Services.present(client.query(""));
-      new CibMetrics(cluster, out).write();
+    try (Session session = new Session(file, new Caller("metrics", _ -> "", false, _ -> {}))) {
+      CibAccess access = session.cib();
+      Element cib = access.query("");
+      new CibMetrics(Services.present(cib), out).write();
+      ProblemMetrics.write(StatusReport.of(session, access, cib), out);
     }
     if (!watching) {
       watcher.close();

@@ -2,6 +2,7 @@ package io.systole.admin.nodes;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
@@ -10,6 +11,7 @@ import io.systole.node.config.NodeConfiguration.Member;
 import io.systole.protocol.watchdog.Voting;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.stream.IntStream;
  *
  * <p>Source: votequorum(5).
  */
-record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count) {
+public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count) {
 
   /** With these, Corosync lowers the needed votes as nodes leave. */
   private static final ImmutableSet<Voting.Option> LOWERING =
@@ -38,10 +40,45 @@ record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count count)
         self.engine(), () -> RunningCorosync.votes(NodeMachine.from(own).of(own)));
   }
 
+  /**
+   * The nodes without which the others have no quorum; empty if Corosync is silent.
+   *
+   * @param voters the nodes whose engine runs
+   */
+  public static Optional<ImmutableList<String>> neededNodes(
+      NodeConfiguration self, List<String> voters) {
+    List<RunningCorosync.Votes> asked = new ArrayList<>();
+    QuorumOutlook once =
+        new QuorumOutlook(
+            self.engine(),
+            () -> {
+              if (asked.isEmpty()) {
+                asked.add(of(self).count.votes());
+              }
+              return asked.getFirst();
+            });
+    ImmutableList.Builder<String> needed = ImmutableList.builder();
+    try {
+      for (String node : voters) {
+        if (once.loss(voters, node).isPresent()) {
+          needed.add(node);
+        }
+      }
+      return Optional.of(needed.build());
+    } catch (AdminException e) {
+      // Only root may ask Corosync.
+      return Optional.empty();
+    }
+  }
+
   /** Describes the loss of quorum, if there is one. Fails if Corosync is needed and silent. */
   Optional<String> loss(ClusterState now, String node) throws AdminException {
-    List<String> online =
-        now.nodes().stream().filter(one -> one.isMember() && one.online()).map(Node::name).toList();
+    return loss(
+        now.nodes().stream().filter(one -> one.isMember() && one.online()).map(Node::name).toList(),
+        node);
+  }
+
+  private Optional<String> loss(List<String> online, String node) throws AdminException {
     long all = online.stream().mapToLong(this::votes).sum();
     long left = online.contains(node) ? all - votes(node) : all;
     Voting voting = engine.quorum().voting();

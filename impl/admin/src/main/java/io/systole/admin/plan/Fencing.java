@@ -73,6 +73,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     return new Step(
         Step.Kind.FENCE,
         "",
+        "",
         Optional.of(node),
         Optional.empty(),
         Role.UNKNOWN,
@@ -97,6 +98,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     return new Step(
         start.isPresent() ? Step.Kind.MOVE : Step.Kind.STOP,
         start.map(Step::resource).orElse(lost.id()),
+        lost.uniqueInstance() ? lost.id() : lost.configId(),
         Optional.of(node),
         start.flatMap(Step::to),
         lost.status().role(),

@@ -7,12 +7,17 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.systole.admin.failover.Downtimes;
+import io.systole.admin.failover.Estimate;
+import io.systole.admin.failover.Timing;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.RunningOperation;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -23,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps that the cluster would take after a change, compared with those without it.
@@ -33,6 +39,7 @@ import java.util.stream.Collectors;
  * @param dueAnyway the steps that the cluster takes with and without the change
  * @param dropped the steps that the change makes unnecessary
  * @param placements the resources that end on another node because of the change
+ * @param outages of the services that the change interrupts, and that work again afterwards
  * @param operations how many operations of agents the cluster would run in all
  */
 public record PlanPreview(
@@ -42,7 +49,11 @@ public record PlanPreview(
     ImmutableList<Step> dueAnyway,
     ImmutableList<Step> dropped,
     ImmutableList<Placement> placements,
+    ImmutableList<Outage> outages,
     long operations) {
+
+  /** The expected time for which a service is down. */
+  public record Outage(String service, Estimate time) {}
 
   /**
    * The final node of a resource with and without the change; empty if it runs nowhere.
@@ -82,6 +93,7 @@ public record PlanPreview(
             .map(Step.explainer(before))
             .collect(toImmutableList()),
         placements(before.getLast(), after.getLast()),
+        outages(after, Sets.difference(with, without)),
         after.stream().mapToLong(PlanPreview::operations).sum());
   }
 
@@ -92,6 +104,7 @@ public record PlanPreview(
         underWay(plan),
         ImmutableList.of(),
         Step.explained(plan),
+        ImmutableList.of(),
         ImmutableList.of(),
         ImmutableList.of(),
         operations(plan));
@@ -120,6 +133,24 @@ public record PlanPreview(
         .map(GraphDocument.Synapse::action)
         .filter(LedgerMarks::isWork)
         .count();
+  }
+
+  private static ImmutableList<Outage> outages(List<Plan> plans, Set<Step> caused) {
+    ClusterState cluster = plans.getFirst().cluster();
+    List<Resource> interrupted =
+        caused.stream()
+            .filter(Step::interrupts)
+            .flatMap(step -> Stream.ofNullable(cluster.resource(step.resource())))
+            .map(Resource::outermost)
+            .distinct()
+            .toList();
+    if (interrupted.isEmpty()) {
+      return ImmutableList.of();
+    }
+    Downtimes times = new Downtimes(cluster, Playthrough.steps(plans, new Timing(cluster)));
+    return interrupted.stream()
+        .flatMap(one -> times.ofInterruption(one).map(time -> new Outage(one.id(), time)).stream())
+        .collect(toImmutableList());
   }
 
   private static ImmutableList<Placement> placements(Plan before, Plan after) {

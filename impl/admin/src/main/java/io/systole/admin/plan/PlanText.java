@@ -2,7 +2,6 @@ package io.systole.admin.plan;
 
 import io.systole.admin.status.RunningOperation;
 import io.systole.scheduler.display.Bullets;
-import io.systole.scheduler.simulate.Change;
 import java.util.List;
 
 /** A preview as text. */
@@ -23,6 +22,7 @@ final class PlanText {
       text.more("In any case", preview.dueAnyway());
       text.more("Not to be done any more", preview.dropped());
       text.places(preview.placements());
+      text.outages(preview.outages());
     } else {
       text.list(
           "What the cluster is about to do",
@@ -50,9 +50,7 @@ final class PlanText {
       return;
     }
     out.begin(title);
-    List<Change> changes = steps.stream().map(Step::change).toList();
-    Change.Widths widths = Change.Widths.of(changes);
-    changes.forEach(change -> out.item(change.plainText(widths)));
+    steps.forEach(step -> out.item(step.text()));
     out.end();
   }
 
@@ -74,6 +72,15 @@ final class PlanText {
       out.item(one.resource() + ": " + one.after().orElse("nowhere") + " instead of " + before);
     }
     out.end();
+  }
+
+  private void outages(List<PlanPreview.Outage> outages) {
+    if (!outages.isEmpty()) {
+      out.blank();
+      out.begin("Expected outage");
+      outages.forEach(one -> out.item(one.service() + ": " + one.time().text()));
+      out.end();
+    }
   }
 
   private void size(long operations) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * One planned change of a resource, or the fencing of a node.
  *
  * @param resource for a fencing, the container of a guest node; else the empty string
+ * @param name the resource without the number of an anonymous instance
  * @param from the node on which the resource is active, or the node to fence
  * @param to the node on which the resource shall run
  * @param fenceAction such as {@code reboot}; present for a fencing only
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 public record Step(
     Kind kind,
     String resource,
+    String name,
     Optional<String> from,
     Optional<String> to,
     Role role,
@@ -105,14 +107,29 @@ public record Step(
 
   /** An explained step on one line. */
   public String text() {
-    return change().plainText(new Change.Widths(0, 0)).replaceAll(" +", " ");
+    return change().plainText();
+  }
+
+  /** Such as "Move web from node1 to node2". */
+  public String sentence() {
+    return change() instanceof Change.OfResource one
+        ? one.deed() + (blocked ? " (blocked)" : "")
+        : (unfences() ? "Unfence " : "Fence ") + from.orElse("");
   }
 
   Change change() {
     return kind == Kind.FENCE
         ? new Change.OfNode(fenceAction.orElse(""), from.orElse(""), resource, reason)
         : new Change.OfResource(
-            kind.verb, resource, from.orElse(""), to.orElse(""), role, nextRole, reason, blocked);
+            kind.verb,
+            resource,
+            name,
+            from.orElse(""),
+            to.orElse(""),
+            role,
+            nextRole,
+            reason,
+            blocked);
   }
 
   private static Step of(Plan plan, Change change) {
@@ -120,6 +137,7 @@ public record Step(
       case Change.OfNode fencing ->
           new Step(
               Kind.FENCE,
+              fencing.container(),
               fencing.container(),
               Optional.of(fencing.node()),
               Optional.empty(),
@@ -138,6 +156,7 @@ public record Step(
         yield new Step(
             kind,
             one.resource(),
+            one.name(),
             Optional.of(one.from()).filter(node -> !node.isEmpty()),
             Optional.of(one.to()).filter(node -> !node.isEmpty()),
             one.role(),

@@ -2,6 +2,7 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.failover.Equipment;
 import io.systole.scheduler.state.ClusterState;
 
 /**

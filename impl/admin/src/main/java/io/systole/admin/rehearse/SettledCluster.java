@@ -2,10 +2,11 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.failover.Surroundings;
+import io.systole.admin.failover.Timing;
 import io.systole.cib.CibEdit;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.Modification;
@@ -14,17 +15,11 @@ import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** A cluster at rest, on which failures are played. */
 final class SettledCluster {
-  private static final long OPERATION_MILLIS = 1_000;
-  private static final long FENCING_MILLIS = 10_000;
-
-  private final Equipment equipment;
-  private final Map<String, Long> recorded = new HashMap<>();
+  private final Timing timing;
   private final Playthrough settled;
 
   /** A configuration without a status gets all its nodes and tickets. */
@@ -33,16 +28,7 @@ final class SettledCluster {
   }
 
   private SettledCluster(Element cib, long now, boolean settle) {
-    cib.descendants()
-        .filter(entry -> entry.is("lrm_rsc_op"))
-        .forEach(entry ->
-            Values.leadingNumber(entry.attribute("exec-time", "")).stream()
-                .filter(millis -> millis > 0)
-                .forEach(millis ->
-                    recorded.merge(entry.attribute("operation_key", ""), millis, Math::max)));
-    // No executor ends the running operations here. The scheduler plans them anew.
-    ClusterState given =
-        ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
+    ClusterState given = read(cib, now);
     boolean cold = given.nodes().stream().noneMatch(Node::online);
     Injections up =
         new Injections(
@@ -59,12 +45,27 @@ final class SettledCluster {
                         Modification.TicketChange.GRANT, ticket.attribute("ticket", "")))
                 .collect(ImmutableList.toImmutableList()),
             ImmutableList.of());
-    equipment = new Equipment(given);
+    timing = new Timing(given);
     ClusterState begun = withPromotionScores(Playthrough.inject(given, up));
     settled =
         settle
-            ? Playthrough.from(begun, new Trial(this, given))
+            ? Playthrough.from(begun, new Trial(this, given, Surroundings.USUAL))
             : new Playthrough(begun, ImmutableList.of(), true);
+  }
+
+  private SettledCluster(ClusterState given) {
+    timing = new Timing(given);
+    settled = new Playthrough(given, ImmutableList.of(), true);
+  }
+
+  /** A running cluster, to which nothing is added. */
+  static SettledCluster asItIs(Element cib, long now) {
+    return new SettledCluster(read(cib, now));
+  }
+
+  /** No executor ends the running operations here. The scheduler plans them anew. */
+  private static ClusterState read(Element cib, long now) {
+    return ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
   }
 
   /** The cluster right after a change of its configuration. */
@@ -100,20 +101,13 @@ final class SettledCluster {
     return settled.atRest();
   }
 
-  Equipment equipment() {
-    return equipment;
-  }
-
-  /** Returns the duration of an action: the one in the history, or else a default. */
-  long millis(Element action) {
-    return action.is("rsc_op")
-        ? recorded.getOrDefault(action.attribute("operation_key", ""), OPERATION_MILLIS)
-        : FENCING_MILLIS;
+  Timing timing() {
+    return timing;
   }
 
   /** Each failure comes when the cluster has done what it can about the one before. */
   Trial.Result play(List<Failure> failures) {
-    Trial trial = new Trial(this, cluster());
+    Trial trial = new Trial(this, cluster(), Surroundings.USUAL);
     failures.subList(0, failures.size() - 1).forEach(trial::inject);
     return trial.inject(failures.getLast());
   }

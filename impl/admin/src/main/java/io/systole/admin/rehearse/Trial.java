@@ -3,6 +3,10 @@ package io.systole.admin.rehearse;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import io.systole.admin.failover.Downtimes;
+import io.systole.admin.failover.Estimate;
+import io.systole.admin.failover.Surroundings;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Playthrough;
@@ -24,14 +28,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** One course of failures. A node that is lost or fenced stays away. */
 final class Trial implements Playthrough.Conditions {
-  /** Corosync's default token and consensus times. */
-  private static final long LOSS_NOTICED_MILLIS = 6_600;
-
   private final SettledCluster stage;
+  private final Surroundings surroundings;
   private final List<OperationSpec> failing = new ArrayList<>();
   private final Set<String> brokenDevices = new TreeSet<>();
   private final Set<String> unnoticed = new TreeSet<>();
@@ -43,18 +44,25 @@ final class Trial implements Playthrough.Conditions {
    * The effect of the last failure.
    *
    * @param stopped the services that worked at first and do not now
-   * @param outages how long each of the others was down, if at all, in milliseconds
+   * @param estimates how long each of the others was down, if at all
    * @param causes what keeps the cluster from doing more
    * @param steps counted from when the failure was noticed
    */
   record Result(
       ImmutableSortedSet<String> stopped,
-      ImmutableSortedMap<String, Long> outages,
+      ImmutableSortedMap<String, Estimate> estimates,
       ImmutableList<String> causes,
       long noticedMillis,
-      ImmutableList<Playthrough.Timed> steps) {}
+      ImmutableList<Playthrough.Timed> steps) {
 
-  Trial(SettledCluster stage, ClusterState cluster) {
+    /** The same times in milliseconds. */
+    ImmutableSortedMap<String, Long> outages() {
+      return ImmutableSortedMap.copyOf(Maps.transformValues(estimates, Estimate::millis));
+    }
+  }
+
+  Trial(SettledCluster stage, ClusterState cluster, Surroundings surroundings) {
+    this.surroundings = surroundings;
     this.stage = stage;
     this.cluster = cluster;
     this.struck = cluster;
@@ -67,12 +75,22 @@ final class Trial implements Playthrough.Conditions {
 
   @Override
   public boolean canFence(ClusterState now, String target) {
-    return stage.equipment().canFence(now, target, brokenDevices);
+    return stage.timing().equipment().canFence(now, target, brokenDevices);
   }
 
   @Override
-  public long millis(Element action) {
-    return stage.millis(action);
+  public Playthrough.Took took(Element action) {
+    return stage.timing().took(action);
+  }
+
+  @Override
+  public int places(String node) {
+    return stage.timing().places(node);
+  }
+
+  /** The cause of a result in which a node stays unclean. */
+  static String unfenced(String node) {
+    return node + " cannot be fenced";
   }
 
   ClusterState cluster() {
@@ -102,18 +120,21 @@ final class Trial implements Playthrough.Conditions {
       }
     }
     struck = voted(cluster);
-    List<String> hit = Services.lost(before, cluster);
+    Set<String> hit = Set.copyOf(Services.lost(before, cluster));
     Playthrough played = Playthrough.from(struck, this);
     // A fencing may have taken the quorum.
     ClusterState after = voted(played.cluster());
     cluster = after.quorate() ? after : Playthrough.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
     stopped.addAll(unnoticed);
-    Map<String, Long> outages = new TreeMap<>();
+    Map<String, Estimate> outages = new TreeMap<>();
+    Downtimes times = new Downtimes(cluster, played.steps());
     for (Resource service : cluster.topLevel()) {
       if (!stopped.contains(service.id()) && !Services.isFencing(service)) {
-        outage(service, hit.contains(service.id()), played.steps())
-            .ifPresent(millis -> outages.put(service.id(), millis));
+        (hit.contains(service.id())
+                ? times.untilBack(service, noticedMillis)
+                : times.ofInterruption(service))
+            .ifPresent(time -> outages.put(service.id(), time));
       }
     }
     return new Result(
@@ -132,7 +153,7 @@ final class Trial implements Playthrough.Conditions {
           .forEach(host -> failing.add(new OperationSpec(name, "start", 0, host.name(), 1)));
       crash(name, "");
     } else if (node != null && node.online()) {
-      noticedMillis = LOSS_NOTICED_MILLIS;
+      noticedMillis = surroundings.detectionMillis();
       cluster =
           Playthrough.inject(
               cluster,
@@ -195,48 +216,31 @@ final class Trial implements Playthrough.Conditions {
                 ImmutableList.of(name + "_monitor_" + noticedMillis + "@" + node + "=1")));
   }
 
-  /**
-   * Each node has one vote, and one of two is enough. The quorum of the CIB holds until a node is
-   * lost, since a quorum device may give it.
-   */
   private ClusterState voted(ClusterState now) {
-    List<Node> members = now.nodes().stream().filter(Node::isMember).toList();
-    long online = members.stream().filter(Node::online).count();
-    return online == members.size() - stage.absent().size()
-            || 2 * online > members.size()
-            || (members.size() == 2 && online == 1)
+    return surroundings
+            .needed()
+            .map(names -> names.stream().noneMatch(name -> isLost(now, name)))
+            .orElseGet(() -> hasUsualQuorum(now))
         ? now
         : ClusterState.read(now.cib().with("have-quorum", "0"), now.now(), now.origin());
   }
 
+  /** A node whose daemons were stopped before keeps its vote. */
+  private boolean isLost(ClusterState now, String name) {
+    Node node = now.node(name);
+    return node != null && !node.online() && !stage.absent().contains(node.name());
+  }
+
   /**
-   * From the failure, or from the service's first stop, until its last start. A clone lives through
-   * the stop of an instance.
+   * Each node has one vote, and one of two is enough. The quorum of the CIB holds until a node is
+   * lost, since a quorum device may give it.
    */
-  private OptionalLong outage(Resource service, boolean hit, List<Playthrough.Timed> steps) {
-    List<Playthrough.Timed> own =
-        steps.stream()
-            .filter(step ->
-                Stream.of("", ":0")
-                    .map(number -> cluster.resource(step.resource() + number))
-                    .anyMatch(resource -> resource != null && resource.top().equals(service)))
-            .toList();
-    String down = service.isClone() || service.isBundle() ? "demote" : "stop";
-    OptionalLong from =
-        hit
-            ? OptionalLong.of(-noticedMillis)
-            : own.stream()
-                .filter(step -> step.task().equals(down))
-                .mapToLong(Playthrough.Timed::fromMillis)
-                .min();
-    OptionalLong to =
-        own.stream()
-            .filter(step -> step.task().equals(service.promotable() ? "promote" : "start"))
-            .mapToLong(Playthrough.Timed::toMillis)
-            .max();
-    return from.isPresent() && to.isPresent()
-        ? OptionalLong.of(to.getAsLong() - from.getAsLong())
-        : OptionalLong.empty();
+  private boolean hasUsualQuorum(ClusterState now) {
+    List<Node> members = now.nodes().stream().filter(Node::isMember).toList();
+    long online = members.stream().filter(Node::online).count();
+    return online == members.size() - stage.absent().size()
+        || 2 * online > members.size()
+        || (members.size() == 2 && online == 1);
   }
 
   private ImmutableList<String> causes(Playthrough played) {
@@ -244,7 +248,7 @@ final class Trial implements Playthrough.Conditions {
     if (cluster.quorate() || cluster.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE) {
       cluster.nodes().stream()
           .filter(Node::unclean)
-          .forEach(node -> causes.add(node.name() + " cannot be fenced"));
+          .forEach(node -> causes.add(unfenced(node.name())));
     } else {
       causes.add("there is no quorum");
     }

@@ -7,6 +7,7 @@ import io.systole.admin.Session;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.admin.failover.Surroundings;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.ServiceStates;
 import io.systole.scheduler.LivePlan;
@@ -65,7 +66,7 @@ public record WhatIf(
     for (Action<?> edit : scenario.edits()) {
       stage = stage.with(Changes.onCopy(session, stage.cluster().cib(), edit));
     }
-    Trial trial = new Trial(stage, stage.cluster());
+    Trial trial = new Trial(stage, stage.cluster(), Surroundings.USUAL);
     Trial.Result result = trial.inject(failures);
     return new WhatIf(
         ServiceStates.atRest(before),

@@ -56,6 +56,11 @@ public record ChangeStatus(
     return new ChangeStatus(obstacle, startsResources, ImmutableSortedMap.of(), setAside);
   }
 
+  /** How an administrator can end the obstacle. */
+  public Optional<String> advice() {
+    return obstacle.map(known -> sentence(known.remedy())).filter(text -> !text.isEmpty());
+  }
+
   /** One sentence per line; none if changes are taken and nothing is set aside. */
   public List<String> sentences() {
     List<String> lines = new ArrayList<>();
@@ -65,7 +70,6 @@ public record ChangeStatus(
       }
       lines.add(sentence(known.reason()));
       waiting.forEach((node, who) -> lines.add("Waiting for that on " + node + ": " + who + "."));
-      lines.add(sentence(known.remedy()));
     });
     setAside.forEach((node, files) ->
         lines.add(

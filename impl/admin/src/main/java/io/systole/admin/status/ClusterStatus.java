@@ -8,6 +8,7 @@ import io.systole.cib.SecretRule;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
 import io.systole.node.secrets.AgentSecrets;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.xml.Element;
@@ -196,6 +197,20 @@ public record ClusterStatus(
               .hiddenIn(failed.entry().xml().attribute("exit-reason", "")));
     }
 
+    /** The name of its operation as a noun. */
+    public String noun() {
+      return switch (operation) {
+        case "monitor" -> intervalMillis == 0 ? "probe" : "monitor";
+        case "migrate_from" -> "migration";
+        default -> WaitingAction.noun(operation);
+      };
+    }
+
+    /** Such as "start failed on node2 (disk quota exceeded)". */
+    public String words() {
+      return noun() + " failed on " + node + " (" + (reason.isEmpty() ? result : reason) + ")";
+    }
+
     /** The failure on one line, for people. */
     public String text() {
       return PlainText.line(
@@ -220,6 +235,11 @@ public record ClusterStatus(
   /** The resource of that id, wherever it stands. */
   public Optional<Resource> resource(String id) {
     return resources.stream().flatMap(Resource::all).filter(r -> r.id().equals(id)).findFirst();
+  }
+
+  /** The last tests of all fence devices. */
+  public static ImmutableList<FenceDeviceTest> deviceTests(ClusterState cluster) {
+    return StatusSummary.deviceTests(cluster);
   }
 
   /** Reads the present status out of a CIB. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 /**
  * The part of the status that is not in the CIB. The daemons of one node report it.
  *
+ * @param runningFencings of the nodes that have to be fenced
  * @param alerts the last results of this node, by alert and recipient
  * @param strangers nodes that the embedded engine has rejected
  * @param unanswered a sentence for each question about fencing or the store that got no answer
@@ -28,6 +29,7 @@ import java.util.Optional;
  */
 public record DaemonStatus(
     ImmutableList<FailingFencing> failingFencings,
+    ImmutableList<FenceHistory.Fencing> runningFencings,
     ImmutableList<WatchdogRefusal> watchdogRefusals,
     ImmutableList<AlertResult> alerts,
     ImmutableList<String> strangers,
@@ -67,13 +69,26 @@ public record DaemonStatus(
     }
   }
 
+  /** The report of a node whose daemons cannot be asked. */
+  public static DaemonStatus unanswered(String reason) {
+    return new DaemonStatus(
+        ImmutableList.of(),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        ImmutableList.of(reason),
+        Optional.empty());
+  }
+
   /** Asks a daemon only if the CIB shows that it can have something to report. */
   public static DaemonStatus of(Session session, ClusterState cluster) throws AdminException {
     ClusterClient client = session.cluster();
     ImmutableList.Builder<String> unanswered = ImmutableList.builder();
-    ImmutableList<FailingFencing> fencings = ImmutableList.of();
+    List<String> unclean = cluster.nodes().stream().filter(Node::unclean).map(Node::name).toList();
+    FenceHistory history = new FenceHistory(ImmutableList.of());
     try {
-      fencings = failingFencings(client, cluster);
+      history = unclean.isEmpty() ? history : FenceHistory.of(client);
     } catch (AdminException e) {
       unanswered.add("The fencing history can't be read: " + e.getMessage());
     }
@@ -98,7 +113,11 @@ public record DaemonStatus(
       unanswered.add("The condition of the store can't be read: " + e.getMessage());
     }
     return new DaemonStatus(
-        fencings,
+        failingFencings(history, unclean),
+        history.fencings().stream()
+            .filter(one -> one.status() == FenceHistory.Status.PENDING)
+            .filter(one -> unclean.contains(one.target()))
+            .collect(toImmutableList()),
         refusals.build(),
         alerts(client, cluster.cib()),
         strangers(session, client),
@@ -107,12 +126,7 @@ public record DaemonStatus(
   }
 
   private static ImmutableList<FailingFencing> failingFencings(
-      ClusterClient client, ClusterState cluster) throws AdminException {
-    List<String> unclean = cluster.nodes().stream().filter(Node::unclean).map(Node::name).toList();
-    if (unclean.isEmpty()) {
-      return ImmutableList.of();
-    }
-    FenceHistory history = FenceHistory.of(client);
+      FenceHistory history, List<String> unclean) {
     return unclean.stream()
         .flatMap(node -> FailingFencing.of(node, history).stream())
         .collect(toImmutableList());

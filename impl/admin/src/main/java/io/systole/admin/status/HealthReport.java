@@ -21,7 +21,7 @@ public record HealthReport(
     boolean lacksFenceDevice) {
 
   public static final String NO_FENCE_DEVICE =
-      "Fencing is on, but there is no fence device. The cluster starts and recovers nothing.";
+      "Fencing is on, but there is no fence device. The cluster starts and recovers nothing";
 
   /** A node whose health attributes, given as {@code NAME=VALUE}, drive services away. */
   public record UnhealthyNode(String node, ImmutableList<String> attributes) {

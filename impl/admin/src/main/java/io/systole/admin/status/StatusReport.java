@@ -6,6 +6,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.failover.Failover;
+import io.systole.admin.problems.OutageBeginnings;
+import io.systole.admin.problems.Problem;
+import io.systole.admin.problems.Problems;
+import io.systole.admin.rehearse.Failovers;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.state.ClusterState;
@@ -22,12 +27,16 @@ import java.util.Optional;
 /**
  * The status of a cluster with all that restricts it or needs a person.
  *
+ * @param problems the most urgent first
+ * @param failovers of the working services; none while the cluster is busy
  * @param bans the location constraints that give a negative score now
  * @param tickets those that are known and those that constraints ask for, by name
  * @param daemons empty if the CIB is not that of this node's running cluster
  */
 public record StatusReport(
     ClusterStatus cluster,
+    ImmutableList<Problem> problems,
+    ImmutableList<Failover> failovers,
     HealthReport health,
     Progress progress,
     ImmutableList<FailCount> failCounts,
@@ -52,15 +61,31 @@ public record StatusReport(
   /** Asks for the CIB of the session, and the daemons if it is theirs. */
   public static StatusReport of(Session session) throws AdminException {
     CibAccess access = session.cib();
-    StatusSummary summary = new StatusSummary(access.query(""), Instant.now().getEpochSecond());
+    return of(session, access, access.query(""));
+  }
+
+  /** The same for a CIB that the caller has just read. */
+  public static StatusReport of(Session session, CibAccess access, Element cib)
+      throws AdminException {
+    StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
+    return of(session, access, summary)
+        .withFailovers(Failovers.ask(session, access, summary.cluster(), cib).services());
+  }
+
+  /** The status of the session's CIB without the failovers. */
+  public static StatusReport ofProblems(Session session) throws AdminException {
+    CibAccess access = session.cib();
+    return of(session, access, new StatusSummary(access.query(""), Instant.now().getEpochSecond()));
+  }
+
+  private static StatusReport of(Session session, CibAccess access, StatusSummary summary)
+      throws AdminException {
     List<String> missing = Progress.missingControllers(session);
     StatusReport report =
         new CibQuestion.Status(missing)
             .askIfRestricted(access)
             .orElseGet(() -> of(summary, missing));
-    return session.redirection().isPresent()
-        ? report
-        : report.with(DaemonStatus.of(session, summary.cluster()));
+    return session.redirection().isPresent() ? report : report.live(session, summary.cluster());
   }
 
   /** The status as far as a CIB has it. */
@@ -78,11 +103,26 @@ public record StatusReport(
     return of(new StatusSummary(cib, nowEpochSeconds), List.of());
   }
 
+  /** The status without problems, for a CIB of which parts are hidden. */
+  public static StatusReport ofPart(Element cib) {
+    StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
+    return facts(summary, summary.present(), List.of());
+  }
+
   private static StatusReport of(StatusSummary summary, List<String> missingControllers) {
+    ClusterState present = summary.present();
+    StatusReport facts = facts(summary, present, missingControllers);
+    return facts.with(Problems.of(summary.cib(), present, facts), facts.failovers, facts.daemons);
+  }
+
+  private static StatusReport facts(
+      StatusSummary summary, ClusterState present, List<String> missingControllers) {
     ClusterState cluster = summary.cluster();
     return new StatusReport(
         summary.read(),
-        summary.health(),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        HealthReport.of(present),
         summary.progress(missingControllers),
         failCounts(cluster),
         ResourceGraph.Location.all(cluster).stream()
@@ -95,10 +135,28 @@ public record StatusReport(
         Optional.empty());
   }
 
+  /** This status with all that the daemons of the session's node add. */
+  public StatusReport live(Session session, ClusterState state) throws AdminException {
+    StatusReport reported = with(DaemonStatus.of(session, state));
+    return with(
+        OutageBeginnings.added(reported.problems, session, state), failovers, reported.daemons);
+  }
+
   /** This status with the reports of the daemons. */
   public StatusReport with(DaemonStatus reports) {
+    return with(Problems.with(this, reports, Instant.now()), failovers, Optional.of(reports));
+  }
+
+  public StatusReport withFailovers(ImmutableList<Failover> known) {
+    return with(problems, known, daemons);
+  }
+
+  private StatusReport with(
+      ImmutableList<Problem> found, ImmutableList<Failover> known, Optional<DaemonStatus> reports) {
     return new StatusReport(
         cluster,
+        found,
+        known,
         health,
         progress,
         failCounts,
@@ -106,7 +164,7 @@ public record StatusReport(
         tickets,
         pendingRevert,
         changes,
-        Optional.of(reports));
+        reports);
   }
 
   private static ImmutableList<FailCount> failCounts(ClusterState cluster) {

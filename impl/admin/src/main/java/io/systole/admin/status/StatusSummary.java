@@ -14,7 +14,6 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
-import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -51,8 +50,16 @@ final class StatusSummary {
     return Progress.of(cib, cluster, running, missingControllers);
   }
 
-  HealthReport health() {
-    return HealthReport.of(RunningOperations.any(cib) ? Services.present(cib) : cluster);
+  /** The state with the running operations as pending ones. */
+  ClusterState present() {
+    return RunningOperations.any(cib)
+        ? ClusterState.readPresent(
+            RunningOperations.asPending(EffectiveCib.of(cib)), cluster.now(), Origin.LIVE)
+        : cluster;
+  }
+
+  Element cib() {
+    return cib;
   }
 
   ClusterState cluster() {
@@ -83,10 +90,10 @@ final class StatusSummary {
             .flatMap(element -> resource(element).stream())
             .collect(ImmutableList.toImmutableList()),
         failures(),
-        deviceTests());
+        deviceTests(cluster));
   }
 
-  private ImmutableList<FenceDeviceTest> deviceTests() {
+  static ImmutableList<FenceDeviceTest> deviceTests(ClusterState cluster) {
     ImmutableMap.Builder<String, Map<String, String>> attributes = ImmutableMap.builder();
     for (io.systole.scheduler.state.Node node : cluster.nodes()) {
       attributes.put(node.name(), node.attributes());

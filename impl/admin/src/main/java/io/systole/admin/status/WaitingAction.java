@@ -146,7 +146,8 @@ public record WaitingAction(
             .collect(toImmutableList()));
   }
 
-  static String noun(String operation) {
+  /** Such as "promotion". */
+  public static String noun(String operation) {
     return switch (operation) {
       case "promote" -> "promotion";
       case "demote" -> "demotion";

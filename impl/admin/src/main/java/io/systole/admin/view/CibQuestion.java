@@ -11,17 +11,20 @@ import io.systole.admin.change.HiddenParts;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Prediction;
 import io.systole.admin.change.Verification;
+import io.systole.admin.failover.Surroundings;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.FilteredSimulation;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.SimulationResult;
+import io.systole.admin.rehearse.Failovers;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusReport;
 import io.systole.admin.why.Reasons;
+import io.systole.node.access.CibQuestions;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
@@ -60,6 +63,33 @@ public sealed interface CibQuestion<R> {
     return answer.isEmpty()
         ? Optional.empty()
         : Optional.of(QuestionCodec.result(result(), answer.get()));
+  }
+
+  /** The answer that the CIB manager keeps current; empty if it has none for the present CIB. */
+  default Optional<R> kept(CibAccess access) throws AdminException {
+    Optional<Element> answer =
+        access
+            .keptAnswer(() -> QuestionCodec.write(this).with(CibQuestions.KEPT, "true"))
+            .filter(reply -> !reply.children().isEmpty());
+    return answer.isEmpty()
+        ? Optional.empty()
+        : Optional.of(QuestionCodec.result(result(), answer.get()));
+  }
+
+  /** The fate of each service after the loss of its node. */
+  record Losses(Surroundings surroundings) implements CibQuestion<Failovers> {
+    @Override
+    public Class<Failovers> result() {
+      return Failovers.class;
+    }
+
+    @Override
+    public Failovers answer(CibView view) {
+      Element cib = view.whole();
+      return new Failovers(
+          new StatusFilter(view.visibility())
+              .failovers(Failovers.of(cib, SavedCib.now(cib), surroundings).services()));
+    }
   }
 
   /** The status, without the reports of the daemons. */

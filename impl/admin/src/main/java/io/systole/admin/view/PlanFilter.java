@@ -39,6 +39,12 @@ public record PlanFilter(Visibility visibility) {
                     one.before().map(visibility::name),
                     one.after().map(visibility::name)))
             .collect(toImmutableList()),
+        whole.outages().stream()
+            .filter(one -> visibility.showsState(one.service()))
+            .map(one ->
+                new PlanPreview.Outage(
+                    one.service(), new StatusFilter(visibility).time(one.time())))
+            .collect(toImmutableList()),
         whole.operations());
   }
 
@@ -80,6 +86,7 @@ public record PlanFilter(Visibility visibility) {
                 .map(line -> timed.contains(line) ? line : visibility.text(line))
                 .collect(toImmutableList())
             : ImmutableList.of("Your access lists hide the state of " + name + "."),
+        whole.problems(),
         whole.progress(),
         steps(whole.steps()),
         status.failures(whole.failures()),
@@ -100,6 +107,7 @@ public record PlanFilter(Visibility visibility) {
     return new Step(
         one.kind(),
         visibility.name(one.resource()),
+        visibility.name(one.name()),
         one.from().map(place),
         one.to().map(place),
         one.role(),

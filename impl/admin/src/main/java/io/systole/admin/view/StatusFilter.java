@@ -5,6 +5,9 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import io.systole.admin.failover.Estimate;
+import io.systole.admin.failover.Failover;
+import io.systole.admin.problems.Problem;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.OwedStep;
@@ -32,9 +35,14 @@ public record StatusFilter(Visibility visibility) {
     if (visibility.showsAll()) {
       return whole;
     }
-    StatusReport own = StatusReport.of(visibility.seen());
+    StatusReport own = StatusReport.ofPart(visibility.seen());
     return new StatusReport(
         status(whole.cluster()),
+        whole.problems().stream()
+            .filter(one -> visibility.showsState(one.subject()))
+            .flatMap(one -> problem(one, own).stream())
+            .collect(toImmutableList()),
+        failovers(whole.failovers()),
         new HealthReport(
             health(whole.health().primitives()),
             own.health().unhealthyNodes(),
@@ -47,6 +55,76 @@ public record StatusFilter(Visibility visibility) {
         // The waiting operations may be those of hidden resources.
         own.changes().withoutWaiting(),
         whole.daemons());
+  }
+
+  public ImmutableList<Failover> failovers(List<Failover> whole) {
+    return whole.stream()
+        .filter(one -> visibility.showsState(one.service()))
+        .map(one ->
+            new Failover(
+                one.service(),
+                visibility.name(one.node()),
+                one.to().stream().map(visibility::name).distinct().collect(toImmutableList()),
+                one.outage().map(this::time),
+                one.obstacle().map(visibility::text)))
+        .collect(toImmutableList());
+  }
+
+  Estimate time(Estimate whole) {
+    return new Estimate(
+        whole.millis(),
+        whole.detectionMillis(),
+        whole.fencingMillis(),
+        whole.unmeasured().stream().map(visibility::names).distinct().collect(toImmutableList()));
+  }
+
+  /** A problem that only quotes values stays if the user's own part has these values. */
+  private Optional<Problem> problem(Problem one, StatusReport own) {
+    Problem.Response response = one.response();
+    boolean quotes =
+        switch (one.kind()) {
+          case CHANGES, UNHEALTHY, ON_TRIAL, DEVICE_TEST, STANDBY -> !visibility.showsCluster();
+          default -> false;
+        };
+    Optional<String> summary =
+        !quotes
+            ? Optional.of(visibility.names(one.summary()))
+            : switch (one.kind()) {
+              case CHANGES ->
+                  Optional.of(String.join(" ", own.changes().withoutWaiting().sentences()));
+              case UNHEALTHY ->
+                  own.health().unhealthyNodes().stream()
+                      .filter(node -> node.node().equals(one.subject()))
+                      .map(HealthReport.UnhealthyNode::sentence)
+                      .findFirst();
+              case STANDBY -> Optional.of(one.subject() + " is in standby");
+              default -> Optional.of(visibility.text(one.summary()));
+            };
+    boolean mayAct =
+        response.remedies().stream().allMatch(each -> visibility.shows(each.subject()));
+    return summary
+        .filter(text -> !text.isEmpty())
+        .map(text ->
+            new Problem(
+                one.kind(),
+                one.severity(),
+                one.subject(),
+                text,
+                one.since(),
+                one.cause().map(visibility::text),
+                new Problem.Response(
+                    response.reaction().map(visibility::names),
+                    response.left().map(this::time),
+                    response.advice().filter(_ -> mayAct).map(visibility::names),
+                    mayAct ? response.remedies() : ImmutableList.of()),
+                one.runbook().filter(this::isReadable)));
+  }
+
+  private boolean isReadable(String value) {
+    return visibility
+        .seen()
+        .descendants()
+        .anyMatch(one -> one.attribute("value", "").equals(value));
   }
 
   public ClusterStatus status(ClusterStatus whole) {

@@ -135,6 +135,11 @@ public final class Visibility {
                 word -> SCORE.matcher(word.group()).matches() ? HIDDEN : name(word.group()));
   }
 
+  /** A text without hidden names. */
+  public String names(String text) {
+    return showsCluster() ? text : WORD.matcher(text).replaceAll(word -> name(word.group()));
+  }
+
   Extent extent() {
     return extent;
   }

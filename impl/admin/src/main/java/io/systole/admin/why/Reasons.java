@@ -4,11 +4,18 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.Session;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
+import io.systole.admin.problems.Problem;
 import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.status.Progress;
+import io.systole.admin.status.Running;
+import io.systole.admin.status.StatusReport;
+import io.systole.admin.view.CibQuestion;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Explanation;
@@ -18,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource empty if the question is about a node
  * @param node the node that the question names
  * @param answer one sentence each, the most important first
+ * @param problems those of the resource's service, or of the node
  * @param progress the running and waiting operations of the resource, or those on the node
  * @param steps the planned steps that follow the running operations
  * @param scores one table for each primitive of the resource
@@ -36,11 +46,13 @@ public record Reasons(
     Optional<String> resource,
     Optional<String> node,
     ImmutableList<String> answer,
+    ImmutableList<Problem> problems,
     Progress progress,
     ImmutableList<Step> steps,
     ImmutableList<Failure> failures,
     ImmutableList<ScoreTable> scores,
     ImmutableList<Element> elements) {
+  private static final Pattern INSTANCE = Pattern.compile("(?<![\\w.-])[\\w.-]++:\\d++");
 
   /**
    * Answers from a plan that {@link Forecast#explained} has made.
@@ -51,6 +63,62 @@ public record Reasons(
   public static Reasons of(Plan plan, Progress all, String name, Optional<String> onNode)
       throws AdminException {
     return of(new Basis(plan, all, _ -> true), name, onNode);
+  }
+
+  /** Asks about the session's CIB. */
+  public static Reasons ask(Session session, String name, Optional<String> onNode, Origin origin)
+      throws AdminException {
+    Reasons reasons =
+        new CibQuestion.Why(name, onNode, origin, Progress.missingControllers(session))
+            .ask(session.cib());
+    return reasons.with(StatusReport.ofProblems(session));
+  }
+
+  /** The same answer with the problems of its subject. */
+  public Reasons with(StatusReport report) {
+    String id = resource.map(Running::configuredId).or(() -> node).orElse("");
+    String subject =
+        report.health().primitives().stream()
+            .filter(one -> one.resource().equals(id))
+            .map(InstanceHealth::service)
+            .findFirst()
+            .orElse(id);
+    return new Reasons(
+        resource,
+        node,
+        answer,
+        report.problems().stream()
+            .filter(one -> one.subject().equals(subject))
+            .collect(toImmutableList()),
+        progress,
+        steps,
+        failures,
+        scores,
+        elements);
+  }
+
+  /** The instances of an anonymous clone change their numbers, so their nodes name them. */
+  private static String withoutNumbers(String line, Plan plan) {
+    return INSTANCE
+        .matcher(line)
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                Optional.ofNullable(plan.cluster().resource(found.group()))
+                    .filter(Resource::anonymousInstance)
+                    .map(one -> named(one, line))
+                    .orElse(found.group())));
+  }
+
+  private static String named(Resource instance, String line) {
+    String id = instance.configId();
+    return Running.nodes(instance).stream()
+        .findFirst()
+        .map(Node::name)
+        .map(node ->
+            line.startsWith(instance.id() + " runs on " + node) || line.startsWith(node + " ")
+                ? id
+                : (line.equals(instance.id()) ? "" : "the instance of ") + id + " on " + node)
+        .orElse("an instance of " + id);
   }
 
   /** The sources of an answer, and the primitives that it may describe. */
@@ -75,7 +143,10 @@ public record Reasons(
                 explanation.answer(),
                 new Progress(ImmutableList.of(), own.waiting(), own.duties()).sentences())
             .flatMap(List::stream)
+            .map(line -> withoutNumbers(line, plan))
+            .distinct()
             .collect(toImmutableList()),
+        ImmutableList.of(),
         own,
         Step.explained(plan).stream()
             .filter(step ->
@@ -91,7 +162,9 @@ public record Reasons(
             .filter(failed -> on == null || failed.node().equals(on))
             .map(Failure::of)
             .collect(toImmutableList()),
-        explanation.tables().stream().map(ScoreTable::of).collect(toImmutableList()),
+        explanation.tables().stream()
+            .map(table -> ScoreTable.of(table, withoutNumbers(table.resource(), plan)))
+            .collect(toImmutableList()),
         explanation.elements());
   }
 

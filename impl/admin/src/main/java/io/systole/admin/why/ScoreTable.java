@@ -6,8 +6,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.why.Explanation;
 import java.util.Optional;
 
-/** How the nodes score for one primitive, the best first. */
-public record ScoreTable(String resource, ImmutableList<NodeScore> nodes) {
+/**
+ * How the nodes score for one primitive, the best first.
+ *
+ * @param name for people; an anonymous instance is named by its node
+ */
+public record ScoreTable(String resource, String name, ImmutableList<NodeScore> nodes) {
 
   /**
    * The score of one node. 1000000 stands for INFINITY.
@@ -31,9 +35,11 @@ public record ScoreTable(String resource, ImmutableList<NodeScore> nodes) {
    */
   public record Part(int score, Optional<String> element, String reason) {}
 
-  static ScoreTable of(Explanation.Table table) {
+  static ScoreTable of(Explanation.Table table, String name) {
     return new ScoreTable(
-        table.resource(), table.rows().stream().map(ScoreTable::of).collect(toImmutableList()));
+        table.resource(),
+        name,
+        table.rows().stream().map(ScoreTable::of).collect(toImmutableList()));
   }
 
   private static NodeScore of(Explanation.Row row) {

@@ -50,8 +50,8 @@ final class PromiseTest {
       delimiter = '|',
       textBlock =
           """
-          false | Move a ( n1 -> n2 ) | start a n2
-          true | Stop a ( n1 ) because n1 is fenced, and no other node takes it over; Stop b ( n2 ) because this part of the cluster has no quorum, and no-quorum-policy forbids it | stop b n2
+          false | Move a from n1 to n2 | start a n2
+          true | Stop a on n1 because n1 is fenced, and no other node takes it over; Stop b on n2 because this part of the cluster has no quorum, and no-quorum-policy forbids it | stop b n2
           """)
   void aFencingIsPreviewedWithTheQuorumThatIsLeft(boolean three, String steps, String performed)
       throws Exception {

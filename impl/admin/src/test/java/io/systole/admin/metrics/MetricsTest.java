@@ -3,7 +3,8 @@ package io.systole.admin.metrics;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.node.config.NodeConfiguration;
+import io.systole.admin.Caller;
+import io.systole.admin.Session;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.testing.LoneNode;
@@ -47,7 +48,8 @@ final class MetricsTest {
   @Test
   void aDaemonThatDoesNotAnswerIsAMetric(@TempDir Path folder) throws Exception {
     try (LoneNode node = LoneNode.start(folder);
-        NodeMetrics metrics = new NodeMetrics(NodeConfiguration.read(node.file()))) {
+        Session session = new Session(node.file(), new Caller("test", _ -> "", false, _ -> {}));
+        NodeMetrics metrics = new NodeMetrics(session)) {
       String text = metrics.scrape().text();
       assertTrue(text.contains("success{collector=\"pacemaker\"} 1"), text);
       assertTrue(text.contains("success{collector=\"systole\"} 0"), text);

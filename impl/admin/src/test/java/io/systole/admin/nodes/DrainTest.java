@@ -29,7 +29,7 @@ final class DrainTest {
     Drain.Outlook outlook = outlook("", true);
     assertEquals(List.of(), outlook.obstacles());
     assertTrue(
-        outlook.moves().stream().anyMatch(move -> move.matches("Move +web.*a -> b.*")),
+        outlook.moves().stream().anyMatch(move -> move.equals("Move web from a to b")),
         outlook::toString);
   }
 

@@ -90,7 +90,7 @@ final class NodeCommandsTest {
     cluster.apply(NodeActions.set("n2", "standby", false));
     assertFalse(CibFragments.isSetUntilReboot(cluster.root(), "2", "fencing-hold"));
     assertEquals(
-        "Move a ( n1 -> n2 )",
+        "Move a from n1 to n2",
         cluster.preview(NodeActions.asIfStopping("n1")).plan().caused().getFirst().text());
     assertEquals(
         "n1", Changes.preview(cluster, NodeActions.asIfStopping("N1"), Instant.now()).result());

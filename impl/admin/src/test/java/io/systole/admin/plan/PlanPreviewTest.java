@@ -31,9 +31,9 @@ final class PlanPreviewTest {
             "name=\"resource-stickiness\" value=\"10\"",
             "name='target-role' value='Stopped'");
     assertEquals(
-        List.of("Stop web ( node1 ) because its target-role is Stopped"),
+        List.of("Stop web on node1 because its target-role is Stopped"),
         texts(preview.interruptions()));
-    assertEquals(List.of("Start db ( node2 )"), texts(preview.dueAnyway()));
+    assertEquals(List.of("Start db on node2"), texts(preview.dueAnyway()));
     assertEquals(List.of(Step.Kind.MOVE), preview.dropped().stream().map(Step::kind).toList());
   }
 

@@ -76,7 +76,7 @@ final class PlainReasonsTest {
         SimulatedCluster.running("<p id='a'/>")
             .preview(new Restart("a", Optional.empty(), SimulatedCluster.LIMIT, _ -> {}));
     assertEquals(
-        List.of("Stop a ( n1 ) because a command stops it for a time", "Start a ( n1 )"),
+        List.of("Stop a on n1 because a command stops it for a time", "Start a on n1"),
         preview.plan().caused().stream().map(Step::text).toList());
   }
 

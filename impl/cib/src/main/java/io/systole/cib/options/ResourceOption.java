@@ -51,6 +51,12 @@ public enum ResourceOption implements CibOption {
           .means(
               "Whether the resource's monitor runs at once when its process or unit ends."
                   + " systole cluster setup makes true the default of a new cluster.")),
+  RUNBOOK(
+      text("runbook", "")
+          .since("Systole 1.0")
+          .means(
+              "The address or the file of the instructions for this resource. The status and the"
+                  + " console name it with each problem of its service.")),
   RESOURCE_STICKINESS(
       score("resource-stickiness", "0")
           .otherwise("0, and 1 for instances of clones")

@@ -32,7 +32,7 @@ public final class MetricsRoute implements AutoCloseable {
 
   private synchronized NodeMetrics metrics(Request request) throws AdminException {
     if (metrics.isEmpty()) {
-      metrics = Optional.of(new NodeMetrics(request.session().configuration()));
+      metrics = Optional.of(new NodeMetrics(request.session()));
     }
     return metrics.get();
   }

@@ -29,7 +29,6 @@ import io.systole.admin.secrets.SecretList;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.NodeList;
-import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.ResourceList;
@@ -159,12 +158,11 @@ final class Questions {
   }
 
   private static Reasons why(Request request) throws AdminException {
-    return new CibQuestion.Why(
-            request.segment("id"),
-            request.fields().optional("node"),
-            origin(request),
-            Progress.missingControllers(request.session()))
-        .ask(request.session().cib());
+    return Reasons.ask(
+        request.session(),
+        request.segment("id"),
+        request.fields().optional("node"),
+        origin(request));
   }
 
   private static Section section(Request request) throws AdminException {

@@ -55,7 +55,7 @@ final class Failures {
                 tag(
                     "p",
                     "The ",
-                    Words.operation(one),
+                    one.noun(),
                     " of ",
                     Parts.serviceLink(one.resource()),
                     " failed on ",

@@ -7,6 +7,7 @@ import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.plan.Step;
+import io.systole.admin.problems.Problem;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ServiceStates.Activity;
 import io.systole.admin.status.ServiceStates.Service;
@@ -37,16 +38,20 @@ final class OverviewPage {
   }
 
   Page page() {
-    List<Problems.Problem> problems = Problems.of(visit);
+    List<Problem> problems = now.problems(visit);
+    Optional<Problem> alarm = alarm(problems);
+    ProblemCard cards = new ProblemCard(now);
     boolean columns = now.status().nodes().size() <= MAX_COLUMNS && services.size() <= MAX_TILES;
     return Page.live(
-        "Overview",
+        alarm
+            .map(one -> now.redacted(severalDown(one, problems).orElse(one.headline())))
+            .orElse("Overview"),
         all(
-            answer(problems),
-            transition(),
-            Problems.card(problems),
-            Words.progress(now.progress()),
+            answer(problems, alarm),
+            cards.of(problems),
             columns ? all(columns(), inactive()) : all(nodes(), table()),
+            underWay(),
+            Parts.orReason(() -> cards.failovers(now.failovers(visit.session()))),
             tag(
                 "div.columns",
                 fencing(),
@@ -56,7 +61,24 @@ final class OverviewPage {
                     visit.later("/parts/events")))));
   }
 
-  private Html answer(List<Problems.Problem> problems) {
+  /** The problem of the headline. An outage matters more than the loss of a node that caused it. */
+  private static Optional<Problem> alarm(List<Problem> problems) {
+    return problems.stream()
+        .filter(one -> one.severity() == Problem.Severity.CRITICAL)
+        .min(Comparator.comparing(one -> one.kind() == Problem.Kind.UNCLEAN));
+  }
+
+  private static Optional<String> severalDown(Problem alarm, List<Problem> problems) {
+    List<String> down =
+        problems.stream()
+            .filter(one -> one.kind() == Problem.Kind.DOWN && one.severity() == alarm.severity())
+            .map(Problem::subject)
+            .toList();
+    return Optional.of(Parts.names(down) + " are down" + alarm.duration())
+        .filter(_ -> alarm.kind() == Problem.Kind.DOWN && down.size() > 1);
+  }
+
+  private Html answer(List<Problem> problems, Optional<Problem> alarm) {
     long online = now.status().nodes().values().stream().filter(ClusterStatus.Node::online).count();
     String detail =
         now.hasStatus()
@@ -68,42 +90,19 @@ final class OverviewPage {
                     ? ""
                     : " Stopped on purpose: " + Parts.names(stopped()) + ".")
             : "The CIB has no status, or your account may not read it.";
-    Optional<Problems.Problem> worst =
-        problems.stream().filter(one -> one.tone() == Tone.DOWN).findFirst();
-    List<String> starting = in(State.STARTING);
-    List<String> lost =
-        now.status().nodes().values().stream()
-            .filter(node -> node.condition() == ClusterStatus.Condition.UNCLEAN && !node.online())
-            .map(ClusterStatus.Node::name)
-            .toList();
-    if (worst.isPresent() && (starting.isEmpty() || !worst.get().word().equals("unclean"))) {
-      List<String> down = in(State.DOWN);
-      boolean several =
-          down.size() > 1
-              && !worst.get().word().equals(Problems.TOO_MANY)
-              && now.status().quorate();
-      return Parts.answer(
-          Tone.DOWN,
-          several ? Parts.names(down) + " are down." : worst.get().sentence(),
-          detail,
-          Html.NONE);
-    }
-    if (!starting.isEmpty()) {
-      String verb = starting.size() == 1 ? " is " : " are ";
-      return Parts.answer(
-          Tone.CHANGING,
-          Parts.names(starting)
-              + verb
-              + (lost.isEmpty()
-                  ? "starting."
-                  : "recovering: the cluster has lost " + Parts.names(lost) + "."),
-          detail,
-          Html.NONE);
-    }
-    return answerAtRest(problems, detail);
+    return alarm
+        .map(one ->
+            Parts.answer(
+                Tone.DOWN,
+                severalDown(one, problems)
+                    .map(Parts::sentence)
+                    .orElseGet(() -> new ProblemCard(now).sentence(one)),
+                detail,
+                Html.NONE))
+        .orElseGet(() -> answerAtRest(problems, detail));
   }
 
-  private Html answerAtRest(List<Problems.Problem> problems, String detail) {
+  private Html answerAtRest(List<Problem> problems, String detail) {
     Html create = Parts.button(Links.action("create-resource"), "Create resource");
     if (services.isEmpty() || !now.hasStatus()) {
       return Parts.answer(
@@ -160,31 +159,30 @@ final class OverviewPage {
         .toList();
   }
 
-  private List<String> in(State state) {
-    return services.stream().filter(one -> one.state() == state).map(Service::id).toList();
-  }
-
-  /** A step leaves the list when it is done. */
-  private Html transition() {
+  /** The planned steps, and below them the operations that run or wait. */
+  private Html underWay() {
     List<Step> steps = now.states().steps().stream().filter(step -> !step.blocked()).toList();
-    if (steps.isEmpty() || !now.hasStatus()) {
+    List<String> operations = now.progress().sentences();
+    if ((steps.isEmpty() && operations.isEmpty()) || !now.hasStatus()) {
       return Html.NONE;
     }
-    return Parts.cardWith(
-        "In progress",
-        Parts.state(Tone.CHANGING, Parts.count(steps.size(), "step") + " left"),
-        tag(
-            "ol.chain",
-            steps.stream()
-                // A list that is cut keeps the steps that interrupt a service.
-                .sorted(
-                    Comparator.comparing(
-                        step -> steps.size() > MAX_STEPS && Words.tone(step) == Tone.NEUTRAL))
-                .limit(MAX_STEPS)
-                .map(step -> tag("li." + Words.tone(step).styleClass(), Words.step(step))),
-            when(
-                steps.size() > MAX_STEPS,
-                tag("li.tone-neutral", "and ", steps.size() - MAX_STEPS, " more"))));
+    return Parts.card(
+        "Under way",
+        when(
+            !steps.isEmpty(),
+            tag(
+                "ol.chain",
+                steps.stream()
+                    // A list that is cut keeps the steps that interrupt a service.
+                    .sorted(
+                        Comparator.comparing(
+                            step -> steps.size() > MAX_STEPS && Words.tone(step) == Tone.NEUTRAL))
+                    .limit(MAX_STEPS)
+                    .map(step -> tag("li." + Words.tone(step).styleClass(), Words.step(step))),
+                when(
+                    steps.size() > MAX_STEPS,
+                    tag("li.tone-neutral", "and ", steps.size() - MAX_STEPS, " more")))),
+        when(!operations.isEmpty(), Parts.rows(operations, "", line -> tag("p", line))));
   }
 
   private Html columns() {
@@ -304,13 +302,8 @@ final class OverviewPage {
   }
 
   private Html fencing() {
-    return Parts.cardWith(
+    return Parts.card(
         "Fence devices",
-        when(
-            now.quorum().isPresent(),
-            now.status().quorate()
-                ? Parts.state(Tone.GOOD, "quorum")
-                : Parts.state(Tone.DOWN, "no quorum")),
         NodePage.devices(
             now,
             now.status().deviceTests(),

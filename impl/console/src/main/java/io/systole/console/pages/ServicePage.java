@@ -12,6 +12,7 @@ import io.systole.admin.file.CommandFile;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.pictures.Tone;
+import io.systole.admin.problems.Problem;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceDefinition;
@@ -67,10 +68,17 @@ final class ServicePage {
         ConstraintList.of(Shown.of(now.configuration()), Optional.of(id)).constraints();
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(id);
+    String name = service.map(Service::id).orElse(id);
+    List<Problem> problems =
+        now.problems(visit).stream().filter(one -> one.subject().equals(name)).toList();
+    Optional<Problem> down =
+        problems.stream().filter(one -> one.kind() == Problem.Kind.DOWN).findFirst();
+    ProblemCard cards = new ProblemCard(now);
     return Page.live(
-        id,
+        down.map(Problem::headline).orElse(id),
         all(
-            answer(service),
+            answer(service, down),
+            cards.of(problems),
             when(!resource.children().isEmpty(), instances()),
             Words.progress(
                 now.progress()
@@ -78,12 +86,12 @@ final class ServicePage {
                         now.cluster().resources().stream()
                             .filter(one -> one.configId().equals(id))
                             .toList())),
-            when(
-                !failures.isEmpty(),
-                Parts.cardWith(
-                    "Failures",
-                    Parts.button(Links.onResource("cleanup", id), "Clean up"),
-                    Failures.of(visit, failures))),
+            when(!failures.isEmpty(), Parts.card("Failures", Failures.of(visit, failures))),
+            Parts.orReason(() ->
+                cards.failovers(
+                    now.failovers(visit.session()).stream()
+                        .filter(one -> one.service().equals(name))
+                        .toList())),
             when(
                 !reasons.steps().isEmpty(),
                 Parts.card("Planned", Words.steps(reasons.steps(), ""))),
@@ -107,21 +115,17 @@ final class ServicePage {
             tag("div.columns", settings(), constraints(constraints))));
   }
 
-  private Html answer(Optional<Service> service) {
+  private Html answer(Optional<Service> service, Optional<Problem> down) {
     State state = service.map(Service::state).orElse(State.UNKNOWN);
     String name = service.map(Service::id).orElse(id);
     String where = service.map(Words::where).orElse("");
     String sentence =
         switch (state) {
-          case DOWN ->
+          case DOWN, STARTING ->
               " is down"
-                  + now.failures(id).stream()
-                      .findFirst()
-                      .map(one -> ": the " + now.redacted(Words.failure(one)))
-                      .or(() -> service.flatMap(now::absence).map(": "::concat))
-                      .orElse("")
+                  + down.map(Problem::duration).orElse("")
+                  + down.flatMap(Problem::cause).map(now::redacted).map(": "::concat).orElse("")
                   + ".";
-          case STARTING -> " is starting.";
           case TOO_MANY -> " is active too often: on " + where + ".";
           case NO_TICKET -> " waits for its ticket.";
           case PARTLY_STOPPED -> " runs in part on " + where + ".";
@@ -169,7 +173,9 @@ final class ServicePage {
                 : Parts.button(Links.onResource("stop", id), "Stop"),
             Parts.button(Links.onResource("restart", id), "Restart"),
             Parts.button(Links.onResource("refresh", id), "Probe again"),
-            Parts.button(Links.onResource("cleanup", id), "Clean up"),
+            when(
+                state != State.STARTING && state != State.CHANGING,
+                Parts.button(Links.onResource("cleanup", id), "Clean up")),
             now.cluster().resources().stream()
                     .anyMatch(one ->
                         one.configId().equals(id) && !Values.bool(one.meta("is-managed"), true))
@@ -196,7 +202,7 @@ final class ServicePage {
   }
 
   private static Html scores(ScoreTable table) {
-    String title = "Scores of " + table.resource();
+    String title = "Scores of " + table.name();
     return Parts.card(
         title, Parts.folded(table.nodes(), MAX_ROWS, "node", some -> scores(title, some)));
   }

@@ -11,7 +11,10 @@ import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.change.Rights;
+import io.systole.admin.failover.Failover;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.problems.Problem;
+import io.systole.admin.rehearse.Failovers;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
@@ -29,10 +32,8 @@ import io.systole.cib.values.Values;
 import io.systole.console.web.Cluster;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.why.ActionCauses;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +63,8 @@ final class Situation {
 
   private final Element cib;
   private final SharedAnswer<DaemonStatus> daemons = new SharedAnswer<>();
+  private final SharedAnswer<StatusReport> live = new SharedAnswer<>();
+  private final SharedAnswer<Failovers> failovers = new SharedAnswer<>();
   private final SharedAnswer<Html> recentEvents = new SharedAnswer<>();
   private final Visibility visibility;
   private final Optional<Boolean> quorum;
@@ -71,7 +74,6 @@ final class Situation {
   private final Supplier<ServiceStates> states;
   private final Supplier<ClusterState> cluster;
   private final Supplier<Plan> explained;
-  private final Supplier<ActionCauses> causes;
   private final Supplier<Set<String>> ids;
   private final Supplier<Set<String>> resources;
 
@@ -90,7 +92,6 @@ final class Situation {
         Suppliers.memoize(() -> ImmutableSet.copyOf(CibFragments.resourceIds(withoutSecrets)));
     Supplier<Plan> plan =
         Suppliers.memoize(() -> Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE));
-    causes = Suppliers.memoize(() -> new ActionCauses(plan.get()));
     StatusFilter filter = new StatusFilter(visibility);
     report = Suppliers.memoize(() -> filter.report(StatusReport.of(cib)));
     cluster = Suppliers.memoize(() -> read(seen));
@@ -203,24 +204,22 @@ final class Situation {
         .reasons(explained.get(), Progress.NONE, name, Optional.empty());
   }
 
-  /** The reason why the first missing member of a service gets no node. */
-  Optional<String> absence(ServiceStates.Service service) {
-    return service.primitives().stream()
-        .filter(one -> one.working() == 0)
-        .map(InstanceHealth::resource)
-        .findFirst()
-        .filter(visibility::showsState)
-        .flatMap(id -> causes.get().ofAbsence(id))
-        .map(text -> redacted(visibility.text(text)));
+  /** With all that the daemons add, if they answer the user. */
+  List<Problem> problems(Visit visit) {
+    if (!visit.isLive() || !hasStatus()) {
+      return report().problems();
+    }
+    try {
+      return live.get(() -> report().live(visit.session(), cluster())).problems();
+    } catch (AdminException e) {
+      return e.kind() == AdminException.Kind.NOT_ALLOWED
+          ? report().problems()
+          : report().with(DaemonStatus.unanswered(e.getMessage())).problems();
+    }
   }
 
-  /** The reason why a promotable service that runs could not fail over. */
-  Optional<String> unfitReplicas(ServiceStates.Service service) {
-    return service.state() == ServiceStates.State.RUNNING
-            && visibility.showsState(service.id())
-            && service.places().containsValue(ServiceStates.Activity.PROMOTED)
-        ? causes.get().ofUnfitReplicas(service.id()).map(visibility::text)
-        : Optional.empty();
+  List<Failover> failovers(Session session) throws AdminException {
+    return failovers.get(() -> Failovers.ask(session, session.cib(), cluster(), cib)).services();
   }
 
   DaemonStatus daemons(Session session) throws AdminException {

@@ -31,8 +31,8 @@ final class Words {
 
   static Tone tone(State state) {
     return switch (state) {
-      case TOO_MANY, DOWN -> Tone.DOWN;
-      case STARTING, CHANGING -> Tone.CHANGING;
+      case TOO_MANY, DOWN, STARTING -> Tone.DOWN;
+      case CHANGING -> Tone.CHANGING;
       case NO_TICKET, DEGRADED, UNMANAGED -> Tone.WARNING;
       case STOPPED, PARTLY_STOPPED, UNKNOWN -> Tone.NEUTRAL;
       case RUNNING -> Tone.GOOD;
@@ -82,17 +82,6 @@ final class Words {
     return partial ? "None of your services runs here." : "No service runs here.";
   }
 
-  /** The name of a failed operation as a noun. */
-  static String operation(ClusterStatus.Failure failure) {
-    return switch (failure.operation()) {
-      case "monitor" -> failure.intervalMillis() == 0 ? "probe" : "monitor";
-      case "migrate_to", "migrate_from" -> "migration";
-      case "promote" -> "promotion";
-      case "demote" -> "demotion";
-      default -> failure.operation();
-    };
-  }
-
   /** Such as "2 of 3": the instances of the primitives that work, and those that should. */
   static String count(Service service) {
     List<InstanceHealth> counted = counted(service);
@@ -133,7 +122,7 @@ final class Words {
     return tag(
         "a.state." + tone(service.state()).styleClass(),
         attr("href", Links.service(service.id())),
-        of(service.state()));
+        service.state() == State.STARTING ? "down, starting" : of(service.state()));
   }
 
   /**
@@ -159,21 +148,9 @@ final class Words {
 
   /** Such as "Move web from node1 to node2". */
   static String step(Step step) {
-    if (step.kind() == Step.Kind.FENCE) {
-      return (step.unfences() ? "Unfence " : "Fence ") + step.from().orElse("");
-    }
-    if (step.resource().equals(Visibility.HIDDEN)) {
-      return step.kind().verb() + " a service that you may not see";
-    }
-    String where =
-        step.from().isPresent() && step.to().isPresent() && !step.from().equals(step.to())
-            ? " from " + step.from().get() + " to " + step.to().get()
-            : step.to().or(step::from).map(node -> " on " + node).orElse("");
-    return step.kind().verb()
-        + " "
-        + step.resource()
-        + where
-        + (step.blocked() ? " (blocked)" : "");
+    return step.kind() != Step.Kind.FENCE && step.resource().equals(Visibility.HIDDEN)
+        ? step.kind().verb() + " a service that you may not see"
+        : step.sentence();
   }
 
   /** The card of the running and waiting operations, if there are any. */
@@ -200,15 +177,5 @@ final class Words {
                             step.kind() == Step.Kind.FENCE ? ": " : " because ",
                             step.reason()))),
                 when(step.interrupts(), Parts.state(Tone.WARNING, "interrupts"))));
-  }
-
-  /** Such as "start failed on node2 (disk quota exceeded)". */
-  static String failure(ClusterStatus.Failure failure) {
-    return operation(failure)
-        + " failed on "
-        + failure.node()
-        + " ("
-        + (failure.reason().isEmpty() ? failure.result() : failure.reason())
-        + ")";
   }
 }

@@ -87,6 +87,7 @@ public final class CibRole implements Role {
       DiskWatch disk,
       CibHistory history,
       AbandonedChanges abandoned,
+      KeptAnswer answer,
       EngineLink engine) {
 
     CibState state() {
@@ -134,6 +135,7 @@ public final class CibRole implements Role {
                 new DiskWatch(context, this::diskChanged),
                 history,
                 new AbandonedChanges(context, this::state, this::proposeOwn),
+                new KeptAnswer(context, () -> state().copy().cib()),
                 join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
@@ -167,7 +169,11 @@ public final class CibRole implements Role {
       Optional<Acl> acl = Acl.of(cib, user);
       switch (request.body().name()) {
         case "query" -> {
-          if (acl.isPresent() && request.body().child(CibQuestions.QUESTION).isPresent()) {
+          Optional<Element> question = request.body().child(CibQuestions.QUESTION);
+          boolean kept = question.filter(one -> one.has(CibQuestions.KEPT)).isPresent();
+          if (kept && acl.isEmpty()) {
+            now.answer().requested(request, question.orElseThrow(), user);
+          } else if (!kept && acl.isPresent() && question.isPresent()) {
             questions.requested(now.context(), request, cib, user);
           } else {
             CibAnswers.query(request, cib, acl);
@@ -243,6 +249,7 @@ public final class CibRole implements Role {
       now.writer().close();
       now.disk().close();
       now.abandoned().close();
+      now.answer().close();
       now.history().close();
     });
     running = Optional.empty();
@@ -278,6 +285,7 @@ public final class CibRole implements Role {
     }
     lastChanges.follow(now.state());
     now.abandoned().follow();
+    now.answer().follow();
     desk.advance();
     return result.step();
   }
@@ -393,6 +401,7 @@ public final class CibRole implements Role {
                 now.disk(),
                 now.history(),
                 now.abandoned(),
+                now.answer(),
                 join(now.context())));
   }
 

@@ -8,7 +8,6 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.node.access.CibQuestions;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 
@@ -32,9 +31,7 @@ final class RestrictedQuestions implements AutoCloseable {
         .execute(() -> {
           try {
             request.reply(
-                ServiceLoader.load(CibQuestions.class)
-                    .findFirst()
-                    .orElseThrow()
+                CibQuestions.service()
                     .answer(request.body().child(CibQuestions.QUESTION).orElseThrow(), cib, user));
           } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // The exception may quote hidden values.

@@ -52,6 +52,7 @@ final class ControllerShell implements AutoCloseable {
   private final ControllerGroups groups;
   private final VoteFile votes;
   private final OwnStartState startState;
+  private final DurationKeeper durations;
   private final NodeListReader nodeList;
   private final AlertSender alerts;
   private final EventJournal journal;
@@ -107,6 +108,7 @@ final class ControllerShell implements AutoCloseable {
     this.states = new StateKeeper(context, () -> machine.state().join().dc());
     this.services = new DaemonClients(context, this::handle, alerts, events);
     this.startState = new OwnStartState(context, services.cib());
+    this.durations = new DurationKeeper(context, services.cib());
     this.groups =
         new ControllerGroups(
             context,
@@ -187,6 +189,7 @@ final class ControllerShell implements AutoCloseable {
     votes.close();
     nodeList.close();
     revert.close();
+    durations.close();
     states.close();
     journal.close();
   }
@@ -203,6 +206,7 @@ final class ControllerShell implements AutoCloseable {
       ControllerState before = machine.state();
       events.received(next.event());
       startState.received(next.event());
+      durations.received(next.event());
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
       if (next.event() instanceof ControllerEvent.ViewChanged changed) {
         nodeList.viewChanged(changed.view());
@@ -219,6 +223,7 @@ final class ControllerShell implements AutoCloseable {
 
   private void perform(ControllerEffect effect, Optional<MessageId> id) {
     events.performed(effect);
+    durations.performed(effect);
     switch (effect) {
       case ControllerEffect.Multicast multicast ->
           groups.multicast(multicast.message(), id.orElseThrow());

@@ -3,6 +3,7 @@ package io.systole.node.access;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.xml.Element;
+import java.util.ServiceLoader;
 
 /**
  * Computes plans and states on the whole CIB for a user who may read a part of it. The module admin
@@ -15,6 +16,13 @@ public interface CibQuestions {
 
   /** The reply to it. */
   String ANSWER = "filtered-answer";
+
+  /** An attribute of a question whose answer the CIB manager shall keep current. */
+  String KEPT = "kept";
+
+  static CibQuestions service() {
+    return ServiceLoader.load(CibQuestions.class).findFirst().orElseThrow();
+  }
 
   /** The result or the refusal, without the names and values that the user may not read. */
   Element answer(Element question, Cib whole, CibUser user);

@@ -1,6 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.xml.Element;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.Duty;
@@ -12,6 +11,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.Subjects;
 import io.systole.scheduler.underway.UnderWay;
+import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +74,8 @@ final class Rounds {
     Map<Place, String> fenced = new LinkedHashMap<>();
     if (task.equals("stop")) {
       Stream.of("demote", "start", "promote")
-          .forEach(other -> fenced.putAll(of(clone, other).lost(place -> isGone(place) && !isLeftBehind(place))));
+          .forEach(other ->
+              fenced.putAll(of(clone, other).lost(place -> isGone(place) && !isLeftBehind(place))));
       fenced.keySet().removeAll(of(clone, task).listed(task).keySet());
       fenced.keySet().removeAll(of(clone, task).reached(this::isGone).keySet());
     }

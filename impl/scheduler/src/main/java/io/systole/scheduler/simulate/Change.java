@@ -12,9 +12,9 @@ public sealed interface Change {
   /** The line of a text display. */
   String text(Widths widths);
 
-  /** The same line for a reason that is a clause, and not one of Pacemaker's phrases. */
-  default String plainText(Widths widths) {
-    return text(widths);
+  /** A sentence for people. The reason of a resource's change is a clause, and not a phrase. */
+  default String plainText() {
+    return text(new Widths(0, 0));
   }
 
   Element xml();
@@ -71,6 +71,7 @@ public sealed interface Change {
   /**
    * A planned change of a resource.
    *
+   * @param name the resource without the number of an anonymous instance
    * @param from the node on which it is, or the empty string
    * @param to the node on which it shall be, or the empty string
    * @param reason in plain words, or the empty string
@@ -78,6 +79,7 @@ public sealed interface Change {
   record OfResource(
       String verb,
       String resource,
+      String name,
       String from,
       String to,
       Role role,
@@ -108,30 +110,40 @@ public sealed interface Change {
 
     @Override
     public String text(Widths widths) {
-      return line(widths, "  due to ");
-    }
-
-    @Override
-    public String plainText(Widths widths) {
-      return line(widths, "  because ");
-    }
-
-    /** The same change for another reason. */
-    public OfResource because(String other) {
-      return new OfResource(verb, resource, from, to, role, nextRole, other, blocked);
-    }
-
-    private String line(Widths widths, String conjunction) {
       StringBuilder line = new StringBuilder();
       line.append(Strings.padEnd(verb, 8, ' ')).append("   ");
       line.append(Strings.padEnd(resource, widths.resource(), ' ')).append("   ( ");
       line.append(Strings.padStart(details(), widths.details(), ' ')).append(" )");
       if (!reason.isEmpty()) {
-        line.append(conjunction).append(reason).append(blocked ? " (blocked)" : "");
+        line.append("  due to ").append(reason).append(blocked ? " (blocked)" : "");
       } else if (blocked) {
         line.append("  blocked");
       }
       return line.toString();
+    }
+
+    @Override
+    public String plainText() {
+      return deed()
+          + (reason.isEmpty() ? "" : " because " + reason)
+          + (blocked ? " (blocked)" : "");
+    }
+
+    /** Such as "Move web from node1 to node2", or "Recover db on node1 (promoted)". */
+    public String deed() {
+      boolean moves = !from.isEmpty() && !to.isEmpty() && !from.equals(to);
+      boolean promoted =
+          (to.isEmpty() ? role : nextRole) == Role.PROMOTED && !verb.matches("(?i).*mote");
+      return verb
+          + " "
+          + name
+          + (moves ? " from " + from + " to " + to : " on " + (to.isEmpty() ? from : to))
+          + (promoted ? " (promoted)" : "");
+    }
+
+    /** The same change for another reason. */
+    public OfResource because(String other) {
+      return new OfResource(verb, resource, name, from, to, role, nextRole, other, blocked);
     }
 
     @Override

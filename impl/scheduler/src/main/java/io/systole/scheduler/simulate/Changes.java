@@ -208,6 +208,7 @@ public final class Changes {
           new Change.OfResource(
               verb,
               resource.id(),
+              resource.uniqueInstance() ? resource.id() : resource.configId(),
               from == null ? "" : from.name(),
               to == null ? "" : to.name(),
               role,

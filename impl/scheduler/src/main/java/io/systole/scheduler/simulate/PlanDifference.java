@@ -52,7 +52,7 @@ public final class PlanDifference {
 
   /** One of {@link #lines}, for one of {@link PlainChanges}. */
   public static String line(Change change) {
-    return change.plainText(new Change.Widths(0, 0)).replaceAll(" +", " ");
+    return change.plainText();
   }
 
   private static List<String> history(Resource resource) {

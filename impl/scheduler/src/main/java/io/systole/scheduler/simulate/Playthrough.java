@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -33,15 +35,33 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     boolean canFence(ClusterState cluster, String target);
 
     /** How long an {@code <rsc_op>} or a fencing takes. */
-    long millis(Element action);
+    Took took(Element action);
+
+    /** How many operations a node runs at the same time. */
+    default int places(String node) {
+      return Integer.MAX_VALUE;
+    }
   }
+
+  /**
+   * The duration of an action.
+   *
+   * @param measured false for a guess
+   */
+  public record Took(long millis, boolean measured) {}
 
   /**
    * One action.
    *
    * @param resource empty for a fencing
    */
-  public record Timed(String resource, String task, String node, long fromMillis, long toMillis) {}
+  public record Timed(
+      String resource,
+      String task,
+      String node,
+      long fromMillis,
+      long toMillis,
+      boolean measured) {}
 
   /** A state with these changes. */
   public static ClusterState inject(ClusterState cluster, Injections changes) {
@@ -69,6 +89,15 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     return read(plan.cluster(), execute(plan, new Faultless(), new ArrayList<>()).cib());
   }
 
+  /** The actions of some transitions that follow each other. */
+  public static ImmutableList<Timed> steps(List<Plan> plans, Conditions conditions) {
+    List<Timed> steps = new ArrayList<>();
+    plans.forEach(plan -> {
+      Execution.Result _ = execute(plan, conditions, steps);
+    });
+    return ImmutableList.copyOf(steps);
+  }
+
   /** Each operation and each fencing succeeds at once. */
   public record Faultless() implements Conditions {
     @Override
@@ -82,8 +111,8 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     }
 
     @Override
-    public long millis(Element action) {
-      return 0;
+    public Took took(Element action) {
+      return new Took(0, true);
     }
   }
 
@@ -91,6 +120,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     long begin = steps.stream().mapToLong(Timed::toMillis).max().orElse(0);
     Map<Integer, Long> ends = new TreeMap<>();
     List<Element> done = new ArrayList<>();
+    Map<String, Queue<Long>> busyUntil = new TreeMap<>();
     Predicate<Synapse> possible =
         synapse -> {
           Element action = synapse.action();
@@ -108,7 +138,13 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                   .orElse(begin);
           boolean counts =
               fencing || (action.is("rsc_op") && !task.equals("delete") && !task.equals("cancel"));
-          long to = counts ? from + conditions.millis(action) : from;
+          Took took = counts ? conditions.took(action) : new Took(0, true);
+          if (counts && !fencing && !task.equals("monitor")) {
+            Queue<Long> places = busyUntil.computeIfAbsent(node, _ -> new PriorityQueue<>());
+            from = places.size() < conditions.places(node) ? from : Math.max(from, places.remove());
+            places.add(from + took.millis());
+          }
+          long to = from + took.millis();
           ends.put(synapse.actionId(), to);
           if (counts) {
             steps.add(
@@ -117,7 +153,8 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                     fencing ? "fence" : task,
                     node,
                     from,
-                    to));
+                    to,
+                    took.measured()));
           }
           if (byDevice || (counts && task.equals("start"))) {
             done.add(action);

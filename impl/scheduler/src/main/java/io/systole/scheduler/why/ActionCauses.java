@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,8 +35,16 @@ public final class ActionCauses {
   private final Plan plan;
   private final Supplier<ImmutableListMultimap<Resource, Contribution>> against;
 
+  private final Predicate<Node> named;
+
   public ActionCauses(Plan plan) {
+    this(plan, _ -> true);
+  }
+
+  /** Names the obstacles of some nodes only. */
+  public ActionCauses(Plan plan, Predicate<Node> named) {
     this.plan = plan;
+    this.named = named;
     against =
         Suppliers.memoize(() ->
             Multimaps.index(
@@ -167,7 +176,7 @@ public final class ActionCauses {
   }
 
   private String obstacles(Resource resource) {
-    List<Node> nodes = candidates(resource).toList();
+    List<Node> nodes = candidates(resource).filter(named).toList();
     List<String> found =
         new ArrayList<>(
             nodes.stream().flatMap(node -> obstacle(resource, node).stream()).distinct().toList());

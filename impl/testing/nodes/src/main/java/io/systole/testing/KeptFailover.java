@@ -69,7 +69,8 @@ public final class KeptFailover {
         ImmutableList.of(
             new Snapshot.Decision(
                 "Fence (reboot) a", ImmutableList.of("a"), Snapshot.Decision.FENCED),
-            new Snapshot.Decision("Move web ( a -> b )", ImmutableList.of("web"), "web Started b"));
+            new Snapshot.Decision(
+                "Move web from a to b", ImmutableList.of("web"), "web Started b"));
     Snapshot.Summary summary =
         new Snapshot.Summary(
             at.getEpochSecond(),

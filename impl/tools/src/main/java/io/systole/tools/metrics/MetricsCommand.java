@@ -58,7 +58,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
 
   @Override
   public Metrics ask(Context context, CommandLine line) throws AdminException {
-    try (NodeMetrics metrics = new NodeMetrics(context.configuration())) {
+    try (NodeMetrics metrics = new NodeMetrics(context)) {
       return metrics.scrape();
     }
   }
@@ -78,7 +78,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
     if (JsonOutput.isAsked(line)) {
       throw AdminException.usage("--listen serves text only", "Leave --output-as=json out.");
     }
-    try (NodeMetrics metrics = new NodeMetrics(context.configuration())) {
+    try (NodeMetrics metrics = new NodeMetrics(context)) {
       // The first scrape begins to count the availability.
       Metrics _ = metrics.scrape();
       HttpServer server = serve(line.getOptionValue("listen"), metrics);

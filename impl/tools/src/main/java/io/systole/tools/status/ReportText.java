@@ -1,16 +1,12 @@
 package io.systole.tools.status;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.Streams;
+import io.systole.admin.problems.Problem;
 import io.systole.admin.status.DaemonStatus;
-import io.systole.admin.status.FailingFencing;
-import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.values.Score;
 import io.systole.kernel.PlainText;
-import io.systole.scheduler.health.HealthState;
-import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Terminal;
 import io.systole.tools.store.StoreText;
@@ -42,7 +38,7 @@ final class ReportText {
   static List<String> lines(StatusReport report, Terminal terminal, ZoneId zone) {
     ReportText text = new ReportText(terminal, zone);
     text.lines.addAll(new SummaryText(terminal, zone).lines(report.cluster()));
-    text.health(report.health());
+    text.problems(report.problems());
     text.section(
         "Under way",
         report.progress().running().stream()
@@ -53,6 +49,8 @@ final class ReportText {
             report.progress().waiting().stream().map(one -> name(one.resource()) + one.text()),
             report.progress().otherDuties().stream()
                 .map(one -> name(PlainText.line(one.resource())) + one.text())));
+    text.section(
+        "Failover", report.failovers().stream().map(one -> name(one.service()) + one.text()));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
     // Other bans are part of the design of the cluster. These are easily forgotten.
     text.section(
@@ -61,34 +59,28 @@ final class ReportText {
             .filter(ban -> ban.constraint().startsWith("cli-ban-"))
             .map(ReportText::ban));
     text.section("Tickets", report.tickets().stream().map(ReportText::ticket));
-    text.section("Quorum and changes", report.changes().sentences().stream());
+    text.section(
+        "Quorum and changes",
+        report.problems().stream()
+            .filter(one -> one.kind() == Problem.Kind.CHANGES)
+            .flatMap(one ->
+                Stream.concat(report.changes().sentences().stream(), one.details().stream())));
     report.pendingRevert().ifPresent(text::revert);
     report.daemons().ifPresent(text::daemons);
     return text.lines;
   }
 
-  /**
-   * The highest alarm stands below the headline. The list of resources shows those that are
-   * stopped.
-   */
-  private void health(HealthReport health) {
+  /** The highest alarm also stands below the headline. Other sections show the notices. */
+  private void problems(List<Problem> problems) {
     lines.addAll(
         1,
-        health.primitives().stream()
-            .filter(one -> one.state() == HealthState.TOO_MANY)
-            .map(one -> terminal.bad("TOO MANY: " + one.sentence()))
+        problems.stream()
+            .filter(one -> one.kind() == Problem.Kind.TOO_MANY)
+            .map(one -> terminal.bad("TOO MANY: " + one.headline()))
             .toList());
-    section(
-        "Needs attention",
-        Streams.concat(
-                Stream.of(HealthReport.NO_FENCE_DEVICE).filter(_ -> health.lacksFenceDevice()),
-                health.primitives().stream()
-                    .filter(one ->
-                        one.state().deviates()
-                            && (one.state() != HealthState.DOWN || one.working() > 0))
-                    .map(InstanceHealth::sentence),
-                health.unhealthyNodes().stream().map(HealthReport.UnhealthyNode::sentence))
-            .map(sentence -> "! " + PlainText.line(sentence)));
+    lines.addAll(
+        new ProblemText(terminal)
+            .section(problems.stream().filter(one -> one.kind() != Problem.Kind.CHANGES).toList()));
   }
 
   private void section(String title, Stream<String> entries) {
@@ -134,31 +126,12 @@ final class ReportText {
   }
 
   private void daemons(DaemonStatus daemons) {
-    for (FailingFencing one : daemons.failingFencings()) {
-      String times = one.attempts() == 1 ? "once" : one.attempts() + " times";
-      add(
-          "",
-          "Fencing of "
-              + one.node()
-              + " has failed "
-              + times
-              + ". The cluster tries again at growing intervals.",
-          "  last reason: " + PlainText.line(one.lastReason()),
-          "  Repair its device, or switch it off and run: systole fence-confirm " + one.node());
-    }
-    for (DaemonStatus.WatchdogRefusal one : daemons.watchdogRefusals()) {
-      add(
-          "",
-          PlainText.line(one.targets() + ": " + one.reason()),
-          "  " + PlainText.line(one.remedy()));
-    }
     daemons
         .store()
         .ifPresent(store -> {
           add("");
           lines.addAll(new StoreText(terminal).lines(store));
         });
-    daemons.unanswered().forEach(problem -> add("", problem));
     section("Last alerts of this node", daemons.alerts().stream().map(this::alert));
     daemons
         .strangers()

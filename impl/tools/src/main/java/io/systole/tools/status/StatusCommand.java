@@ -3,11 +3,10 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibAccess;
+import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.StatusReport;
-import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.JsonOutput;
@@ -19,8 +18,10 @@ import io.systole.tools.report.PastOptions;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.time.ZoneId;
-import java.util.List;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class StatusCommand implements ReadingCommand<StatusReport>, LooksBack {
   /** How often {@code --watch} renews the times of running operations. */
   private static final Duration REDRAW = Duration.ofSeconds(5);
+
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
   @Override
   public Usage usage() {
@@ -150,23 +154,26 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
   private final class Screen implements Drawing {
     private final Context context;
     private final CommandLine line;
-    private final CibAccess access;
 
     /** The last CIB, if its text has times that grow. */
     private Optional<Element> timed = Optional.empty();
 
-    Screen(Context context, CommandLine line) throws AdminException {
-      this.access = context.cib();
+    Screen(Context context, CommandLine line) {
       this.context = context;
       this.line = line;
     }
 
     @Override
     public synchronized void draw(Element cib) throws AdminException {
-      StatusReport report = new CibQuestion.Status(List.of()).ask(access, cib);
+      StatusReport report;
+      // Each question opens connections, which must not outlast it.
+      try (Session session = new Session(context.configurationFile(), context.caller())) {
+        report = StatusReport.of(session, session.cib(), cib);
+      }
       timed =
           Optional.of(cib)
-              .filter(_ -> !JsonOutput.isAsked(line) && !report.progress().running().isEmpty());
+              .filter(_ -> !JsonOutput.isAsked(line))
+              .filter(_ -> !report.progress().running().isEmpty() || !report.problems().isEmpty());
       show(context, line, report);
     }
 
@@ -186,6 +193,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, LooksB
       terminal.clear();
       print(context, line, report);
       terminal.line("");
+      terminal.line(terminal.faint("As of " + LocalTime.now(ZoneId.systemDefault()).format(CLOCK)));
     }
     terminal.out().flush();
   }

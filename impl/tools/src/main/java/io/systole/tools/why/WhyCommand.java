@@ -2,7 +2,8 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.status.Progress;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.status.StatusReport;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
@@ -13,6 +14,7 @@ import io.systole.tools.LooksBack;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.report.PastOptions;
 import io.systole.tools.simulate.CibSource;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -83,12 +85,14 @@ public final class WhyCommand implements ReadingCommand<Reasons>, LooksBack {
   public Reasons ask(Context context, CommandLine line) throws AdminException {
     Optional<String> onNode = onNode(line);
     Origin origin = CibSource.origin(line);
-    List<String> missing = origin == Origin.LIVE ? Progress.missingControllers(context) : List.of();
-    CibQuestion.Why question =
-        new CibQuestion.Why(line.getArgList().getFirst(), onNode, origin, missing);
-    return origin == Origin.LIVE
-        ? question.ask(context.cib())
-        : question.answer(CibView.of(CibSource.named(context, line)));
+    String name = line.getArgList().getFirst();
+    if (origin == Origin.LIVE) {
+      return Reasons.ask(context, name, onNode, origin);
+    }
+    Element cib = CibSource.named(context, line);
+    return new CibQuestion.Why(name, onNode, origin, List.of())
+        .answer(CibView.of(cib))
+        .with(StatusReport.at(cib, SavedCib.now(cib)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
 import io.systole.cib.values.Score;
 import io.systole.tools.Terminal;
+import io.systole.tools.status.ProblemText;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
@@ -31,14 +32,11 @@ final class WhyText {
       line(first ? terminal.bold(sentence) : sentence);
       first = false;
     }
+    new ProblemText(terminal).section(explanation.problems()).forEach(this::line);
     if (!failures.isEmpty()) {
       line("");
       line(terminal.bold("Failed operations:"));
       failures.forEach(failure -> line("  " + failure.text()));
-      failures.stream()
-          .map(Failure::resource)
-          .distinct()
-          .forEach(id -> line("Correct the cause, then run: systole resource cleanup " + id));
     }
     explanation.scores().forEach(table -> table(table, explanation.node()));
     if (!explanation.elements().isEmpty()) {
@@ -55,7 +53,7 @@ final class WhyText {
 
   private void table(ScoreTable table, Optional<String> on) {
     line("");
-    line(terminal.bold("Scores of " + table.resource() + ":"));
+    line(terminal.bold("Scores of " + table.name() + ":"));
     int width = 0;
     for (ScoreTable.NodeScore row : table.nodes()) {
       width = Math.max(width, row.node().length());

@@ -47,13 +47,13 @@ final class LookBackTest {
       delimiter = '|',
       textBlock =
           """
-          why web --at 2026-01-01T10:30Z | OK | the state that n1 kept at 2026-01-01T10:06:00.000Z;web runs on b and stays;The last decision on web is in the plan pe-warn-2;Fence (reboot) a;Move web ( a -> b );web is not to run on a: the node;liking
+          why web --at 2026-01-01T10:30Z | OK | the state that n1 kept at 2026-01-01T10:06:00.000Z;web runs on b and stays;The last decision on web is in the plan pe-warn-2;Fence (reboot) a;Move web from a to b;web is not to run on a: the node;liking
           why web --at 2026-01-01T10:05:00.249Z | OK | web runs on a and stays;No plan that was found;The next plan for web;2026-01-01T10:05:00.250Z DC n1: Move web
           why web --at 2026-01-01T10:05:00.250Z | OK | by the plan pe-warn-2;web runs on a and moves to b
           why web on b --at 2026-01-01T10:01Z | OK | web is not to run on b
           why web --at 2026-01-01T11:01Z | OK | refused (hidden)
           why A --at 2026-01-01T10:30Z | OK | The last decision on A;Fence (reboot) a
-          status --at 2026-01-01T10:05:01Z | OK | UNCLEAN;Planned then;Move web ( a -> b )
+          status --at 2026-01-01T10:05:01Z | OK | UNCLEAN;Planned then;Move web from a to b
           status --at 2h | OK | the state that n1 kept at 2026-01-01T11:00:00.000Z
           why wep --at 2026-01-01T10:30Z | NO_SUCH | there is no resource or node 'wep';web
           status --at 2025-12-31T10:00Z | NO_SUCH | no plan or state is kept;The oldest one is of 2026-01-01T10:00:00.000Z

@@ -59,6 +59,7 @@ class ReportTextTest {
         new DaemonStatus(
             ImmutableList.of(new FailingFencing("n2", 2, "no route")),
             ImmutableList.of(),
+            ImmutableList.of(),
             ImmutableList.of(
                 AlertResult.of(alert.with("recipient", "/f").with("status", "ok")),
                 AlertResult.of(alert.with("status", "failed").with("reason", "no mail"))),
@@ -74,9 +75,11 @@ class ReportTextTest {
         Resources
           none configured
 
-        Fencing of n2 has failed 2 times. The cluster tries again at growing intervals.
-          last reason: no route
-          Repair its device, or switch it off and run: systole fence-confirm n2
+        Needs attention
+          ! Fencing of n2 has failed 2 times
+              Cause: no route
+              Now: the cluster tries again at growing intervals
+              Repair its device. Or switch n2 off, then run: systole fence-confirm n2
 
         Last alerts of this node
           log                     ok to /f on 2026-01-01 at 00:00:00

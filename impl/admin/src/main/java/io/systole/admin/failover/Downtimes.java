@@ -1,0 +1,119 @@
+package io.systole.admin.failover;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import io.systole.admin.status.Running;
+import io.systole.admin.status.WaitingAction;
+import io.systole.scheduler.simulate.Playthrough.Timed;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How long each service is down during some played steps. */
+public final class Downtimes {
+  /** Of the steps before the return of a service, so many are searched for unmeasured ones. */
+  private static final int MAX_CHAIN = 200;
+
+  private static final int MAX_UNMEASURED = 8;
+
+  private final ImmutableListMultimap<String, Timed> byService;
+  private final ImmutableListMultimap<Long, Timed> byEnd;
+
+  public Downtimes(ClusterState cluster, List<Timed> steps) {
+    Map<String, String> services = new HashMap<>();
+    cluster.resources().forEach(one -> services.put(one.configId(), one.outermost().id()));
+    byService =
+        Multimaps.index(
+            steps, step -> services.getOrDefault(Running.configuredId(step.resource()), ""));
+    byEnd = Multimaps.index(steps, Timed::toMillis);
+  }
+
+  /**
+   * For a service that is down already: until it works. Empty if no step brings it back.
+   *
+   * @param detectionMillis passes before the first step
+   */
+  public Optional<Estimate> untilBack(Resource service, long detectionMillis) {
+    return last(service).map(end -> estimate(-detectionMillis, end));
+  }
+
+  /**
+   * For a service that works: from its first stop until it works again. Empty unless there are
+   * both. A clone lives through the stop of an instance.
+   */
+  public Optional<Estimate> ofInterruption(Resource service) {
+    Optional<Long> from =
+        steps(service, service.isClone() || service.isBundle() ? "demote" : "stop")
+            .map(Timed::fromMillis)
+            .min(Comparator.naturalOrder());
+    return from.flatMap(begin ->
+        last(service).filter(end -> end.toMillis() >= begin).map(end -> estimate(begin, end)));
+  }
+
+  /** A clone works with its first instance, and a group with its last member. */
+  private Optional<Timed> last(Resource service) {
+    Comparator<Timed> order = Comparator.comparingLong(Timed::toMillis);
+    Resource content = service.isBundle() ? service.content() : service;
+    boolean promotable = content != null && content.promotable();
+    Map<String, Timed> ends = new HashMap<>();
+    steps(service, promotable ? "promote" : "start")
+        .forEach(step ->
+            ends.merge(
+                Running.configuredId(step.resource()),
+                step,
+                (one, other) ->
+                    (order.compare(one, other) <= 0) == (service.isClone() && !promotable)
+                        ? one
+                        : other));
+    return ends.values().stream().max(order.thenComparing(Timed::resource));
+  }
+
+  private Stream<Timed> steps(Resource service, String task) {
+    return byService.get(service.id()).stream().filter(step -> step.task().equals(task));
+  }
+
+  private Estimate estimate(long fromMillis, Timed end) {
+    List<Timed> chain = chain(end, fromMillis).reversed();
+    return new Estimate(
+        end.toMillis() - fromMillis,
+        Math.max(0, -fromMillis),
+        chain.stream()
+            .filter(step -> step.resource().isEmpty())
+            .mapToLong(step -> step.toMillis() - step.fromMillis())
+            .sum(),
+        chain.stream()
+            .filter(step -> !step.measured())
+            .map(Downtimes::words)
+            .distinct()
+            .limit(MAX_UNMEASURED)
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** A step, and backwards each one for which the last has waited. */
+  private List<Timed> chain(Timed end, long fromMillis) {
+    List<Timed> chain = new ArrayList<>();
+    Optional<Timed> step = Optional.of(end);
+    while (step.isPresent() && chain.size() < MAX_CHAIN) {
+      Timed later = step.get();
+      chain.add(later);
+      step =
+          byEnd.get(later.fromMillis()).stream()
+              .filter(one -> one.fromMillis() < one.toMillis() && one.fromMillis() >= fromMillis)
+              .max(Comparator.comparing(one -> one.resource().equals(later.resource())));
+    }
+    return chain;
+  }
+
+  private static String words(Timed step) {
+    return step.resource().isEmpty()
+        ? "the fencing"
+        : "the " + WaitingAction.noun(step.task()) + " of " + Running.configuredId(step.resource());
+  }
+}

@@ -1,0 +1,47 @@
+package io.systole.admin.failover;
+
+import com.google.common.collect.ImmutableList;
+import java.time.Duration;
+
+/**
+ * An expected time, with its parts. The rest of it is that of operations.
+ *
+ * @param detectionMillis until the cluster notices the loss of a node
+ * @param fencingMillis with the configured delays
+ * @param unmeasured the steps that this cluster has never run, such as "the start of db". A default
+ *     stands for each
+ */
+public record Estimate(
+    long millis, long detectionMillis, long fencingMillis, ImmutableList<String> unmeasured) {
+  public static final Estimate NONE = new Estimate(0, 0, 0, ImmutableList.of());
+
+  private static final int MAX_NAMED = 3;
+
+  /** The rest after the fencing has run for some time. */
+  public Estimate afterFencingFor(Duration elapsed) {
+    long done = Math.clamp(elapsed.toMillis(), 0, fencingMillis);
+    return new Estimate(millis - done, detectionMillis, fencingMillis - done, unmeasured);
+  }
+
+  /** Such as "about 12 s (never measured: the start of db)". */
+  public String text() {
+    String time = millis < 1000 ? "less than 1 s" : "about " + seconds(Math.round(millis / 1e3));
+    return unmeasured.isEmpty()
+        ? time
+        : time
+            + " (never measured: "
+            + String.join(", ", unmeasured.stream().limit(MAX_NAMED).toList())
+            + (unmeasured.size() > MAX_NAMED ? " and more)" : ")");
+  }
+
+  /** Such as "31 s" or "4 min 2 s". */
+  public static String seconds(long seconds) {
+    Duration time = Duration.ofSeconds(seconds);
+    if (time.toHours() > 0) {
+      return time.toHours() + " h " + time.toMinutesPart() + " min";
+    }
+    return seconds < 120
+        ? seconds + " s"
+        : time.toMinutes() + " min " + time.toSecondsPart() + " s";
+  }
+}

@@ -1,0 +1,40 @@
+package io.systole.admin.failover;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.PlainText;
+import java.util.Optional;
+
+/**
+ * The fate of a working service if its node were lost now. A service on several nodes has that of
+ * its worst loss.
+ *
+ * @param node the lost one; for a service in a guest or bundle, the host
+ * @param to the nodes on which it would work afterwards; empty if it would stay down
+ * @param outage empty if it would stay down
+ * @param obstacle why it would stay down
+ */
+public record Failover(
+    String service,
+    String node,
+    ImmutableList<String> to,
+    Optional<Estimate> outage,
+    Optional<String> obstacle) {
+
+  public boolean isPossible() {
+    return obstacle.isEmpty();
+  }
+
+  /** Such as "can fail over from node1 to node2 in about 12 s". */
+  public String text() {
+    String places = String.join(", ", to);
+    return PlainText.line(
+        obstacle
+            .map(why -> "cannot fail over from " + node + ": " + why)
+            .or(() ->
+                outage
+                    .filter(time -> !time.equals(Estimate.NONE))
+                    .map(time ->
+                        "can fail over from " + node + " to " + places + " in " + time.text()))
+            .orElse("would go on working on " + places + " without " + node));
+  }
+}

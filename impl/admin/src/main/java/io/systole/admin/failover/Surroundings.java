@@ -1,0 +1,33 @@
+package io.systole.admin.failover;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.nodes.QuorumOutlook;
+import io.systole.node.config.NodeConfiguration;
+import java.util.Optional;
+
+/**
+ * The facts of the engine on which a failover depends. The CIB does not have them.
+ *
+ * @param detectionMillis after which the engine reports a lost node
+ * @param needed the nodes whose loss costs the quorum; empty if the votes are unknown
+ */
+public record Surroundings(long detectionMillis, Optional<ImmutableList<String>> needed) {
+  /** For a saved CIB: Corosync's default token and consensus times. */
+  public static final Surroundings USUAL = new Surroundings(6_600, Optional.empty());
+
+  public static Surroundings of(Session session) throws AdminException {
+    if (session.redirection().isPresent()) {
+      return USUAL;
+    }
+    NodeConfiguration self = session.configuration();
+    return self.engine().type() == NodeConfiguration.EngineType.REMOTE
+        ? USUAL
+        : new Surroundings(
+            self.engine().quorum().times().stall().toMillis(),
+            Optional.of(session.cluster().engineNodes())
+                .filter(voters -> !voters.isEmpty())
+                .flatMap(voters -> QuorumOutlook.neededNodes(self, voters)));
+  }
+}

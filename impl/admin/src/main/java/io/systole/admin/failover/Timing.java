@@ -1,0 +1,141 @@
+package io.systole.admin.failover;
+
+import com.google.common.base.Supplier;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.status.Running;
+import io.systole.admin.status.RunningOperation;
+import io.systole.cib.DurationSection;
+import io.systole.cib.DurationSection.Task;
+import io.systole.cib.NodeState;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Values;
+import io.systole.node.FencingMeans;
+import io.systole.protocol.status.NodePlaces;
+import io.systole.scheduler.simulate.OperationSpec;
+import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The conditions under which each action succeeds, and takes as long as it last took in this
+ * cluster. A node's own duration counts first, then that of another node, then that in a history.
+ */
+public final class Timing implements Playthrough.Conditions {
+  private static final long OPERATION_MILLIS = 1_000;
+  private static final long FENCING_MILLIS = 10_000;
+
+  private final ClusterState cluster;
+  private final Supplier<Equipment> equipment;
+  private final ImmutableMap<String, DurationSection> byNode;
+  private final Map<Task, Long> anywhere = new HashMap<>();
+  private final Map<String, Integer> places = new HashMap<>();
+
+  /** By resource, operation and node, the time for which an operation has been running. */
+  private final Map<List<String>, Long> elapsedMillis = new HashMap<>();
+
+  public Timing(ClusterState cluster) {
+    this(cluster, List.of());
+  }
+
+  /** The running operations take only the rest of their time. */
+  public Timing(ClusterState cluster, List<RunningOperation> running) {
+    this.cluster = cluster;
+    equipment = Suppliers.memoize(() -> new Equipment(cluster));
+    byNode = DurationSection.all(cluster.cib());
+    byNode.values().forEach(one -> one.millis().forEach(this::longest));
+    Map<Task, Long> recorded = ImmutableMap.copyOf(anywhere);
+    cluster.cib().child("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .forEach(this::readHistory);
+    anywhere.putAll(recorded);
+    for (RunningOperation one : running) {
+      elapsedMillis.put(
+          List.of(Running.configuredId(one.resource()), one.operation(), one.node()),
+          one.elapsedSeconds() * 1000);
+    }
+  }
+
+  public Equipment equipment() {
+    return equipment.get();
+  }
+
+  @Override
+  public ImmutableList<OperationSpec> failures() {
+    return ImmutableList.of();
+  }
+
+  @Override
+  public boolean canFence(ClusterState now, String target) {
+    return equipment().canFence(now, target, ImmutableSet.of());
+  }
+
+  @Override
+  public int places(String node) {
+    return places.getOrDefault(node, NodePlaces.OF_REMOTE_NODE);
+  }
+
+  @Override
+  public Playthrough.Took took(Element action) {
+    String node = action.attribute("on_node", "");
+    if (!action.is("rsc_op")) {
+      return fencing(action, node);
+    }
+    Task task = Task.of(action);
+    Optional<Long> measured =
+        Optional.ofNullable(byNode.get(action.attribute("router_node", node)))
+            .map(own -> own.millis().get(task))
+            .or(() -> Optional.ofNullable(anywhere.get(task)));
+    long done = elapsedMillis.getOrDefault(List.of(task.resource(), task.action(), node), 0L);
+    return new Playthrough.Took(
+        Math.max(0, measured.orElse(OPERATION_MILLIS) - done), measured.isPresent());
+  }
+
+  private Playthrough.Took fencing(Element action, String target) {
+    Optional<FencingMeans> means = equipment().means(cluster, target, ImmutableSet.of());
+    Optional<Duration> watchdog = equipment().watchdogWait(cluster, target);
+    if (means.isEmpty() && watchdog.isPresent()) {
+      return new Playthrough.Took(watchdog.get().toMillis(), true);
+    }
+    Element meta = action.child("attributes").orElse(action);
+    Duration delay =
+        means
+            .map(FencingMeans::meanDelay)
+            .orElse(Duration.ZERO)
+            .plusSeconds(Values.integer(meta.attribute("CRM_meta_priority_fencing_delay"), 0));
+    return new Playthrough.Took(
+        delay.toMillis() + anywhere.getOrDefault(Task.FENCING, FENCING_MILLIS),
+        anywhere.containsKey(Task.FENCING));
+  }
+
+  private void readHistory(Element state) {
+    Element history = state.at("lrm", "lrm_resources").orElse(Element.of("lrm_resources"));
+    int limit = cluster.options().values().integer(ClusterOption.NODE_ACTION_LIMIT);
+    places.put(
+        state.attribute("uname", ""),
+        (new NodeState(state).isRemote()
+                ? NodePlaces.ofRemoteNode(limit)
+                : NodePlaces.ofMember(NodePlaces.reportedIn(history), limit))
+            .count());
+    for (Element resource : history.children()) {
+      for (Element entry : resource.children()) {
+        long millis = Values.leadingNumber(entry.attribute("exec-time", "")).orElse(0);
+        if (millis > 0 && millis <= Integer.MAX_VALUE && !entry.id().endsWith("_last_failure_0")) {
+          String id = Running.configuredId(resource.id());
+          longest(new Task(id, entry.attribute("operation", "")), millis);
+        }
+      }
+    }
+  }
+
+  private void longest(Task task, long millis) {
+    anywhere.merge(task, millis, Math::max);
+  }
+}

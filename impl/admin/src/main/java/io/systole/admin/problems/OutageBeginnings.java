@@ -1,0 +1,68 @@
+package io.systole.admin.problems;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.incidents.Incident;
+import io.systole.admin.incidents.Incidents;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.Timeline;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Asks the journals since when services are down. The CIB forgets that with each fencing. */
+public final class OutageBeginnings {
+  private static final Duration SPAN = Duration.ofDays(1);
+  private static final long MAX_BYTES = 4_000_000;
+
+  /** A node that hangs must not delay the status. The beginnings are unknown then. */
+  private static final Duration WAIT = Duration.ofSeconds(2);
+
+  private OutageBeginnings() {}
+
+  /** The problems with their beginnings, as far as the journals have them. */
+  public static ImmutableList<Problem> added(
+      ImmutableList<Problem> problems, Session session, ClusterState cluster) {
+    if (problems.stream().noneMatch(one -> one.kind() == Problem.Kind.DOWN)) {
+      return problems;
+    }
+    Instant now = Instant.now();
+    Map<String, Instant> begun =
+        CompletableFuture.supplyAsync(() -> read(session, cluster, now), Thread::startVirtualThread)
+            .completeOnTimeout(Map.of(), WAIT.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
+    return Problems.withBeginnings(problems, begun, now);
+  }
+
+  private static Map<String, Instant> read(Session session, ClusterState cluster, Instant now) {
+    List<String> online =
+        cluster.nodes().stream()
+            .filter(one -> one.isMember() && one.online())
+            .map(Node::name)
+            .toList();
+    Selection selection =
+        new Selection(new TimeSpan(now.minus(SPAN), now), online, List.of(), MAX_BYTES, false);
+    Map<String, Instant> begun = new HashMap<>();
+    try {
+      for (Incident incident :
+          Incidents.of(Timeline.read(session, selection), Optional.of(cluster)).incidents()) {
+        incident.outages().stream()
+            .filter(one -> one.state() == Incident.State.STILL_DOWN)
+            .forEach(one -> begun.putIfAbsent(one.service(), one.since()));
+      }
+      return begun;
+    } catch (AdminException e) {
+      // A user with access lists may not read the journals.
+      return Map.of();
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.systole.admin.problems;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.failover.Estimate;
+import io.systole.kernel.PlainText;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One thing that needs attention.
+ *
+ * @param subject the name of a service, device or node; empty for the cluster
+ * @param summary a sentence without its full stop
+ * @param since empty if the beginning is unknown
+ * @param runbook the meta-attribute of that name
+ */
+public record Problem(
+    Kind kind,
+    Severity severity,
+    String subject,
+    String summary,
+    Optional<Since> since,
+    Optional<String> cause,
+    Response response,
+    Optional<String> runbook) {
+
+  /** The most urgent first. */
+  public enum Severity {
+    /** A service is down or in danger. */
+    CRITICAL,
+    WARNING,
+    /** An administrator has caused it on purpose. */
+    NOTICE
+  }
+
+  /** Within a severity, the list has this order. So a cause stands before its effects. */
+  public enum Kind {
+    TOO_MANY,
+    NO_QUORUM,
+    FENCING_FAILS,
+    UNCLEAN,
+    DOWN,
+    NO_FENCE_DEVICE,
+    /** The configuration takes no changes, or some are set aside. */
+    CHANGES,
+    SICK,
+    UNHEALTHY,
+    OFFLINE,
+    STANDBY,
+    DEVICE_TEST,
+    WATCHDOG,
+    NO_ANSWER,
+    NO_TICKET,
+    DEGRADED,
+    FAILURE,
+    NO_FAILOVER,
+    MAINTENANCE,
+    UNMANAGED,
+    LEAVING,
+    ON_TRIAL;
+
+    /** Such as "no quorum". */
+    public String word() {
+      return Ascii.toLowerCase(name()).replace('_', ' ');
+    }
+  }
+
+  /**
+   * The beginning of a problem.
+   *
+   * @param elapsedSeconds never negative
+   */
+  public record Since(Instant time, long elapsedSeconds) {
+    static Since of(Instant time, long nowEpochSeconds) {
+      return new Since(time, Math.max(0, nowEpochSeconds - time.getEpochSecond()));
+    }
+  }
+
+  /**
+   * The way out. There is advice only if the cluster cannot go on by itself.
+   *
+   * @param reaction what the cluster is doing
+   * @param left the expected time until the service works
+   * @param advice what an administrator has to do before the remedies, or instead of them
+   */
+  public record Response(
+      Optional<String> reaction,
+      Optional<Estimate> left,
+      Optional<String> advice,
+      ImmutableList<Remedy> remedies) {
+    static final Response NONE =
+        new Response(Optional.empty(), Optional.empty(), Optional.empty(), ImmutableList.of());
+
+    static Response reacting(String reaction, Optional<Estimate> left) {
+      return new Response(Optional.of(reaction), left, Optional.empty(), ImmutableList.of());
+    }
+
+    static Response advising(String advice, List<Remedy> remedies) {
+      return new Response(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(advice).filter(text -> !text.isEmpty()),
+          ImmutableList.copyOf(remedies));
+    }
+
+    /** The reaction, the time that is left, and the advice, as far as there are any. */
+    public List<String> lines() {
+      return Stream.of(
+              reaction.map("Now: "::concat), left.map(time -> "Time left: " + time.text()), toDo())
+          .flatMap(Optional::stream)
+          .map(PlainText::line)
+          .toList();
+    }
+
+    /** Such as "Correct the cause, then run: systole resource cleanup db". */
+    private Optional<String> toDo() {
+      if (remedies.isEmpty()) {
+        return advice;
+      }
+      return Optional.of(
+          advice.map(text -> text + ", then run: ").orElse("Run: ")
+              + String.join("; ", remedies.stream().map(Remedy::command).toList()));
+    }
+  }
+
+  /**
+   * A command that helps.
+   *
+   * @param action its name in the console and the API, such as {@code cleanup}
+   * @param subject its resource or node; empty for the cluster
+   */
+  public record Remedy(String action, String subject, String command) {}
+
+  static Problem of(Kind kind, Severity severity, String subject, String summary) {
+    return new Problem(
+        kind,
+        severity,
+        subject,
+        summary,
+        Optional.empty(),
+        Optional.empty(),
+        Response.NONE,
+        Optional.empty());
+  }
+
+  /** Such as "db is down for 31 s". */
+  public String headline() {
+    return PlainText.line(summary + duration());
+  }
+
+  /** Such as " for 31 s". Only an outage with a known beginning has one. */
+  public String duration() {
+    return since
+        .filter(_ -> kind == Kind.DOWN)
+        .map(known -> " for " + Estimate.seconds(known.elapsedSeconds()))
+        .orElse("");
+  }
+
+  /** The cause, the reaction and the advice, as far as there are any. */
+  public List<String> details() {
+    return Stream.concat(
+            cause.map("Cause: "::concat).map(PlainText::line).stream(), response.lines().stream())
+        .toList();
+  }
+
+  Problem since(Optional<Since> known) {
+    return new Problem(kind, severity, subject, summary, known, cause, response, runbook);
+  }
+
+  Problem because(Optional<String> known) {
+    return new Problem(kind, severity, subject, summary, since, known, response, runbook);
+  }
+
+  Problem with(Response other) {
+    return new Problem(kind, severity, subject, summary, since, cause, other, runbook);
+  }
+
+  Problem withRunbook(Optional<String> known) {
+    return new Problem(kind, severity, subject, summary, since, cause, response, known);
+  }
+}

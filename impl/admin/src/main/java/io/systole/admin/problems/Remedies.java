@@ -1,0 +1,187 @@
+package io.systole.admin.problems;
+
+import com.google.common.base.Supplier;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.actions.Cleanup;
+import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.edits.SetOptions;
+import io.systole.admin.nodes.NodeActions;
+import io.systole.admin.problems.Problem.Remedy;
+import io.systole.admin.problems.Problem.Response;
+import io.systole.admin.status.StatusReport;
+import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.health.ClusterHealth;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
+import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the commands that would bring a service back. Each is tried on a copy of the CIB. There is
+ * no advice while the cluster is busy, or if it will bring the service back by itself.
+ */
+final class Remedies {
+  static final Remedy END_OF_MAINTENANCE =
+      new Remedy("set-options", "", "systole options unset maintenance-mode");
+
+  /** A failure or a ban that expires within this time needs no command. */
+  private static final Duration PATIENCE = Duration.ofHours(1);
+
+  /** Each trial costs some plans. */
+  private static final int MAX_TRIALS = 16;
+
+  private static final String REPAIR = "Correct the cause";
+
+  private final Element cib;
+  private final ClusterState cluster;
+  private final StatusReport report;
+  private final Supplier<List<Candidate>> candidates = Suppliers.memoize(this::candidates);
+  private final Supplier<ClusterHealth> later;
+  private final Map<List<Candidate>, Optional<ClusterHealth>> trials = new HashMap<>();
+
+  private record Candidate(Remedy remedy, Action<?> action) {}
+
+  Remedies(Element cib, ClusterState cluster, StatusReport report) {
+    this.cib = cib;
+    this.cluster = cluster;
+    this.report = report;
+    later = Suppliers.memoize(() -> atRest(cib, cluster.now() + PATIENCE.toSeconds()));
+  }
+
+  static Remedy endOfStandby(String node) {
+    return new Remedy("unstandby", node, "systole node unstandby " + node);
+  }
+
+  /** For a service that is not as wanted, and for which the cluster has no step. */
+  Response of(Resource service) {
+    if (isBusy()) {
+      return Response.NONE;
+    }
+    if (helps(later.get(), service)) {
+      return Response.reacting("the cluster goes on by itself within an hour", Optional.empty());
+    }
+    List<Candidate> needed = new ArrayList<>(candidates.get());
+    if (!helps(needed, service)) {
+      return Response.NONE;
+    }
+    for (Candidate one : candidates.get().reversed()) {
+      List<Candidate> fewer = needed.stream().filter(other -> other != one).toList();
+      if (helps(fewer, service)) {
+        needed.remove(one);
+      }
+    }
+    List<Remedy> remedies = needed.stream().map(Candidate::remedy).toList();
+    return Response.advising(
+        remedies.stream().anyMatch(one -> one.action().equals("cleanup")) ? REPAIR : "", remedies);
+  }
+
+  /** For a resource that works. The record of its failure stays until it expires or is removed. */
+  Response afterFailure(Resource failed) {
+    if (failed.status().ignoresFailure()) {
+      return Response.reacting("on-fail=ignore keeps the cluster from acting", Optional.empty());
+    }
+    return isBusy() || failed.failureTimeoutSeconds() > 0
+        ? Response.NONE
+        : Response.advising(REPAIR, List.of(onResource("cleanup", failed.outermost().id())));
+  }
+
+  private boolean isBusy() {
+    return !report.progress().running().isEmpty()
+        || cluster.nodes().stream().anyMatch(node -> node.unclean() || node.pending())
+        || !TemporaryChanges.byCommand(cib).isEmpty();
+  }
+
+  private boolean helps(List<Candidate> commands, Resource service) {
+    return !commands.isEmpty()
+        && (trials.containsKey(commands) || trials.size() < MAX_TRIALS)
+        && trials
+            .computeIfAbsent(ImmutableList.copyOf(commands), this::tried)
+            .filter(health -> helps(health, service))
+            .isPresent();
+  }
+
+  /** An instance that starts sets its own promotion score, which no plan can know. */
+  private boolean helps(ClusterHealth then, Resource service) {
+    ClusterHealth now = new ClusterHealth(cluster);
+    HealthState state = then.state(service.id());
+    return (state.compareTo(now.state(service.id())) > 0 && state != HealthState.STOPPED)
+        || (service.promotable() && !isActive(now, service) && isActive(then, service));
+  }
+
+  private static boolean isActive(ClusterHealth health, Resource service) {
+    return health.primitives(service.id()).stream()
+        .mapToInt(InstanceHealth::working)
+        .allMatch(count -> count > 0);
+  }
+
+  /** Empty if one of the commands would be refused. */
+  private Optional<ClusterHealth> tried(List<Candidate> commands) {
+    try {
+      Element edited = cib;
+      for (Candidate one : commands) {
+        edited = Changes.onCopy(edited, one.action());
+      }
+      return Optional.of(atRest(edited, cluster.now()));
+    } catch (AdminException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static ClusterHealth atRest(Element cib, long now) {
+    ClusterState first = ClusterState.read(EffectiveCib.of(cib), now, Origin.LIVE);
+    return new ClusterHealth(Playthrough.from(first, new Playthrough.Faultless()).cluster());
+  }
+
+  /** The undoing of all that an administrator or a failure has left, the most harmless first. */
+  private List<Candidate> candidates() {
+    Stream<Candidate> cleanups =
+        cluster.failedOperations().stream()
+            .map(one -> one.resource().outermost().id())
+            .distinct()
+            .map(id -> new Candidate(onResource("cleanup", id), Cleanup.of(id, Optional.empty())));
+    Stream<Candidate> bans =
+        report.bans().stream()
+            .filter(ban -> ban.constraint().startsWith("cli-ban-"))
+            .map(ban -> ban.resource())
+            .distinct()
+            .map(id -> new Candidate(onResource("clear", id), ResourceControl.clear(id)));
+    Stream<Candidate> standbys =
+        cluster.nodes().stream()
+            .filter(node -> node.online() && node.standby() && !node.standbyOnFail())
+            .map(Node::name)
+            .map(node ->
+                new Candidate(
+                    endOfStandby(node), NodeActions.set(node, NodeActions.STANDBY, false)));
+    Stream<Candidate> maintenance =
+        Stream.of(
+                new Candidate(
+                    END_OF_MAINTENANCE,
+                    new SetOptions(
+                        SetOptions.Scope.CLUSTER, ImmutableMap.of("maintenance-mode", ""), false)))
+            .filter(_ -> report.cluster().maintenanceMode())
+            // A node that was stopped meanwhile may run resources, and would be fenced.
+            .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
+    return Stream.of(cleanups, bans, standbys, maintenance).flatMap(all -> all).toList();
+  }
+
+  private static Remedy onResource(String action, String id) {
+    return new Remedy(action, id, "systole resource " + action + " " + id);
+  }
+}

@@ -1,0 +1,211 @@
+package io.systole.admin.rehearse;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.failover.Estimate;
+import io.systole.admin.failover.Failover;
+import io.systole.admin.failover.Surroundings;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.FenceDeviceTest;
+import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
+import io.systole.cib.history.RunningOperations;
+import io.systole.scheduler.LivePlan;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.health.ClusterHealth;
+import io.systole.scheduler.health.InstanceHealth;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.why.ActionCauses;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Answers for each working service whether it can fail over now. It plays the loss of each node.
+ * While the cluster is busy there is no answer, so the work never competes with a recovery.
+ */
+public record Failovers(ImmutableList<Failover> services) {
+  public static final Failovers NONE = new Failovers(ImmutableList.of());
+
+  /** Resources times nodes. A command plays a cluster up to this size by itself. */
+  private static final int MAX_OWN_WORK = 300;
+
+  private static final Comparator<Failover> WORSE =
+      Comparator.comparing((Failover one) -> !one.isPossible())
+          .thenComparing(one -> one.outage().map(Estimate::millis).orElse(0L));
+
+  /** The CIB manager keeps the answer for a large cluster, and has none at the first question. */
+  public static Failovers ask(Session session, CibAccess access, ClusterState cluster, Element cib)
+      throws AdminException {
+    if (!isAtRest(cluster, cib)) {
+      return NONE;
+    }
+    CibQuestion<Failovers> question = new CibQuestion.Losses(Surroundings.of(session));
+    return (long) cluster.resources().size() * cluster.nodes().size() <= MAX_OWN_WORK
+        ? question.ask(access, cib)
+        : question.kept(access).orElse(NONE);
+  }
+
+  /** Plays the losses on a whole CIB. */
+  public static Failovers of(Element cib, long nowEpochSeconds, Surroundings surroundings) {
+    SettledCluster stage = SettledCluster.asItIs(cib, nowEpochSeconds);
+    ClusterState cluster = stage.cluster();
+    if (!isAtRest(cluster, cib)) {
+      return NONE;
+    }
+    Set<String> broken = brokenDevices(cluster);
+    ClusterHealth health = new ClusterHealth(cluster);
+    Map<Node, Loss> losses = new HashMap<>();
+    return new Failovers(
+        cluster.topLevel().stream()
+            .filter(one -> !one.orphan() && !Services.isFencing(one) && !one.isConnection())
+            .filter(one -> !health.isDisabled(one) && health.works(one))
+            .flatMap(service ->
+                places(cluster, health, service).stream()
+                    .map(node -> host(node))
+                    .distinct()
+                    .map(node ->
+                        losses
+                            .computeIfAbsent(node, _ -> new Loss(stage, node, surroundings, broken))
+                            .of(service))
+                    .max(WORSE)
+                    .stream())
+            .collect(toImmutableList()));
+  }
+
+  private static boolean isAtRest(ClusterState cluster, Element cib) {
+    return !RunningOperations.any(cib)
+        && cluster.nodes().stream().anyMatch(Node::online)
+        && cluster.nodes().stream().noneMatch(node -> node.unclean() || node.pending());
+  }
+
+  /** Those that have failed their last test, or that have failed and run nowhere. */
+  private static ImmutableSet<String> brokenDevices(ClusterState cluster) {
+    Stream<String> failed =
+        cluster.failedOperations().stream()
+            .map(one -> one.resource())
+            .filter(one -> one.isFenceDevice() && Running.nodes(one.top()).isEmpty())
+            .map(Resource::configId);
+    return Stream.concat(
+            failed,
+            ClusterStatus.deviceTests(cluster).stream()
+                .filter(Failovers::hasFailedLast)
+                .map(test -> test.device()))
+        .collect(toImmutableSet());
+  }
+
+  private static boolean hasFailedLast(FenceDeviceTest test) {
+    return test.failure()
+        .filter(failure -> test.success().stream().allMatch(ok -> ok.seconds() < failure.seconds()))
+        .isPresent();
+  }
+
+  /** The nodes on which a service works. Of a promotable one, only those of that role count. */
+  private static List<Node> places(ClusterState cluster, ClusterHealth health, Resource service) {
+    List<InstanceHealth> primitives = health.primitives(service.id());
+    boolean promotes = primitives.stream().anyMatch(one -> one.wantedPromoted() > 0);
+    return primitives.stream()
+        .flatMap(one -> one.instances().stream())
+        .filter(one -> one.condition() == InstanceHealth.Condition.WORKS)
+        .filter(one -> one.promoted() || !promotes)
+        .flatMap(one -> Stream.ofNullable(cluster.node(one.node())))
+        .map(node -> node.isReplica() ? host(node) : node)
+        .distinct()
+        .toList();
+  }
+
+  /** A guest is lost with its host. */
+  private static Node host(Node node) {
+    return node.machine().flatMap(one -> one.status().running().stream().findFirst()).orElse(node);
+  }
+
+  /** The course after the loss of one node. */
+  private static final class Loss {
+    private final SettledCluster stage;
+    private final String node;
+    private final Set<String> broken;
+    private final Trial.Result result;
+    private final ClusterState after;
+    private final ClusterHealth health;
+    private Optional<Plan> plan = Optional.empty();
+
+    Loss(SettledCluster stage, Node lost, Surroundings surroundings, Set<String> broken) {
+      this.stage = stage;
+      this.node = lost.name();
+      this.broken = broken;
+      Trial trial = new Trial(stage, stage.cluster(), surroundings);
+      result =
+          trial.inject(
+              Stream.concat(
+                      broken.stream().map(id -> new Failure(Failure.Kind.DEVICE_BROKEN, id)),
+                      Stream.of(new Failure(Failure.Kind.NODE_LOST, node)))
+                  .toList());
+      after = trial.cluster();
+      health = new ClusterHealth(after);
+    }
+
+    Failover of(Resource service) {
+      String id = service.id();
+      if (result.stopped().contains(id)) {
+        return new Failover(
+            id, node, ImmutableList.of(), Optional.empty(), Optional.of(obstacle(service)));
+      }
+      return new Failover(
+          id,
+          node,
+          places(after, health, service).stream().map(Node::name).collect(toImmutableList()),
+          Optional.of(result.estimates().getOrDefault(id, Estimate.NONE)),
+          Optional.empty());
+    }
+
+    private String obstacle(Resource service) {
+      if (after.nodes().stream().noneMatch(one -> one.isMember() && one.online())) {
+        return "no other node is online";
+      }
+      if (Running.primitives(service).anyMatch(one -> !one.status().managed())) {
+        return "the cluster does not manage it";
+      }
+      return result.causes().stream()
+          .findFirst()
+          .map(this::withDevices)
+          .or(() -> fromPlan(service))
+          .orElse("no other node can run it; see: systole why " + service.id());
+    }
+
+    private String withDevices(String cause) {
+      List<String> failed =
+          stage.timing().equipment().devices(node).stream().filter(broken::contains).toList();
+      return !cause.equals(Trial.unfenced(node))
+          ? cause
+          : cause
+              + (failed.isEmpty()
+                  ? ", because no fence device has it as a target"
+                  : ", because " + String.join(", ", failed) + " has failed");
+    }
+
+    private Optional<String> fromPlan(Resource service) {
+      plan = plan.or(() -> Optional.of(LivePlan.ofHistories(after)));
+      ActionCauses causes = new ActionCauses(plan.orElseThrow(), one -> !one.name().equals(node));
+      return health.primitives(service.id()).stream()
+          .filter(one -> one.wanted() > 0 && one.working() == 0)
+          .findFirst()
+          .flatMap(one -> causes.ofAbsence(one.resource()))
+          .or(() ->
+              causes.ofUnfitReplicas(service.id()).map("no replica can be promoted: "::concat));
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.systole.cib;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Longs;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How long the last successful operations and fencings of one node took. It is a {@code
+ * <durations>} element in the status. Forecasts read it, and no decision does.
+ */
+public record DurationSection(String node, ImmutableMap<Task, Long> millis) {
+  private static final String ELEMENT = "durations";
+  private static final String ID_PREFIX = "durations-";
+
+  /**
+   * One kind of call.
+   *
+   * @param resource its id in the configuration; empty for a fencing
+   * @param action such as {@code start} or {@code pre-promote}
+   */
+  public record Task(String resource, String action) {
+    /** A fencing, without the configured delays. */
+    public static final Task FENCING = new Task("", "fence");
+
+    private static final Comparator<Task> ORDER =
+        Comparator.comparing(Task::resource).thenComparing(Task::action);
+
+    /** The task of a graph's {@code <rsc_op>}. */
+    public static Task of(Element order) {
+      String id = order.child("primitive").map(Element::id).orElse("");
+      String operation = order.attribute("operation", "");
+      Element meta = order.child("attributes").orElse(order);
+      return new Task(
+          id.replaceFirst(":\\d+$", ""),
+          operation.equals("notify")
+              ? meta.attribute("CRM_meta_notify_type", "")
+                  + "-"
+                  + meta.attribute("CRM_meta_notify_operation", "")
+              : operation);
+    }
+  }
+
+  /** By the name of the node. */
+  public static ImmutableMap<String, DurationSection> all(Element cib) {
+    ImmutableMap.Builder<String, DurationSection> all = ImmutableMap.builder();
+    cib.child("status").stream()
+        .flatMap(status -> status.children(ELEMENT).stream())
+        .map(DurationSection::read)
+        .forEach(one -> all.put(one.node, one));
+    return all.buildKeepingLast();
+  }
+
+  /** The edit that stores this section in place of the node's last one. */
+  public CibEdit storedIn(Element cib) {
+    Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);
+    millis.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(Task.ORDER))
+        .forEach(one ->
+            section.child(
+                Element.of("took", "resource", one.getKey().resource)
+                    .with("action", one.getKey().action)
+                    .with("millis", one.getValue().toString())));
+    return all(cib).containsKey(node)
+        ? new CibEdit.Replace("status", section.build())
+        : new CibEdit.Create("status", section.build());
+  }
+
+  private static DurationSection read(Element section) {
+    Map<Task, Long> millis = new LinkedHashMap<>();
+    for (Element one : section.children()) {
+      Task task = new Task(one.attribute("resource", ""), one.attribute("action", ""));
+      Optional.ofNullable(Longs.tryParse(one.attribute("millis", "")))
+          .filter(took -> took >= 0 && took <= Integer.MAX_VALUE)
+          .ifPresent(took -> millis.put(task, took));
+    }
+    return new DurationSection(
+        section.id().replaceFirst("^" + ID_PREFIX, ""), ImmutableMap.copyOf(millis));
+  }
+}

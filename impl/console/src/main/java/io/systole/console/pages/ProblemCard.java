@@ -1,0 +1,108 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.tag;
+
+import io.systole.admin.failover.Failover;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.problems.Problem;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows problems, each with the actions that help, and the failovers. */
+record ProblemCard(Situation now) {
+
+  Html of(List<Problem> problems) {
+    if (problems.isEmpty()) {
+      return Html.NONE;
+    }
+    return Parts.cardWith(
+        "Needs attention",
+        tag("span.quiet", problems.size()),
+        Parts.list("ul.rows.problems", problems, this::item));
+  }
+
+  /** The services that could not fail over come first. */
+  Html failovers(List<Failover> all) {
+    return Html.when(
+        !all.isEmpty(),
+        Parts.card(
+            "Failover",
+            Parts.rows(
+                all.stream().sorted(Comparator.comparing(Failover::isPossible)).toList(),
+                "",
+                one ->
+                    all(
+                        tag("div", Parts.serviceLink(one.service()), " ", now.redacted(one.text())),
+                        one.isPossible()
+                            ? Parts.state(Tone.GOOD, "ready")
+                            : Parts.state(Tone.WARNING, "no failover")))));
+  }
+
+  /** The problem in one sentence, with its cause. */
+  String sentence(Problem problem) {
+    return now.redacted(
+        Parts.sentence(problem.headline() + problem.cause().map(": "::concat).orElse("")));
+  }
+
+  /** The reaction of the cluster and the advice, as sentences. */
+  List<String> response(Problem problem) {
+    return problem.response().lines().stream()
+        .map(line -> now.redacted(Parts.sentence(line)))
+        .toList();
+  }
+
+  private Html item(Problem problem) {
+    Tone tone = problem.severity() == Problem.Severity.CRITICAL ? Tone.DOWN : Tone.WARNING;
+    return tag(
+        "li." + tone.styleClass(),
+        tag(
+            "div",
+            Parts.state(tone, problem.kind().word()),
+            sentence(problem),
+            problem.since().map(since -> tag("span.quiet", " ", Parts.time(since.time()))),
+            response(problem).stream().map(line -> tag("p.quiet", line)),
+            problem
+                .runbook()
+                .filter(one -> !isLink(one))
+                .map(one -> tag("p.quiet", "Runbook: ", one))),
+        tag(
+            "div.buttons",
+            subject(problem),
+            problem.response().remedies().stream().flatMap(one -> button(one).stream()),
+            problem
+                .runbook()
+                .filter(ProblemCard::isLink)
+                .map(one -> Parts.button(one, "Runbook"))));
+  }
+
+  private Optional<Html> subject(Problem problem) {
+    String name = problem.subject();
+    return switch (problem.kind()) {
+      case DEVICE_TEST -> Optional.of(Parts.button(Links.service(name), "Show device"));
+      case TOO_MANY, DOWN, NO_TICKET, DEGRADED, FAILURE, NO_FAILOVER, UNMANAGED ->
+          Optional.of(Parts.button(Links.service(name), "Why?")).filter(_ -> now.hasPage(name));
+      default ->
+          Optional.of(Parts.button(Links.node(name), "Show node")).filter(_ -> !name.isEmpty());
+    };
+  }
+
+  /** A confirmation of a fencing is on the node's page, behind its warning. */
+  private static Optional<Html> button(Problem.Remedy remedy) {
+    String name = remedy.subject();
+    return Optional.ofNullable(
+        switch (remedy.action()) {
+          case "cleanup" -> Parts.button(Links.onResource("cleanup", name), "Clean up");
+          case "clear" -> Parts.button(Links.onResource("clear", name), "Clear bans");
+          case "unstandby" -> Parts.button(Links.onNode("unstandby", name), "End standby");
+          case "set-options" -> Parts.button(Links.clusterMaintenance(false), "End maintenance");
+          default -> null;
+        });
+  }
+
+  /** Any other scheme could run a script. */
+  private static boolean isLink(String runbook) {
+    return runbook.matches("(?i)https?://\\S+");
+  }
+}

@@ -1,0 +1,174 @@
+package io.systole.daemons.controller;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import io.systole.cib.Author;
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.DurationSection;
+import io.systole.cib.DurationSection.Task;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.NodeName;
+import io.systole.node.FencingMeans;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Measures the operations and fencings that this node runs, and stores their durations in the
+ * status. It writes only after a pause in that work, and only if a duration has changed.
+ */
+final class DurationKeeper implements AutoCloseable {
+  private static final Duration PAUSE = Duration.ofSeconds(3);
+
+  /** Of the calls without a result. The oldest one is not measured. */
+  private static final int MAX_OPEN = 4096;
+
+  /** A smaller difference is not worth a write, nor is one below a tenth. */
+  private static final long LEAST_CHANGE_MILLIS = 50;
+
+  private final RoleContext context;
+  private final CibClient manager;
+
+  /** By transition key, or by the target of a fencing. */
+  private final Map<Object, Begun> open = new LinkedHashMap<>();
+
+  private final Map<Task, Long> measured = new HashMap<>();
+  private Optional<Fenced> fenced = Optional.empty();
+  private Optional<EventLoop.Timer> write = Optional.empty();
+  private Cib cib = Cib.empty();
+
+  private record Begun(Task task, Duration at) {}
+
+  private record Fenced(NodeName target, Duration took) {}
+
+  DurationKeeper(RoleContext context, CibClient manager) {
+    this.context = context;
+    this.manager = manager;
+  }
+
+  void performed(ControllerEffect effect) {
+    switch (effect) {
+      case ControllerEffect.Execute order ->
+          begin(order.key(), Task.of(order.operation()), Duration.ZERO);
+      case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
+        // A plan takes an early fencing over.
+        if (!open.containsKey(fence.target())) {
+          begin(fence.target(), Task.FENCING, fence.delay());
+        }
+      }
+      case ControllerEffect.FenceEarly early -> performed(early.fence());
+      default -> {}
+    }
+  }
+
+  void received(ControllerEvent event) {
+    switch (event) {
+      case ControllerEvent.CibChanged changed -> cib = changed.cib();
+      case ControllerEvent.Executed executed -> executed(executed.key(), executed.rc());
+      case ControllerEvent.FenceEnded ended ->
+          end(ended.target())
+              .filter(_ -> ended.succeeded())
+              .ifPresent(begun -> fenced = Optional.of(new Fenced(ended.target(), since(begun))));
+      // A confirmation by hand shows nothing about a device.
+      case ControllerEvent.ConfirmedOff(NodeName target) -> open.remove(target);
+      case ControllerEvent.Disconnected _ -> open.clear();
+      default -> {}
+    }
+  }
+
+  @Override
+  public void close() {
+    write.ifPresent(EventLoop.Timer::cancel);
+  }
+
+  /** The histories have the durations of monitors. */
+  private void begin(Object key, Task task, Duration delay) {
+    if (!task.action().equals("monitor")) {
+      open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));
+    }
+    if (open.size() > MAX_OPEN) {
+      open.remove(Iterables.get(open.keySet(), 0));
+    }
+  }
+
+  private void executed(TransitionKey key, int rc) {
+    end(key)
+        .filter(_ -> rc == key.targetRc())
+        .ifPresent(begun -> measured.put(begun.task(), since(begun).toMillis()));
+  }
+
+  private Optional<Begun> end(Object key) {
+    Optional<Begun> begun = Optional.ofNullable(open.remove(key));
+    begun.ifPresent(_ -> postpone());
+    return begun;
+  }
+
+  private Duration since(Begun begun) {
+    return context.platform().elapsed().minus(begun.at());
+  }
+
+  private void postpone() {
+    close();
+    write = Optional.of(context.loop().after(PAUSE, "durations", this::store));
+  }
+
+  /** A refused write is made with the next one. */
+  private void store() {
+    fenced.ifPresent(one -> measured.put(Task.FENCING, withoutDelay(one)));
+    fenced = Optional.empty();
+    Set<String> ids =
+        cib.configuration().descendants().map(Element::id).collect(Collectors.toSet());
+    measured.keySet().removeIf(task -> !isConfigured(task, ids));
+    String self = context.node().value();
+    Map<Task, Long> all = new HashMap<>();
+    Optional.ofNullable(DurationSection.all(cib.root()).get(self))
+        .ifPresent(stored -> all.putAll(stored.millis()));
+    if (measured.entrySet().stream().anyMatch(one -> differs(one, all))) {
+      all.keySet().removeIf(task -> !isConfigured(task, ids));
+      all.putAll(measured);
+      CibChange change =
+          CibChange.of(
+              ImmutableList.of(
+                  new DurationSection(self, ImmutableMap.copyOf(all)).storedIn(cib.root())));
+      manager.change(CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> {});
+    }
+  }
+
+  private long withoutDelay(Fenced one) {
+    long now = context.platform().nowMillis() / 1000;
+    Duration delay =
+        FencingMeans.of(
+                List.of(FencingMeans.configuration(cib, now, context.node())),
+                one.target(),
+                Set.of())
+            .map(FencingMeans::meanDelay)
+            .orElse(Duration.ZERO);
+    return Math.max(0, one.took().minus(delay).toMillis());
+  }
+
+  /** The parts of a bundle have its id, and an ending. */
+  private static boolean isConfigured(Task task, Set<String> ids) {
+    return task.equals(Task.FENCING)
+        || ids.contains(task.resource())
+        || ids.contains(
+            task.resource().replaceFirst("-((docker|podman|rkt)-\\d+|\\d+|ip-.*)$", ""));
+  }
+
+  private static boolean differs(Map.Entry<Task, Long> one, Map<Task, Long> stored) {
+    Long old = stored.get(one.getKey());
+    return old == null || Math.abs(one.getValue() - old) > Math.max(LEAST_CHANGE_MILLIS, old / 10);
+  }
+}

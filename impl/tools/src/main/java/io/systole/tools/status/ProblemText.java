@@ -1,0 +1,36 @@
+package io.systole.tools.status;
+
+import io.systole.admin.problems.Problem;
+import io.systole.kernel.PlainText;
+import io.systole.tools.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Problems for people. */
+public record ProblemText(Terminal terminal) {
+  /** Further problems have only their headlines. */
+  private static final int MAX_DETAILED = 10;
+
+  private static final String INDENT = "      ";
+
+  /** An empty line, a title and the problems without the notices; nothing if there are none. */
+  public List<String> section(List<Problem> all) {
+    List<Problem> problems =
+        all.stream().filter(one -> one.severity() != Problem.Severity.NOTICE).toList();
+    if (problems.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of("", terminal.bold("Needs attention")));
+    for (int at = 0; at < problems.size(); at++) {
+      Problem one = problems.get(at);
+      String headline = "! " + one.headline();
+      lines.add(
+          "  " + (one.severity() == Problem.Severity.CRITICAL ? terminal.bad(headline) : headline));
+      if (at < MAX_DETAILED) {
+        one.details().forEach(line -> lines.add(INDENT + line));
+        one.runbook().ifPresent(text -> lines.add(INDENT + "Runbook: " + PlainText.line(text)));
+      }
+    }
+    return lines;
+  }
+}
