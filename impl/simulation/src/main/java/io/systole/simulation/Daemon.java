@@ -218,20 +218,7 @@ final class Daemon implements RoleContext, Platform {
   @Override
   public EventJournal journal(String name) {
     JournalEntry.Recorder recorder = new JournalEntry.Recorder(node.name().value(), name, name);
-    return events ->
-        cluster
-            .story()
-            .journal()
-            .ifPresent(entries ->
-                events
-                    .get()
-                    .forEach(event ->
-                        entries.add(
-                            JournalEntry.of(
-                                Instant.EPOCH.plus(cluster.network().time().now()),
-                                recorder,
-                                entries.size(),
-                                event))));
+    return cluster.story().journals().map(all -> all.open(recorder)).orElse(EventJournal.NONE);
   }
 
   @Override

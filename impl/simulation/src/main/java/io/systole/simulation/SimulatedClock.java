@@ -32,6 +32,10 @@ final class SimulatedClock {
     return start.plus(cluster.network().time().now()).toEpochMilli();
   }
 
+  void setRight() {
+    start = RIGHT_START;
+  }
+
   /** Sets the clock to another time, which may be the right one. */
   void jump(Draws draws) {
     Duration error = ERRORS.get(draws.below(ERRORS.size()));

@@ -23,7 +23,7 @@ final class Story {
 
   private static final int LONGEST_LINE = 400;
 
-  private Optional<List<JournalEntry>> journal = Optional.empty();
+  private Optional<SimulatedJournals> journals = Optional.empty();
 
   /** Far more events than the busiest second of a storm among five nodes has. */
   private static final int MAX_PER_SECOND = 50_000;
@@ -134,12 +134,13 @@ final class Story {
     }
   }
 
-  /** Lets the daemons record their events in a list, with the virtual time. */
-  void keepJournal(List<JournalEntry> entries) {
-    journal = Optional.of(entries);
+  /** Lets the daemons that start from now on record their events. */
+  SimulatedJournals keepJournals() {
+    journals = Optional.of(new SimulatedJournals(time));
+    return journals.get();
   }
 
-  Optional<List<JournalEntry>> journal() {
-    return journal;
+  Optional<SimulatedJournals> journals() {
+    return journals;
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.admin.incidents;
 
+import java.util.stream.Collectors;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.past.Source;
 import io.systole.admin.pictures.TimeChart;
@@ -17,11 +18,12 @@ import java.util.OptionalLong;
 /**
  * A failure and all that followed from it.
  *
- * @param number 1 for the newest
- * @param id of the event with which it began
+ * @param number 1 for the newest, so it changes with each further incident
+ * @param id of the event with which it began. It stays the same
  * @param noticed the time of that event
  * @param tasks the work that still needs a person
  * @param plans those of its plans that a reachable node keeps, the oldest first
+ * @param change an administrator's change that led to the failure, or the last one of its resource
  */
 public record Incident(
     int number,
@@ -32,7 +34,19 @@ public record Incident(
     ImmutableList<Outage> outages,
     ImmutableList<Task> tasks,
     ImmutableList<Timeline.Event> events,
-    ImmutableList<Source> plans) {
+    ImmutableList<Source> plans,
+    Optional<Timeline.Event> change) {
+
+  /** The action of a time in which no fencing and no operation of the incident ran. */
+  public static final String WAIT = "wait";
+
+  /** The action of such a time in an outage whose end is unknown. */
+  public static final String UNKNOWN = "unknown";
+
+  public static final String FENCE = "fence";
+
+  /** The share of an outage in which only the operations of other services ran. */
+  public static final String OTHER_SERVICES = "other services";
 
   /** The action of the phase before the cluster noticed the failure. */
   public static final String DETECTION = "detection";
@@ -40,10 +54,12 @@ public record Incident(
   /**
    * One step of the recovery.
    *
-   * @param action {@code fence}, an operation such as {@code start}, or {@link #DETECTION}, whose
+   * @param action {@code fence}, an operation such as {@code start}, {@link #WAIT}, {@link #UNKNOWN}, or {@link #DETECTION}, whose
    *     duration is the configured upper bound
    * @param resource empty if it concerns a node
+   * @param node empty for a wait
    * @param failure empty if it succeeded
+   * @param round of a notification, such as {@code pre-promote}
    */
   public record Phase(
       String action,
@@ -51,12 +67,13 @@ public record Incident(
       String node,
       Instant begin,
       long millis,
-      Optional<String> failure) {
+      Optional<String> failure,
+ Optional<String> round) {
 
     public String label() {
       return action.equals(DETECTION)
           ? DETECTION + " (at most)"
-          : action + " " + resource.map(id -> id + " on ").orElse("") + node;
+          : (action + " " + resource.map(id -> id + " on ").orElse("") + node).strip() + round.map(name -> " (" + name + ")").orElse("");
     }
   }
 
@@ -73,15 +90,73 @@ public record Incident(
    *
    * @param undetectedMillis the longest time for which it may have been down before {@code since}
    * @param millis from {@code since}; empty unless it was restored
+   * @param atMostMillis from {@code since}, if the end is unknown but was no later than this
+   * @param unobserved whether no node saw its beginning. {@code since} is the first start of a node
+   * @param shares they add up to {@code millis}
    */
   public record Outage(
-      String service, Instant since, long undetectedMillis, State state, OptionalLong millis) {}
+      String service,
+      Instant since,
+      long undetectedMillis,
+      State state,
+      OptionalLong millis,
+      OptionalLong atMostMillis,
+      boolean unobserved,
+      ImmutableList<Share> shares) {
+
+    /** A sentence about its length. */
+    public String text() {
+      return service
+          + switch (state) {
+            case STILL_DOWN -> " is still down";
+            case RESTORED ->
+                unobserved
+                    ? " was down for an unknown time: at least "
+                        + TimeChart.duration(millis.orElseThrow())
+                        + ", at most "
+                        + TimeChart.duration(longestMillis().orElseThrow())
+                    : " was down for " + TimeChart.duration(millis.orElseThrow());
+            case ENDED ->
+                " was down for an unknown time"
+                    + (atMostMillis.isEmpty()
+                        ? ""
+                        : ": at most " + TimeChart.duration(longestMillis().orElseThrow()));
+          };
+    }
+
+    /** The earliest time of a loss that no node saw, or else {@code since}. */
+    public Instant earliest() {
+      return unobserved ? since.minusMillis(undetectedMillis) : since;
+    }
+
+    /** From {@link #earliest} until the latest possible end. */
+    public OptionalLong longestMillis() {
+      OptionalLong rest = millis.isPresent() ? millis : atMostMillis;
+      return rest.isPresent() && unobserved
+          ? OptionalLong.of(undetectedMillis + rest.getAsLong())
+          : rest;
+    }
+
+    /** Such as {@code fence 2 s, start 1 s, wait 60 ms}. */
+    public String sharesText() {
+      return shares.stream()
+          .map(one -> one.action() + " " + TimeChart.duration(one.millis()))
+          .collect(Collectors.joining(", "));
+    }
+  }
+
+  /**
+   * A part of an outage.
+   *
+   * @param action that of its phases, or {@link #OTHER_SERVICES}
+   */
+  public record Share(String action, long millis) {}
 
   /** A problem that the cluster cannot solve, and a command or step that helps. */
   public record Task(String problem, String remedy) {}
 
   Incident withPlans(ImmutableList<Source> kept) {
-    return new Incident(number, id, noticed, summary, phases, outages, tasks, events, kept);
+    return new Incident(number, id, noticed, summary, phases, outages, tasks, events, kept, change);
   }
 
   /** The phases and outages as bars on a time axis. */
@@ -98,6 +173,9 @@ public record Incident(
       String label = outage.service() + " is down";
       if (outage.millis().isPresent()) {
         bars.add(TimeChart.Bar.of(label, from, from + outage.millis().getAsLong(), Tone.DOWN));
+      } else if (outage.atMostMillis().isPresent()) {
+        long latest = from + outage.atMostMillis().getAsLong();
+        bars.add(TimeChart.Bar.of(label + " (at most)", from, latest, Tone.DOWN));
       } else if (outage.state() == State.STILL_DOWN) {
         bars.add(TimeChart.Bar.open(label, from, Tone.DOWN));
       }
@@ -105,7 +183,7 @@ public record Incident(
     for (Phase phase : phases) {
       long from = Duration.between(zero, phase.begin()).toMillis();
       boolean failed = phase.failure().isPresent();
-      Tone tone = phase.action().equals(DETECTION) ? Tone.NEUTRAL : Tone.of(phase.action());
+      Tone tone = List.of(DETECTION, WAIT, UNKNOWN).contains(phase.action()) ? Tone.NEUTRAL : Tone.of(phase.action());
       bars.add(
           TimeChart.Bar.of(
               phase.label() + (failed ? " (failed)" : ""),

@@ -19,9 +19,12 @@ import java.util.stream.Collectors;
 final class IncidentDraft {
 
   final List<Timeline.Event> events = new ArrayList<>();
-  final List<Incident.Phase> phases = new ArrayList<>();
+  final Phases phases = new Phases();
   final List<Incident.Task> tasks = new ArrayList<>();
   private final List<Downtime> downtimes = new ArrayList<>();
+
+  /** The decision for a fencing whose cause no journal has. */
+  Optional<String> reason = Optional.empty();
 
   /** An outage that ends when its last missing resource works again. */
   final class Downtime {
@@ -31,6 +34,14 @@ final class IncidentDraft {
     private final Instant since;
     private final long undetectedMillis;
     private OptionalLong millis = OptionalLong.empty();
+
+    /** Whether it may have ended earlier, by an event that the journals lack. */
+    boolean doubted;
+
+    boolean unobserved;
+
+    /** Whether any of its resources was started, and not only found to run. */
+    boolean started;
 
     Downtime(String service, Instant since, long undetectedMillis) {
       this.service = service;
@@ -48,14 +59,25 @@ final class IncidentDraft {
     }
 
     private Incident.Outage outage(Remains remains) {
+      OptionalLong known = doubted ? OptionalLong.empty() : millis;
       Incident.State open =
-          remains.isDown(service) ? Incident.State.STILL_DOWN : Incident.State.ENDED;
+          millis.isEmpty() && remains.isDown(service)
+              ? Incident.State.STILL_DOWN
+              : Incident.State.ENDED;
       return new Incident.Outage(
           service,
           since,
           undetectedMillis,
-          millis.isPresent() ? Incident.State.RESTORED : open,
-          millis);
+          known.isPresent() ? Incident.State.RESTORED : open,
+          known,
+          doubted ? millis : OptionalLong.empty(),
+          unobserved,
+          phases.shares(service, since, known.orElse(0)));
+    }
+
+    /** Its service has turned out to work all the time. */
+    void withdraw() {
+      downtimes.remove(this);
     }
   }
 
@@ -66,17 +88,18 @@ final class IncidentDraft {
   }
 
   void detected(Timeline.Event event, Optional<String> resource, String node, long millis) {
-    phases.add(
+    phases.addDetection(
         new Incident.Phase(
             Incident.DETECTION,
             resource,
             node,
             event.time().minusMillis(millis),
             millis,
+            Optional.empty(),
             Optional.empty()));
   }
 
-  Incident finish(int number, Remains remains) {
+  Incident finish(int number, Remains remains, Optional<Timeline.Event> change) {
     ImmutableList<Incident.Outage> outages =
         downtimes.stream().map(one -> one.outage(remains)).collect(ImmutableList.toImmutableList());
     ImmutableList.Builder<Incident.Task> all = ImmutableList.builder();
@@ -88,11 +111,12 @@ final class IncidentDraft {
         events.getFirst().id(),
         events.getFirst().time(),
         summary(),
-        ImmutableList.sortedCopyOf(Comparator.comparing(Incident.Phase::begin), phases),
+        phases.filling(outages),
         outages,
         all.addAll(tasks).build(),
         ImmutableList.sortedCopyOf(Comparator.comparing(Timeline.Event::time), events),
-        ImmutableList.of());
+        ImmutableList.of(),
+ change);
   }
 
   private String summary() {
@@ -112,6 +136,8 @@ final class IncidentDraft {
                       .distinct()
                       .collect(Collectors.joining(", ")));
       case ClusterEvent.FencingEnded fencing -> requested(fencing);
+      case ClusterEvent.FencingRequested request ->
+          EventTexts.brief(request) + reason.map(text -> ": " + text).orElse("");
       case ClusterEvent other -> EventTexts.brief(other);
     };
   }

@@ -1,5 +1,7 @@
 package io.systole.admin.incidents;
 
+import io.systole.admin.timeline.StepTexts;
+import io.systole.admin.timeline.Timeline;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimap;
@@ -49,17 +51,36 @@ final class IncidentFinder {
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
 
-  /** The first planned stop of each service that has not been started since. */
-  private final Map<String, Event> plannedStops = new HashMap<>();
+  private final PlannedStops plannedStops;
+  private final PrecedingChanges changes;
+  private final boolean lacksJournals;
+
+  /** The decisions with steps, by their plan and family. */
+  private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
+
+  /** The last loss of all nodes, and the nodes that have been seen since. */
+  private Optional<IncidentDraft> totalLoss = Optional.empty();
+
+  private final Set<String> seen = new HashSet<>();
 
   private final Multimap<String, Event> failedMonitors = ArrayListMultimap.create();
 
   /** The ids of the events by which nodes returned. */
   private final Set<String> returns = new HashSet<>();
 
-  IncidentFinder(List<Event> events) {
+  IncidentFinder(Timeline timeline) {
+    List<Event> events = timeline.events();
     events.forEach(event -> byId.put(event.id(), event));
+    plannedStops = new PlannedStops(byId);
+    changes = new PrecedingChanges(events);
+    lacksJournals = !timeline.gaps().isEmpty();
     for (Event event : events) {
+      if (event.facts() instanceof ClusterEvent.Decided decided) {
+        decided
+            .basis()
+            .filter(basis -> !basis.steps().isEmpty())
+            .ifPresent(basis -> acting.put(List.of(event.time(), basis.family()), decided));
+      }
       if (event.facts() instanceof OperationEnded one
           && one.result().failed()
           && one.intervalMillis() > 0) {
@@ -79,10 +100,11 @@ final class IncidentFinder {
           .ifPresent(task -> find(ofEvent, failure.id()).ifPresent(draft -> draft.tasks.add(task)));
     }
     ImmutableList.Builder<Incident> incidents = ImmutableList.builder();
-    for (int number = 1; number <= drafts.size(); number++) {
-      incidents.add(drafts.get(drafts.size() - number).finish(number, remains));
+    int number = drafts.size();
+    for (IncidentDraft draft : drafts) {
+      incidents.add(draft.finish(number--, remains, changes.of(draft.events.getFirst())));
     }
-    return incidents.build();
+    return incidents.build().reverse();
   }
 
   private void add(Event event) {
@@ -92,18 +114,24 @@ final class IncidentFinder {
         evidence.put(off.node(), event);
         find(ofNode, off.node()).ifPresent(draft -> join(draft, event));
       }
-      case ClusterEvent.ViewChanged view when view.quorate() ->
-          view.nodes().stream().filter(absent::remove).forEach(node -> returned(event, node));
+      case ClusterEvent.AllNodesLost lost -> allLost(event, lost);
+      case ClusterEvent.NodeStarted start -> started(event, start.node());
+      case ClusterEvent.ConfigurationChanged change when !change.automatic() -> plannedStops.configurationChanged();
+      case ClusterEvent.EventsDropped _ -> down.values().forEach(one -> one.doubted = true);
+      case ClusterEvent.ViewChanged view -> viewChanged(event, view);
       case ClusterEvent.FencingRequested request when !request.action().equals("on") -> {
         IncidentDraft _ = ofFencing(event, request.target());
         fencingSince.putIfAbsent(request.target(), event.time());
       }
       case ClusterEvent.FencingEnded fencing when !fencing.action().equals("on") ->
           fenced(event, fencing);
-      case OperationEnded operation when operation.result().failed() -> failed(event, operation);
-      case OperationEnded operation -> succeeded(event, operation);
+      case OperationEnded operation when operation.result().failed() && !operation.operation().equals("notify") -> failed(event, operation);
+      case OperationEnded operation -> ended(event, operation);
       case ClusterEvent.Decided decided ->
-          ofService(decided.service()).or(() -> ofCause(event)).ifPresent(one -> join(one, event));
+          ofService(decided.service())
+              .or(() -> ofCause(event))
+              .or(() -> ofFamily(event, decided))
+              .ifPresent(one -> join(one, event));
       case ClusterEvent.FailureCleared cleared -> {
         failures.remove(List.of(cleared.resource(), cleared.node()));
         ofService(cleared.service()).ifPresent(draft -> join(draft, event));
@@ -112,12 +140,49 @@ final class IncidentFinder {
     }
   }
 
+  /** The last events before a loss of power may be missing, so open outages have no known end. */
+  private void allLost(Event event, ClusterEvent.AllNodesLost lost) {
+    for (Downtime one : down.values()) {
+      one.doubted = true;
+      one.end(event.time());
+    }
+    down.clear();
+    seen.clear();
+    IncidentDraft draft = begin();
+    totalLoss = Optional.of(draft);
+    join(draft, event);
+    long silence = Duration.between(lost.lastSign(), event.time()).toMillis();
+    interrupt(draft, lost.interrupted(), event.time(), silence);
+    down.values().forEach(one -> one.unobserved = true);
+  }
+
+  /** A node that was away has not copied the results that a missing journal has. */
+  private void started(Event event, String node) {
+    if (lacksJournals) {
+      down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
+    }
+    // A quick boot changes no view, and a node that was never seen has left none.
+    if (!absent.contains(node) && ofNode.containsKey(node)) {
+      returned(event, node);
+    }
+  }
+
+  private void viewChanged(Event event, ClusterEvent.ViewChanged view) {
+    seen.addAll(view.nodes());
+    for (String node : view.quorate() ? view.nodes() : List.<String>of()) {
+      if (absent.remove(node) || view.joined().contains(node)) {
+        returned(event, node);
+      }
+    }
+  }
+
   private void left(Event event, ClusterEvent.NodeLeft left) {
     Optional<IncidentDraft> known = find(ofNode, left.node());
     if (known.isEmpty() && left.expected()) {
       return;
     }
-    IncidentDraft draft = known.or(() -> find(ofView, left.view())).orElseGet(this::begin);
+    String view = left.view() + " " + left.epoch();
+    IncidentDraft draft = known.or(() -> find(ofView, view)).orElseGet(this::begin);
     Optional<Event> proof =
         Optional.ofNullable(evidence.remove(left.node()))
             .filter(found -> found.time().plus(EVIDENCE_AGE).isAfter(event.time()));
@@ -132,7 +197,7 @@ final class IncidentFinder {
     proof.ifPresent(found -> join(draft, found));
     absent.add(left.node());
     ofNode.put(left.node(), draft);
-    ofView.put(left.view(), draft);
+    ofView.put(view, draft);
     if (known.isEmpty()) {
       interrupt(draft, left.interrupted(), event.time(), detectionMillis);
     }
@@ -151,10 +216,28 @@ final class IncidentFinder {
   }
 
   private IncidentDraft ofFencing(Event event, String target) {
-    IncidentDraft draft = find(ofNode, target).or(() -> ofCause(event)).orElseGet(this::begin);
+    IncidentDraft draft =
+        find(ofNode, target)
+            .or(() -> ofCause(event))
+            .or(() -> totalLoss.filter(_ -> !seen.contains(target) && isAnyUnobserved()))
+            .orElseGet(this::begin);
+    if (draft.events.isEmpty()) {
+      draft.reason =
+          event.cause().map(byId::get).map(Event::facts).flatMap(IncidentFinder::decisionText);
+    }
     ofNode.put(target, draft);
     join(draft, event);
     return draft;
+  }
+
+  private boolean isAnyUnobserved() {
+    return down.values().stream().anyMatch(one -> one.unobserved);
+  }
+
+  private static Optional<String> decisionText(ClusterEvent cause) {
+    return cause instanceof ClusterEvent.Decided decided
+        ? Optional.of(StepTexts.plain(decided.text()))
+        : Optional.empty();
   }
 
   private void fenced(Event event, ClusterEvent.FencingEnded fencing) {
@@ -163,7 +246,7 @@ final class IncidentFinder {
     Instant begin = Optional.ofNullable(fencingSince.remove(target)).orElse(fencing.started());
     long millis = Math.max(0, Duration.between(begin, event.time()).toMillis());
     Optional<String> failure = Optional.of(fencing.reason()).filter(_ -> !fencing.succeeded());
-    draft.phases.add(new Incident.Phase("fence", Optional.empty(), target, begin, millis, failure));
+    draft.phases.addFencing(new Incident.Phase(Incident.FENCE, Optional.empty(), target, begin, millis, failure, Optional.empty()));
     boolean _ = fencing.succeeded() ? unfenced.remove(target) : unfenced.add(target);
     if (!absent.contains(target)) {
       // The resources of a silent remote node report no failure. Its connection does.
@@ -178,15 +261,13 @@ final class IncidentFinder {
   }
 
   private void failed(Event event, OperationEnded operation) {
-    if (operation.operation().equals("notify")) {
-      return;
-    }
     Optional<IncidentDraft> known = ofService(operation.service()).or(() -> ofCause(event));
     if (known.isEmpty() && operation.isProbe()) {
       return;
     }
     IncidentDraft draft = known.orElseGet(this::begin);
-
+    join(draft, event);
+    adoptStops(draft, event, operation);
     if (operation.intervalMillis() > 0) {
       // The monitors on a silent remote node fail together with that of its connection.
       long bound =
@@ -201,26 +282,35 @@ final class IncidentFinder {
       interrupt(draft, operation.interrupted(), event.time(), bound);
     } else {
       phase(draft, event, operation);
-      Event first =
-          find(plannedStops, operation.service())
-              .filter(stop -> planTime(stop).isPresent() && planTime(stop).equals(planTime(event)))
-              .orElse(event);
-      interrupt(draft, operation.interrupted(), beginOf(first), 0);
+      interrupt(draft, operation.interrupted(), beginOf(event), 0);
     }
-    join(draft, event);
     failures.put(List.of(operation.resource(), operation.node()), event);
   }
 
-  private void succeeded(Event event, OperationEnded operation) {
+  private void adoptStops(IncidentDraft draft, Event event, OperationEnded operation) {
+    for (PlannedStops.Stop stop : plannedStops.take(event, operation)) {
+      interrupt(draft, List.of(stop.missing()), beginOf(stop.operations().getFirst()), 0);
+      for (Event earlier : stop.operations()) {
+        if (!ofEvent.containsKey(earlier.id())) {
+          join(draft, earlier);
+          phase(draft, earlier, (OperationEnded) earlier.facts());
+        }
+      }
+    }
+  }
+
+  /** An operation has succeeded, or a notification has ended. */
+  private void ended(Event event, OperationEnded operation) {
     Optional<IncidentDraft> draft = ofService(operation.service()).or(() -> ofCause(event));
     if (draft.isPresent()) {
       join(draft.get(), event);
-      if (!operation.operation().equals("monitor")) {
+      adoptStops(draft.get(), event, operation);
+      if (operation.intervalMillis() == 0) {
         phase(draft.get(), event, operation);
       }
-      interrupt(draft.get(), operation.interrupted(), beginOf(event), 0);
-    } else if (!operation.interrupted().isEmpty()) {
-      plannedStops.putIfAbsent(operation.service(), event);
+      stopped(draft.get(), event, operation);
+    } else if (operation.intervalMillis() == 0) {
+      plannedStops.add(event, operation);
     }
     int code = OcfResult.withoutDegradation(operation.result().code());
     switch (operation.operation()) {
@@ -235,20 +325,40 @@ final class IncidentFinder {
     }
   }
 
+  /** The stop of a silent guest's machine ends resources that may have been down since before. */
+  private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
+    Event first = draft.events.getFirst();
+    boolean silent = first.facts() instanceof OperationEnded failure && failure.intervalMillis() > 0;
+    for (Interruption one : operation.interrupted()) {
+      if (silent && !one.resource().equals(ClusterEvent.primitive(operation.resource()))) {
+        interrupt(draft, List.of(one), first.time(), undetectedMillis(first));
+      } else {
+        interrupt(draft, List.of(one), beginOf(event), 0);
+      }
+    }
+  }
+
   private void restore(Event event, OperationEnded operation, boolean promoted) {
     String service = operation.service();
-    plannedStops.remove(service);
+    Interruption back =
+        new Interruption(service, ClusterEvent.primitive(operation.resource()), promoted);
+    plannedStops.restored(back);
     // A remote node is in no view. It returns with the start of its connection.
     if (ofNode.containsKey(operation.resource()) && !absent.contains(operation.resource())) {
       returned(event, operation.resource());
     }
     Downtime downtime = down.get(service);
     if (downtime != null) {
-      downtime.missing.remove(
-          new Interruption(service, ClusterEvent.primitive(operation.resource()), promoted));
+      downtime.missing.remove(back);
+      downtime.started |= !operation.operation().equals("monitor");
       if (downtime.missing.isEmpty()) {
+        downtime.doubted |= operation.call().copied();
         downtime.end(event.time());
         down.remove(service);
+        // A resource on a remote node may outlast all cluster nodes.
+        if (downtime.unobserved && !downtime.started) {
+          downtime.withdraw();
+        }
       }
     }
   }
@@ -263,14 +373,15 @@ final class IncidentFinder {
 
   private static void phase(IncidentDraft draft, Event event, OperationEnded operation) {
     ClusterEvent.Result result = operation.result();
-    draft.phases.add(
+    draft.phases.addOperation(operation.service(),
         new Incident.Phase(
             operation.isProbe() ? "probe" : operation.operation(),
             Optional.of(operation.resource()),
             operation.node(),
             beginOf(event),
             result.tookMillis(),
-            Optional.of(result).filter(ClusterEvent.Result::failed).map(EventTexts::result)));
+            Optional.of(result).filter(ClusterEvent.Result::failed).map(EventTexts::result),
+ Optional.of(operation.call().round()).filter(round -> !round.isEmpty())));
   }
 
   private static long undetectedMillis(Event monitor) {
@@ -280,10 +391,6 @@ final class IncidentFinder {
 
   private static Instant beginOf(Event operation) {
     return operation.time().minusMillis(((OperationEnded) operation.facts()).result().tookMillis());
-  }
-
-  private Optional<Instant> planTime(Event operation) {
-    return operation.cause().map(byId::get).map(Event::time);
   }
 
   private IncidentDraft begin() {
@@ -299,6 +406,14 @@ final class IncidentFinder {
 
   private Optional<IncidentDraft> ofService(String service) {
     return find(down, service).map(Downtime::incident);
+  }
+
+  /** A plan that recovers a service may interrupt the others of its family. */
+  private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
+    return decided.basis().filter(_ -> !down.isEmpty()).stream()
+        .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())
+        .flatMap(other -> ofService(other.service()).stream())
+        .findFirst();
   }
 
   /** The return of a node ends an incident; resources that move back are no part of it. */

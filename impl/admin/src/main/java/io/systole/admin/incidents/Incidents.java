@@ -1,5 +1,6 @@
 package io.systole.admin.incidents;
 
+import com.google.common.primitives.Ints;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -46,12 +47,41 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
    * @param present empty if the cluster is stopped; the events alone decide on the tasks then
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
-    IncidentFinder finder = new IncidentFinder(timeline.events());
+    IncidentFinder finder = new IncidentFinder(timeline);
     return new Incidents(finder.incidents(new Remains(present)), timeline.gaps());
   }
 
-  /** The one incident with this number. */
-  public Incidents only(int number) throws AdminException {
+  /**
+   * The incident with this id. The return of a node may add an earlier event to an incident, so the
+   * id of each of its events finds it too.
+   */
+  public Optional<Incident> withId(String id) {
+    return incidents.stream()
+        .filter(one -> one.id().equals(id))
+        .findFirst()
+        .or(() ->
+            incidents.stream()
+                .filter(one -> one.events().stream().anyMatch(event -> event.id().equals(id)))
+                .findFirst());
+  }
+
+  /** The one incident with this number or id. */
+  public Incidents only(String word) throws AdminException {
+    Integer number = Ints.tryParse(word);
+    if (number != null) {
+      return numbered(number);
+    }
+    Incident found =
+        withId(word)
+            .orElseThrow(() ->
+                new AdminException(
+                    Kind.NO_SUCH,
+                    "no incident that the journals keep has the id '" + word + "'",
+                    "List them with 'systole incidents'."));
+    return new Incidents(ImmutableList.of(found), gaps);
+  }
+
+  private Incidents numbered(int number) throws AdminException {
     if (number < 1 || number > incidents.size()) {
       throw new AdminException(
           Kind.NO_SUCH,

@@ -1,5 +1,6 @@
 package io.systole.admin.past;
 
+import io.systole.admin.timeline.StepTexts;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.timeline.EventTexts;
 import java.time.Instant;
@@ -39,6 +40,13 @@ public record Source(
     return kind == Kind.PLAN
         ? "the plan " + name + " that the DC " + dc + " made at " + when
         : "the state that " + node + " kept at " + when + ", under the DC " + dc;
+  }
+
+  /** The same with steps such as "Move db from n1 to n2". */
+  public Source inWords() {
+    ImmutableList<String> plain =
+        steps.stream().map(StepTexts::plain).collect(ImmutableList.toImmutableList());
+    return new Source(kind, name, node, dc, time, version, plain, otherSteps);
   }
 
   /** The steps of a plan on one line. */

@@ -1,5 +1,6 @@
 package io.systole.admin.status;
 
+import io.systole.cib.DeviceAttributes;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Longs;
@@ -13,13 +14,10 @@ import java.util.Optional;
  * of the node that had asked the device, so that every node shows them.
  *
  * @param device the id of its resource
- * @param success of the last test that the device has answered, on any node
+ * @param success of the last test that the device has answered, or of its last fencing, on any node
  * @param failure of the last test that it did not answer, unless the same node had an answer later
  */
 public record FenceDeviceTest(String device, Optional<When> success, Optional<When> failure) {
-
-  private static final String SUCCESS = "fence-test-ok-";
-  private static final String FAILURE = "fence-test-failed-";
 
   /** A node that has tested a device, and when, in seconds since 1970. */
   public record When(String node, long seconds) {}
@@ -28,9 +26,9 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
   public static void note(
       ClusterClient cluster, String device, boolean answered, String node, long nowSeconds)
       throws AdminException {
-    cluster.setAttribute(node, (answered ? SUCCESS : FAILURE) + device, Long.toString(nowSeconds));
+    cluster.setAttribute(node, answered ? DeviceAttributes.success(device) : DeviceAttributes.failure(device), Long.toString(nowSeconds));
     if (answered) {
-      cluster.clearAttribute(node, FAILURE + device);
+      cluster.clearAttribute(node, DeviceAttributes.failure(device));
     }
   }
 
@@ -42,8 +40,8 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
       tests.add(
           new FenceDeviceTest(
               device,
-              last(attributesOfNodes, SUCCESS + device),
-              last(attributesOfNodes, FAILURE + device)));
+              last(attributesOfNodes, DeviceAttributes.success(device)),
+              last(attributesOfNodes, DeviceAttributes.failure(device))));
     }
     return tests.build();
   }

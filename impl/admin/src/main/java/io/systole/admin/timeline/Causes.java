@@ -1,6 +1,14 @@
 package io.systole.admin.timeline;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import io.systole.cib.CibVersion;
 import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.ClusterEvent.Basis;
+import io.systole.node.journal.ClusterEvent.Decided;
+import io.systole.node.journal.ClusterEvent.Interruption;
+import io.systole.node.journal.ClusterEvent.OperationEnded;
+import io.systole.node.journal.ClusterEvent.Step;
 import io.systole.node.journal.JournalEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,37 +17,53 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the event that explains each event. Cause and effect are often recorded on different nodes,
- * so only the merged journal has both.
+ * Finds the event that explains each event. A decision names its operations, the duties that it
+ * continues, and the changes in its input. These are often recorded on different nodes, so only the
+ * merged journal has both ends.
  */
 final class Causes {
-
-  /** An event that may concern any resource explains the decisions within this time. */
-  private static final Duration REACTION = Duration.ofSeconds(30);
-
-  /** A decision explains the operations within this time. */
-  private static final Duration TRANSITION = Duration.ofHours(1);
 
   /** The DC and the failure's node see a clean-up at the same time, so either may be first. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
+  /** The lists of {@link ClusterEvent.News}. */
+  private enum Topic {
+    JOINED,
+    LEFT,
+    STOPPING,
+    HEALTH,
+    CLEARED
+  }
+
   private final Map<String, String> causes = new HashMap<>();
 
-  /** The last failure or clean-up of each service that has not been started since. */
+  /** The last failure or loss of each service that is not repaired, or its clean-up. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
   /** The last step towards the fencing of each node. */
   private final Map<String, JournalEntry> ofNode = new HashMap<>();
 
-  private final Map<String, JournalEntry> stopping = new HashMap<>();
-  private final Map<String, JournalEntry> decisions = new HashMap<>();
+  /** The cause of the last decision about each service, and about each family. */
+  private final Map<String, JournalEntry> planned = new HashMap<>();
+
+  private final Table<Topic, String, JournalEntry> news = HashBasedTable.create();
+  private final NavigableMap<CibVersion, JournalEntry> changes = new TreeMap<>();
+
+  /** The decision for each step of a primitive that has not ended. */
+  private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
+
+  /** By primitive: the decision of its last step, and its last decision that names no steps. */
+  private final Map<String, JournalEntry> followed = new HashMap<>();
+
+  private final Map<String, JournalEntry> withoutBasis = new HashMap<>();
   private final List<JournalEntry> plan = new ArrayList<>();
-  private Optional<JournalEntry> general = Optional.empty();
 
   private Causes() {}
 
@@ -62,25 +86,29 @@ final class Causes {
       explainPlan();
     }
     switch (entry.event()) {
-      case ClusterEvent.Decided _ -> plan.add(entry);
-      case ClusterEvent.OperationEnded operation -> operation(entry, operation);
-      case ClusterEvent.FailureCleared cleared -> ofService.put(cleared.service(), entry);
+      case Decided _ -> plan.add(entry);
+      case OperationEnded operation -> operation(entry, operation);
+      case ClusterEvent.FailureCleared cleared -> {
+        ofService.replace(cleared.service(), entry);
+        news.put(Topic.CLEARED, cleared.node(), entry);
+      }
       case ClusterEvent.NodeLeft left -> left(entry, left);
+      case ClusterEvent.AllNodesLost lost ->
+          lost.interrupted().forEach(one -> ofService.put(one.service(), entry));
       case ClusterEvent.FencingRequested request ->
           link(entry, Optional.ofNullable(ofNode.put(request.target(), entry)));
       case ClusterEvent.FencingEnded fencing -> fenced(entry, fencing);
-      case ClusterEvent.NodeStopping stop -> {
-        stopping.put(stop.node(), entry);
-        general = Optional.of(entry);
-      }
-      case ClusterEvent.ViewChanged view -> {
-        view.joined().forEach(ofNode::remove);
-        view.joined().forEach(stopping::remove);
-        general = view.joined().isEmpty() ? general : Optional.of(entry);
+      case ClusterEvent.NodeStopping stop -> news.put(Topic.STOPPING, stop.node(), entry);
+      case ClusterEvent.ViewChanged view -> view.joined().forEach(node -> joined(entry, node));
+      case ClusterEvent.NodeStarted start -> {
+        news.remove(Topic.STOPPING, start.node());
+        news.remove(Topic.JOINED, start.node());
       }
       case ClusterEvent.ConfigurationChanged change ->
-          general = change.automatic() ? general : Optional.of(entry);
-      case ClusterEvent.HealthChanged _ -> general = Optional.of(entry);
+          CibVersion.parse(change.version())
+              .filter(_ -> !change.automatic())
+              .ifPresent(version -> changes.put(version, entry));
+      case ClusterEvent.HealthChanged _ -> news.put(Topic.HEALTH, entry.node(), entry);
       case ClusterEvent.RevertDecided _,
           ClusterEvent.NodeFoundOff _,
           ClusterEvent.ProblemLogged _,
@@ -88,76 +116,180 @@ final class Causes {
     }
   }
 
+  private void joined(JournalEntry entry, String node) {
+    ofNode.remove(node);
+    news.remove(Topic.STOPPING, node);
+    news.remove(Topic.LEFT, node);
+    news.put(Topic.JOINED, node, entry);
+  }
+
   private void left(JournalEntry entry, ClusterEvent.NodeLeft left) {
     link(
         entry,
-        newer(
-            Optional.ofNullable(stopping.remove(left.node())),
-            Optional.ofNullable(ofNode.put(left.node(), entry))));
+        newest(
+            Stream.concat(
+                Stream.ofNullable(news.remove(Topic.STOPPING, left.node())),
+                Stream.ofNullable(ofNode.put(left.node(), entry)))));
     left.interrupted().forEach(one -> ofService.put(one.service(), entry));
-    general = Optional.of(entry);
+    news.put(Topic.LEFT, left.node(), entry);
   }
 
   private void fenced(JournalEntry entry, ClusterEvent.FencingEnded fencing) {
     link(entry, Optional.ofNullable(ofNode.put(fencing.target(), entry)));
     fencing.interrupted().forEach(one -> ofService.putIfAbsent(one.service(), entry));
+    if (fencing.succeeded() && !fencing.action().equals("on")) {
+      news.row(Topic.LEFT).putIfAbsent(fencing.target(), entry);
+    }
   }
 
-  private void operation(JournalEntry entry, ClusterEvent.OperationEnded operation) {
-    if (operation.intervalMillis() == 0 && !operation.isProbe()) {
-      Optional<JournalEntry> decision =
-          Optional.ofNullable(decisions.get(ClusterEvent.primitive(operation.resource())))
-              .filter(one -> isWithin(one, TRANSITION, entry));
-      Optional<JournalEntry> failure = Optional.ofNullable(ofService.get(operation.service()));
-      // Older versions do not record a decision again that their last plan had too.
-      link(
-          entry,
-          failure
-              .filter(one ->
-                  decision.isEmpty()
-                      || (isRecurring(one) && one.time().isAfter(decision.get().time())))
-              .or(() -> decision));
+  private void operation(JournalEntry entry, OperationEnded operation) {
+    String task = operation.operation();
+    if (!task.equals("monitor")) {
+      link(entry, decision(operation));
+    } else if (operation.isProbe()) {
+      // A probe that finds a resource makes its planned start needless.
+      steps.remove(ClusterEvent.primitive(operation.resource()), new Step("start", operation.node()));
+    }
+    if (task.equals("notify")) {
+      return;
     }
     if (operation.result().failed()) {
       ofService.put(operation.service(), entry);
-    } else if (operation.operation().equals("start") || operation.operation().equals("promote")) {
-      ofService.remove(operation.service());
-      // A fenced remote node returns with the start of its connection.
-      if (ofNode.remove(operation.resource()) != null) {
-        general = Optional.of(entry);
-      }
+      return;
+    }
+    ofService.computeIfPresent(
+        operation.service(), (_, trouble) -> isRepaired(trouble, task) ? null : trouble);
+    // A fenced remote node returns with the start of its connection.
+    if (task.equals("start") && ofNode.containsKey(operation.resource())) {
+      joined(entry, operation.resource());
     }
   }
 
-  private static boolean isRecurring(JournalEntry entry) {
-    return entry.event() instanceof ClusterEvent.OperationEnded one && one.intervalMillis() > 0;
+  /** The duties in the ledger carry the cause of a recovery from there on. */
+  private static boolean isRepaired(JournalEntry trouble, String task) {
+    List<Interruption> lost =
+        switch (trouble.event()) {
+          case OperationEnded one -> one.interrupted();
+          case ClusterEvent.NodeLeft one -> one.interrupted();
+          case ClusterEvent.FencingEnded one -> one.interrupted();
+          case ClusterEvent.AllNodesLost one -> one.interrupted();
+          default -> List.of();
+        };
+    return switch (task) {
+      case "promote", "monitor" -> true;
+      case "start" -> lost.stream().noneMatch(Interruption::promoted);
+      default -> lost.isEmpty();
+    };
   }
 
-  /** A decision without a cause of its own follows from those of the rest of its plan. */
+  private Optional<JournalEntry> decision(OperationEnded operation) {
+    String id = ClusterEvent.primitive(operation.resource());
+    if (operation.operation().equals("notify")) {
+      return operation.call().round().startsWith("post-") && followed.containsKey(id)
+          ? Optional.of(followed.get(id))
+          : newest(steps.row(id).values().stream());
+    }
+    Optional<JournalEntry> decision =
+        Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
+    followed.compute(id, (_, _) -> decision.orElse(null));
+    // Older versions do not record a decision again that their last plan had too.
+    return decision.or(() ->
+        newest(
+            Stream.concat(
+                Stream.ofNullable(withoutBasis.get(id)),
+                Stream.ofNullable(ofService.get(operation.service())))));
+  }
+
   private void explainPlan() {
-    Optional<JournalEntry> recent =
-        general.filter(one -> !plan.isEmpty() && isWithin(one, REACTION, plan.getFirst()));
-    Optional<JournalEntry> ofPlan =
-        plan.stream().map(this::own).reduce(Optional.empty(), Causes::newer);
+    Map<String, JournalEntry> troubles = new HashMap<>();
+    Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
-      link(entry, newer(own(entry).or(() -> ofPlan), recent));
+      own(entry).ifPresent(one -> troubles.merge(family(entry), one, Causes::newer));
+      // A family gains and loses members with the resources on its remote nodes.
+      names(entry)
+          .flatMap(name -> Stream.ofNullable(planned.get(name)))
+          .forEach(one -> earlier.merge(family(entry), one, Causes::newer));
     }
     for (JournalEntry entry : plan) {
-      ClusterEvent.Decided decided = (ClusterEvent.Decided) entry.event();
-      if (!decided.service().isEmpty()) {
-        decisions.put(ClusterEvent.primitive(decided.subject()), entry);
-      } else if (!isRequest(ofNode.get(decided.subject()))) {
-        ofNode.put(decided.subject(), entry);
-      }
+      String family = family(entry);
+      Optional<JournalEntry> cause =
+          newest(
+                  Stream.concat(
+                      own(entry).or(() -> Optional.ofNullable(troubles.get(family))).stream(),
+                      basis(entry).stream().flatMap(basis -> events(basis.news()))))
+              .or(() -> basis(entry).filter(Basis::owed).map(_ -> earlier.get(family)))
+              // A recovery may take the capacity that another family has used.
+              .or(() -> newest(troubles.values().stream()));
+      link(entry, cause);
+      names(entry).forEach(name -> planned.compute(name, (_, _) -> cause.orElse(null)));
     }
+    plan.forEach(this::remember);
     plan.clear();
   }
 
+  private void remember(JournalEntry entry) {
+    Decided decided = (Decided) entry.event();
+    String id = ClusterEvent.primitive(decided.subject());
+    if (decided.service().isEmpty()) {
+      if (!isRequest(ofNode.get(decided.subject()))) {
+        ofNode.put(decided.subject(), entry);
+      }
+    } else if (decided.basis().isEmpty()) {
+      withoutBasis.put(id, entry);
+    } else {
+      withoutBasis.remove(id);
+      followed.remove(id);
+      decided.basis().get().steps().forEach(step -> steps.put(id, step, entry));
+    }
+  }
+
+  /** The trouble of the decision's subject. That of a node is its loss, or a failure on it. */
   private Optional<JournalEntry> own(JournalEntry entry) {
-    ClusterEvent.Decided decided = (ClusterEvent.Decided) entry.event();
-    return decided.service().isEmpty()
-        ? Optional.ofNullable(ofNode.get(decided.subject())).filter(one -> !isRequest(one))
-        : Optional.ofNullable(ofService.get(decided.service()));
+    Decided decided = (Decided) entry.event();
+    if (!decided.service().isEmpty()) {
+      return Optional.ofNullable(ofService.get(decided.service()));
+    }
+    String node = decided.subject();
+    return Optional.ofNullable(ofNode.get(node))
+        .filter(one -> !isRequest(one))
+        .or(() ->
+            newest(
+                ofService.values().stream()
+                    .filter(one ->
+                        one.event() instanceof OperationEnded failure
+                            && (failure.node().equals(node) || failure.resource().equals(node)))));
+  }
+
+  private Stream<JournalEntry> events(ClusterEvent.News changed) {
+    CibVersion earlier = CibVersion.parse(changed.earlierVersion()).orElse(CibVersion.ZERO);
+    return Stream.of(
+            CibVersion.parse(changed.version())
+                .map(changes::floorEntry)
+                .filter(change -> change.getKey().compareTo(earlier) > 0)
+                .map(Map.Entry::getValue)
+                .stream(),
+            events(Topic.JOINED, changed.joined()),
+            events(Topic.LEFT, changed.left()),
+            events(Topic.STOPPING, changed.stopping()),
+            events(Topic.HEALTH, changed.health()),
+            events(Topic.CLEARED, changed.cleared()))
+        .flatMap(events -> events);
+  }
+
+  private Stream<JournalEntry> events(Topic topic, List<String> nodes) {
+    return nodes.stream().flatMap(node -> Stream.ofNullable(news.get(topic, node)));
+  }
+
+  private static Optional<Basis> basis(JournalEntry decision) {
+    return ((Decided) decision.event()).basis();
+  }
+
+  private static Stream<String> names(JournalEntry decision) {
+    return Stream.of(family(decision), ((Decided) decision.event()).service());
+  }
+
+  private static String family(JournalEntry decision) {
+    return basis(decision).map(Basis::family).orElse("");
   }
 
   /** The DC may ask for the fencing of a lost node before it has a plan. */
@@ -165,13 +297,12 @@ final class Causes {
     return entry != null && entry.event() instanceof ClusterEvent.FencingRequested;
   }
 
-  private static boolean isWithin(JournalEntry earlier, Duration limit, JournalEntry later) {
-    return !earlier.time().plus(limit).isBefore(later.time());
+  private static Optional<JournalEntry> newest(Stream<JournalEntry> entries) {
+    return entries.reduce(Causes::newer);
   }
 
-  private static Optional<JournalEntry> newer(
-      Optional<JournalEntry> one, Optional<JournalEntry> other) {
-    return Stream.concat(one.stream(), other.stream()).max(Comparator.comparing(Causes::time));
+  private static JournalEntry newer(JournalEntry one, JournalEntry other) {
+    return time(other).isAfter(time(one)) ? other : one;
   }
 
   private void link(JournalEntry effect, Optional<JournalEntry> cause) {

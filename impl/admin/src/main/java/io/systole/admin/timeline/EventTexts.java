@@ -32,6 +32,8 @@ public final class EventTexts {
           "the configuration changed to version " + change.version();
       case ClusterEvent.ViewChanged view -> String.join(", ", view.joined()) + " joined";
       case ClusterEvent.NodeLeft left -> left.node() + (left.expected() ? " left" : " was lost");
+      case ClusterEvent.AllNodesLost _ -> "all nodes were lost";
+      case ClusterEvent.Decided decided -> "the plan: " + StepTexts.plain(decided.text());
       case ClusterEvent.FencingRequested request -> request.target() + " had to be fenced";
       case ClusterEvent.FencingEnded fencing ->
           fencing.succeeded()
@@ -40,7 +42,7 @@ public final class EventTexts {
       case ClusterEvent.OperationEnded one ->
           lenientFormat(
               "the %s of %s %s on %s",
-              one.isProbe() ? "probe" : one.operation(),
+              one.isProbe() ? "probe" : (one.call().round() + " " + one.operation()).strip(),
               one.resource(),
               one.result().failed() ? "failed" : "ended",
               one.node());
@@ -84,7 +86,8 @@ public final class EventTexts {
           case ClusterEvent.FencingEnded fencing -> !fencing.succeeded();
           case ClusterEvent.HealthChanged health -> !health.color().equals("green");
           case ClusterEvent.RevertDecided revert -> !revert.down().isEmpty();
-          case ClusterEvent.EventsDropped _ -> true;
+          case ClusterEvent.NodeStarted start -> start.lastRun().isPresent();
+          case ClusterEvent.EventsDropped _, ClusterEvent.AllNodesLost _ -> true;
           default -> false;
         };
     return bad ? Level.WARN : Level.INFO;
@@ -105,9 +108,13 @@ public final class EventTexts {
               view.nodes(),
               view.quorate() ? "" : ", no quorum",
               view.joined().isEmpty() ? "" : "; " + brief(view));
+      case ClusterEvent.NodeStarted start ->
+          start.node() + " started" + (start.lastRun().isEmpty() ? "" : "; it had not stopped in order");
+      case ClusterEvent.AllNodesLost lost ->
+          brief(lost) + ", at an unknown time after " + TIME.format(lost.lastSign()) + interrupted(lost.interrupted());
       case ClusterEvent.NodeStopping stop -> stop.node() + " began to shut down";
       case ClusterEvent.NodeLeft left -> brief(left) + interrupted(left.interrupted());
-      case ClusterEvent.Decided decided -> "plans: " + decided.text();
+      case ClusterEvent.Decided decided -> "plans: " + StepTexts.plain(decided.text());
       case ClusterEvent.OperationEnded operation -> operation(operation);
       case ClusterEvent.FailureCleared cleared ->
           "the failure of " + cleared.resource() + " on " + cleared.node() + " was cleared";
@@ -136,7 +143,8 @@ public final class EventTexts {
     };
   }
 
-  private static List<String> details(ClusterEvent event) {
+  /** The lines below an event: a difference, or the output of an agent. */
+  public static List<String> details(ClusterEvent event) {
     List<String> lines = new ArrayList<>();
     if (event instanceof ClusterEvent.ConfigurationChanged change) {
       lines.addAll(change.difference().lines());
@@ -153,14 +161,16 @@ public final class EventTexts {
   private static String operation(ClusterEvent.OperationEnded ended) {
     ClusterEvent.Result result = ended.result();
     return lenientFormat(
-        "%s_%s_%s: rc %s, status %s, %s ms (%s)",
+        "%s_%s_%s: rc %s, status %s, %s ms (%s)%s%s",
         ended.resource(),
         ended.operation(),
         ended.intervalMillis(),
         result.code(),
         result.status(),
         result.tookMillis(),
-        result(result));
+        result(result),
+        after("; ", ended.call().round()),
+        ended.call().copied() ? "; copied from the CIB" : "");
   }
 
   private static String fencing(ClusterEvent.FencingEnded ended) {

@@ -1,5 +1,6 @@
 package io.systole.admin.timeline;
 
+import java.util.stream.Stream;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
@@ -55,10 +56,9 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
 
   /** Merges entries, and finds their causes. */
   public static Timeline of(List<JournalEntry> entries, ImmutableList<Gap> gaps) {
-    Map<String, JournalEntry> byId = new LinkedHashMap<>();
-    entries.forEach(entry -> byId.merge(entry.id(), entry, Timeline::merged));
+    List<JournalEntry> merged = Records.merged(entries);
     List<JournalEntry> ordered =
-        byId.values().stream()
+        Stream.concat(TotalLosses.among(entries, merged).stream(), merged.stream())
             .sorted(Comparator.comparing(JournalEntry::time).thenComparingInt(Timeline::rank))
             .toList();
     Set<String> minority = Splits.seenFromMinority(ordered);
@@ -95,30 +95,11 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
     return Element.of("journal", "more", Boolean.toString(!gaps.isEmpty()))
         .withChildren(
             events.stream()
+                .filter(one -> !(one.facts() instanceof ClusterEvent.AllNodesLost))
                 .map(one ->
                     new JournalEntry(one.id(), one.time(), one.node(), one.role(), one.facts()))
                 .map(JournalCodec::write)
                 .toList());
-  }
-
-  /** Two records of one event: the one that knows more, or else the earlier one. */
-  private static JournalEntry merged(JournalEntry one, JournalEntry other) {
-    JournalEntry first = other.time().isBefore(one.time()) ? other : one;
-    JournalEntry best =
-        knowledge(one) == knowledge(other)
-            ? first
-            : knowledge(one) > knowledge(other) ? one : other;
-    return new JournalEntry(best.id(), first.time(), best.node(), best.role(), best.event());
-  }
-
-  private static int knowledge(JournalEntry entry) {
-    return switch (entry.event()) {
-      case ClusterEvent.ConfigurationChanged change -> change.origin().isEmpty() ? 0 : 1;
-      case ClusterEvent.ViewChanged view -> view.joined().size();
-      case ClusterEvent.NodeLeft left -> left.interrupted().size();
-      case ClusterEvent.FencingEnded fencing -> fencing.interrupted().size();
-      default -> 0;
-    };
   }
 
   /** Within one millisecond, the end of an operation comes before the plan that it causes. */

@@ -105,6 +105,7 @@ final class Failures {
                 MAX_BYTES,
                 false));
     return failed(timeline.events())
+        .filter(one -> !one.call().copied())
         .filter(one ->
             one.node().equals(node)
                 && Links.configured(one.resource()).equals(resource)

@@ -51,9 +51,7 @@ final class IncidentsPage {
       return Page.live("Incidents", list(found));
     }
     Incident one =
-        found.incidents().stream()
-            .filter(each -> each.id().equals(id))
-            .findFirst()
+        found.withId(id)
             .orElseThrow(() ->
                 new AdminException(
                     AdminException.Kind.NO_SUCH,
@@ -85,12 +83,9 @@ final class IncidentsPage {
   }
 
   static String outage(Incident.Outage outage) {
-    return outage.service()
-        + switch (outage.state()) {
-          case RESTORED -> " was down for " + Parts.duration(outage.millis().orElse(0));
-          case STILL_DOWN -> " is still down";
-          case ENDED -> " was down";
-        };
+    return outage.state() == Incident.State.RESTORED && !outage.unobserved()
+        ? outage.service() + " was down for " + Parts.duration(outage.millis().orElseThrow())
+        : outage.text();
   }
 
   private String spanWords() {
@@ -144,6 +139,14 @@ final class IncidentsPage {
             incidents.stream().flatMap(one -> one.outages().stream()).toList());
   }
 
+  private static Html change(Timeline.Event change) {
+    return Parts.card(
+        "Change before it",
+        all(
+            tag("p", change.text(), " ", tag("span.quiet", Parts.time(change.time()))),
+            tag("pre", String.join("\n", EventTexts.details(change.facts())))));
+  }
+
   private static Html detail(Incident one) {
     Map<String, Timeline.Event> byId = new TreeMap<>();
     one.events().forEach(event -> byId.put(event.id(), event));
@@ -155,7 +158,9 @@ final class IncidentsPage {
                 Parts.time(one.noticed()),
                 one.outages().stream()
                     .limit(Parts.MAX_ITEMS)
-                    .map(outage -> " · " + outage(outage))),
+                    .map(outage -> " · " + outage(outage)),
+                " · ",
+                tag("code", one.id())),
             Parts.button("/incidents", "All incidents")),
         when(
             !one.tasks().isEmpty(),
@@ -168,8 +173,13 @@ final class IncidentsPage {
                         all(
                             tag("div", Parts.sentence(task.problem())),
                             tag("pre", task.remedy()))))),
+        one.change().map(IncidentsPage::change),
         Failures.outputs(one.events()),
-        Parts.card("Recovery", Parts.picture("The phases of the recovery", one.chart().svg())),
+        Parts.card("Recovery", all(Parts.picture("The phases of the recovery", one.chart().svg()),
+            one.outages().stream()
+                .filter(outage -> !outage.shares().isEmpty())
+                .limit(Parts.MAX_ITEMS)
+                .map(outage -> tag("p.quiet", outage.service(), ": ", outage.sharesText())))),
         PastPage.plans(one.plans()),
         Parts.cardWith(
             "Chain of causes",

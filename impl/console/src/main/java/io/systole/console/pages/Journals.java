@@ -1,5 +1,6 @@
 package io.systole.console.pages;
 
+import io.systole.admin.timeline.StepTexts;
 import static io.systole.console.pages.Html.tag;
 
 import io.systole.admin.AdminException;
@@ -92,7 +93,7 @@ final class Journals {
           case ClusterEvent.OperationEnded one ->
               EventTexts.brief(one) + " (" + EventTexts.result(one.result()) + ")";
           case ClusterEvent.FencingRequested one -> EventTexts.brief(one);
-          case ClusterEvent.Decided one -> "Planned: " + one.text();
+          case ClusterEvent.Decided one -> "Planned: " + StepTexts.plain(one.text());
           case ClusterEvent.ViewChanged one when !one.joined().isEmpty() && one.quorate() ->
               EventTexts.brief(one);
           default -> event.text();
@@ -120,6 +121,7 @@ final class Journals {
     return event.level() != Timeline.Level.INFO
         || switch (event.facts()) {
           case ClusterEvent.Decided _ -> false;
+          case ClusterEvent.OperationEnded one -> !one.operation().equals("notify");
           case ClusterEvent.ViewChanged view -> !view.joined().isEmpty() || !view.quorate();
           default -> true;
         };

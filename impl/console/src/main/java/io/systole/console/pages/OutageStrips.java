@@ -40,7 +40,7 @@ record OutageStrips(TimeSpan span, Instant recorded) {
     ImmutableListMultimap<String, Incident.Outage> outages =
         Multimaps.index(all, Incident.Outage::service);
     // Another node may have recorded an outage before this one began its journal.
-    Instant since = all.stream().map(Incident.Outage::since).reduce(recorded, Comparators::min);
+    Instant since = all.stream().map(Incident.Outage::earliest).reduce(recorded, Comparators::min);
     return Parts.cardWith(
         "Outages by service",
         tag(
@@ -62,7 +62,6 @@ record OutageStrips(TimeSpan span, Instant recorded) {
   }
 
   private Html row(String service, List<Incident.Outage> outages, Instant since) {
-    long down = outages.stream().mapToLong(this::millis).sum();
     return all(
         Parts.serviceLink(service),
         tag(
@@ -79,10 +78,21 @@ record OutageStrips(TimeSpan span, Instant recorded) {
             ticks().map(time -> tag("path", attr("d", "M" + place(time) + " 0v1"))),
             outages.stream()
                 .map(one ->
-                    bar("rect.tone-down", one.since(), millis(one), IncidentsPage.outage(one)))),
+                    bar("rect.tone-down", one.earliest(), millis(one), IncidentsPage.outage(one)))),
         outages.isEmpty()
             ? tag("span.quiet", "none")
-            : tag("span", down == 0 ? "unknown" : Parts.duration(down)));
+            : tag("span", total(outages)));
+  }
+
+  private String total(List<Incident.Outage> outages) {
+    if (outages.stream()
+        .anyMatch(one -> one.state() == Incident.State.ENDED && one.atMostMillis().isEmpty())) {
+      return "unknown";
+    }
+    boolean exact =
+        outages.stream().noneMatch(one -> one.unobserved() || one.atMostMillis().isPresent());
+    return (exact ? "" : "at most ")
+        + Parts.duration(outages.stream().mapToLong(this::millis).sum());
   }
 
   private Html bar(String selector, Instant from, long millis, String title) {
@@ -137,7 +147,7 @@ record OutageStrips(TimeSpan span, Instant recorded) {
 
   private long millis(Incident.Outage outage) {
     return outage.state() == Incident.State.STILL_DOWN
-        ? Math.max(0, Duration.between(outage.since(), span.to()).toMillis())
-        : outage.millis().orElse(0);
+        ? Math.max(0, Duration.between(outage.earliest(), span.to()).toMillis())
+        : outage.longestMillis().orElse(0);
   }
 }

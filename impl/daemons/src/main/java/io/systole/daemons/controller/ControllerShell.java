@@ -191,6 +191,7 @@ final class ControllerShell implements AutoCloseable {
     revert.close();
     durations.close();
     states.close();
+    events.close();
     journal.close();
   }
 

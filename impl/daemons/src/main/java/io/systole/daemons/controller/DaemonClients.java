@@ -10,6 +10,7 @@ final class DaemonClients implements AutoCloseable {
   private final ExecutorClient executor;
   private final FencerClient fencer;
   private final AttributesClient attributes;
+  private final WorkingDevices devices;
 
   DaemonClients(
       RoleContext context,
@@ -19,8 +20,9 @@ final class DaemonClients implements AutoCloseable {
     this.cib = new CibClient(context, heard);
     this.scheduler = new SchedulerClient(context, heard);
     this.executor = new ExecutorClient(context, heard, alerts, events);
-    this.fencer = new FencerClient(context, heard, alerts, events);
     this.attributes = new AttributesClient(context, heard);
+    this.devices = new WorkingDevices(context, attributes);
+    this.fencer = new FencerClient(context, heard, alerts, events, devices);
   }
 
   void open() {
@@ -57,6 +59,7 @@ final class DaemonClients implements AutoCloseable {
     scheduler.close();
     executor.close();
     fencer.close();
+    devices.close();
     attributes.close();
   }
 }

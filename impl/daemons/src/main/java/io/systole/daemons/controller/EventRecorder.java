@@ -1,5 +1,8 @@
 package io.systole.daemons.controller;
 
+import com.google.common.base.Strings;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.Cache;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
@@ -30,43 +33,66 @@ import java.util.Set;
  * Records views, operations and fencings. The event loop only passes immutable values on; the
  * events are computed on the journal's thread.
  */
-final class EventRecorder {
+final class EventRecorder implements AutoCloseable {
 
-  private static final int MAX_FAILING = 10_000;
+  /** The most notifications under way whose rounds are remembered. */
+  private static final int MAX_ROUNDS = 1000;
+
+  /** So many nodes copy all results, so that each result is in two journals. */
+  private static final int COPYING_NODES = 2;
 
   /** A node that returns receives older results. The other nodes have recorded them. */
   private static final int MAX_FENCING_AGE_SECONDS = 60;
 
   private final RoleContext context;
   private final EventJournal journal;
+  private final RunRecorder run;
+  private final Cache<String, String> rounds = CacheBuilder.newBuilder().maximumSize(MAX_ROUNDS).build();
   private Cib cib = Cib.empty();
   private ImmutableSortedSet<NodeName> nodes = ImmutableSortedSet.of();
+  private long epoch;
+  private boolean copiesAll;
 
   // For the journal's thread alone.
   private final Interruptions interruptions = new Interruptions();
-
-  /** Resources and nodes whose last operation failed. Their next good monitor is no routine. */
-  private final Set<List<String>> failing = new HashSet<>();
+  private final OperationEvents operations;
 
   EventRecorder(RoleContext context, EventJournal journal) {
     this.context = context;
     this.journal = journal;
+    this.operations = new OperationEvents(context.node().value(), interruptions);
+    this.run = new RunRecorder(context, journal, operations);
   }
 
   /** Called before the controller takes its step, so that causes precede their effects. */
   void received(ControllerEvent event) {
     switch (event) {
-      case ControllerEvent.CibChanged changed -> cib = changed.cib();
+      case ControllerEvent.CibChanged changed -> {
+        Cib before = cib;
+        boolean all = copiesAll;
+        cib = changed.cib();
+        run.cibChanged(cib);
+        journal.recordAll(() -> operations.copied(before, changed.cib(), changed.nowSeconds(), all));
+      }
+      case ControllerEvent.CibStateChanged state -> {
+        run.termKnown(state.held().summary().term().number());
+        epoch = Math.max(epoch, state.seen().number());
+      }
+      case ControllerEvent.EpochSeen seen -> epoch = Math.max(epoch, seen.epoch().number());
       case ControllerEvent.ViewChanged(View view) -> {
         Cib known = cib;
         ImmutableSortedSet<NodeName> before = nodes;
+        long during = epoch;
         nodes = view.nodes();
+        copiesAll = view.members().headSet(context.node()).size() < COPYING_NODES;
         journal.recordAll(() -> List.of(viewChanged(before, view)));
         journal.recordAll(
-            () -> nodesLeft(known, names(Sets.difference(before, view.nodes())), view));
+            () -> nodesLeft(known, names(Sets.difference(before, view.nodes())), view, during));
       }
-      case ControllerEvent.LeaveRequested _ ->
-          journal.record(new ClusterEvent.NodeStopping(context.node().value()));
+      case ControllerEvent.LeaveRequested _ -> {
+        journal.record(new ClusterEvent.NodeStopping(context.node().value()));
+        run.stopping();
+      }
       default -> {}
     }
   }
@@ -76,6 +102,7 @@ final class EventRecorder {
       case ControllerEffect.Fence fence ->
           journal.record(new ClusterEvent.FencingRequested(fence.target().value(), fence.action()));
       case ControllerEffect.FenceEarly early -> performed(early.fence());
+      case ControllerEffect.Execute execute -> noteRound(execute);
       case ControllerEffect.ForgetFailure forget -> {
         Cib known = cib;
         String resource = forget.resource();
@@ -91,11 +118,8 @@ final class EventRecorder {
   /** The executor reports the end of an operation. */
   void executed(Element result) {
     Cib known = cib;
-    journal.recordAll(() ->
-        AlertEvents.operation(result, context.node().value()).stream()
-            .map(AlertEvent.OperationEnded.class::cast)
-            .flatMap(ended -> operation(known, ended, result).stream())
-            .toList());
+    String round = rounds.asMap().remove(result.attribute("transition-key", ""));
+    journal.recordAll(() -> operations.executed(known, result, Strings.nullToEmpty(round)));
   }
 
   /** The fencer reports the end of a fencing. */
@@ -108,6 +132,25 @@ final class EventRecorder {
     }
   }
 
+  @Override
+  public void close() {
+    run.close();
+  }
+
+  /** The result of a notification does not name its round. */
+  private void noteRound(ControllerEffect.Execute execute) {
+    execute
+        .operation()
+        .child("attributes")
+        .filter(meta -> meta.has("CRM_meta_notify_type"))
+        .ifPresent(meta ->
+            rounds.put(
+                execute.key().toString(),
+                meta.attribute("CRM_meta_notify_type", "")
+                    + "-"
+                    + meta.attribute("CRM_meta_notify_operation", "")));
+  }
+
   private static ClusterEvent viewChanged(Set<NodeName> before, View view) {
     return new ClusterEvent.ViewChanged(
         view.id().toString(),
@@ -117,7 +160,7 @@ final class EventRecorder {
         view.quorate());
   }
 
-  private List<ClusterEvent> nodesLeft(Cib known, List<String> gone, View view) {
+  private List<ClusterEvent> nodesLeft(Cib known, List<String> gone, View view, long during) {
     if (gone.isEmpty()) {
       return List.of();
     }
@@ -133,65 +176,13 @@ final class EventRecorder {
               loss.expected(),
               view.quorate(),
               detection,
-              loss.interrupted()));
+              operations.follow(loss.interrupted()),
+ during));
     }
     return events;
   }
 
-  private Optional<ClusterEvent> operation(
-      Cib known, AlertEvent.OperationEnded ended, Element result) {
-    String task = ended.operation();
-    boolean probe = task.equals("monitor") && ended.intervalMillis() == 0;
-    int code = OcfResult.withoutDegradation(ended.rc());
-    boolean found =
-        probe
-            && (code == OcfResult.OK
-                || code == OcfResult.PROMOTED
-                || code == OcfResult.NOT_RUNNING);
-    boolean failed = ended.status() != 0 || (code != ended.expected() && !found);
-    List<String> key = List.of(ended.resource(), ended.node());
-    boolean recovers = !failed && failing.remove(key);
-    if (failed && failing.size() < MAX_FAILING) {
-      failing.add(key);
-    }
-    boolean routine = task.equals("notify") || (ended.intervalMillis() > 0 && code == ended.rc());
-    if (!failed && !recovers && routine) {
-      return Optional.empty();
-    }
-    boolean interrupts =
-        failed ? !probe && !task.equals("notify") : task.equals("stop") || task.equals("demote");
-    Interruptions.OperationOutcome outcome =
-        new Interruptions.OperationOutcome(ended.resource(), ended.node(), task, failed);
-    return Optional.of(
-        new ClusterEvent.OperationEnded(
-            ended.resource(),
-            interruptions.service(known, ended.resource()),
-            ended.node(),
-            task,
-            ended.intervalMillis(),
-            new ClusterEvent.Result(
-                failed,
-                ended.rc(),
-                ended.status(),
-                ended.tookMillis(),
-                result.attribute("exit-reason", ""),
-                failed ? lastOutput(result) : ""),
-            interrupts ? interruptions.ofOperation(known, outcome) : ImmutableList.of()));
-  }
-
-  /** The executor bounds standard error and hides its secrets. It hides none in standard output. */
-  private static String lastOutput(Element result) {
-    return result
-        .child("errors")
-        .map(errors -> {
-          long dropped = Values.strictNumber(errors.attribute("dropped", "")).orElse(0L);
-          return (dropped == 0 ? "" : "[" + dropped + " earlier characters are left out]\n")
-              + errors.text().strip();
-        })
-        .orElse("");
-  }
-
-  private static ClusterEvent fencing(Cib known, Element result) {
+  private ClusterEvent fencing(Cib known, Element result) {
     String target = result.attribute("target", "");
     String action = result.attribute("action", "");
     boolean succeeded = result.attribute("status", "").equals("ok");
@@ -205,8 +196,8 @@ final class EventRecorder {
         Instant.ofEpochSecond(Values.strictNumber(result.attribute("started", "")).orElse(0L)),
         result.attribute("reason", ""),
         succeeded && !action.equals("on")
-            ? Interruptions.ofNode(Services.present(known.root()), target, target::equals)
-                .interrupted()
+            ? operations.follow(Interruptions.ofNode(Services.present(known.root()), target, target::equals)
+                .interrupted())
             : ImmutableList.of());
   }
 

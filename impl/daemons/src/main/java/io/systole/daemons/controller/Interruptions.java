@@ -86,6 +86,11 @@ final class Interruptions {
             : new Effect(cluster, (_, place) -> gone.test(place.name())).of(node.running()));
   }
 
+  /** The effect of losing all nodes. */
+  static ImmutableList<Interruption> ofCluster(ClusterState cluster) {
+    return new Effect(cluster, (_, _) -> true).withoutService(cluster.resources().stream());
+  }
+
   /** The effect of an operation that has failed, or has stopped or demoted a resource. */
   ImmutableList<Interruption> ofOperation(Cib cib, OperationOutcome outcome) {
     Optional<Place> place = place(cib, outcome.resource());

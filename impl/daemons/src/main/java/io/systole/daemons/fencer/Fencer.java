@@ -1,5 +1,9 @@
 package io.systole.daemons.fencer;
 
+import java.util.Set;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.systole.protocol.fencing.FencingAction;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.EpochCodec;
@@ -74,6 +78,9 @@ final class Fencer {
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, Reply> waiting = new HashMap<>();
+
+  /** The devices that have worked on this node, for each fencing that has not ended. */
+  private final SetMultimap<OperationId, String> worked = LinkedHashMultimap.create();
 
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
@@ -299,7 +306,7 @@ final class Fencer {
         if (WatchdogPermits.isWatchdog(run.device())) {
           watchdog.run(run);
         } else {
-          agents.run(run, evidence.agentStarts(run, state().configuration()));
+          runAgent(run);
         }
       }
       case FencingEffect.AskDevice ask -> agents.ask(ask);
@@ -321,6 +328,18 @@ final class Fencer {
     }
   }
 
+  private void runAgent(FencingEffect.RunAgent run) {
+    Runnable proof = evidence.agentStarts(run, state().configuration());
+    agents.run(
+        run,
+        () -> {
+          proof.run();
+          if (run.aim().action() != FencingAction.ON) {
+            worked.put(run.call().operation(), run.device().id());
+          }
+        });
+  }
+
   private Element ages() {
     return FencerMessages.ages(
         witness, peers.visible(state().history()), context.platform().elapsed());
@@ -332,6 +351,10 @@ final class Fencer {
     }
     Element told = FencingRecords.told(record);
     log("ended: " + told);
+    Set<String> devices = worked.removeAll(record.id());
+    if (!devices.isEmpty()) {
+      told = told.with("devices", String.join(" ", devices));
+    }
     subscribers.publish(
         confirmed.equals(Optional.of(record.id())) ? told.with("confirmed", "true") : told);
   }

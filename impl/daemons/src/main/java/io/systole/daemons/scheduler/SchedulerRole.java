@@ -1,5 +1,6 @@
 package io.systole.daemons.scheduler;
 
+import java.time.Instant;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
@@ -57,9 +58,6 @@ public final class SchedulerRole implements Role {
   /** The maximum number of warnings logged for one configuration. */
   private static final int MAX_WARNINGS = 100;
 
-  /** Of one plan no more is logged. */
-  private static final int MAX_DECISIONS = 1000;
-
   private Optional<Platform.Worker> worker = Optional.empty();
   private volatile boolean stopped;
   private Optional<RoleContext> context = Optional.empty();
@@ -76,7 +74,7 @@ public final class SchedulerRole implements Role {
   /** The warnings already logged, and their configuration. Only the worker uses them. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
-  private ImmutableSet<PlanDifference.Decision> decided = ImmutableSet.of();
+  private final DecisionRecorder decisions = new DecisionRecorder();
   private Optional<Digest> toldOf = Optional.empty();
 
   @Override
@@ -175,21 +173,23 @@ public final class SchedulerRole implements Role {
       return;
     }
     Element ages = live.cluster().failureAges().written();
+    // The first operations may end before the decisions are described.
+    Instant planned = Instant.ofEpochMilli(context.orElseThrow().platform().nowMillis());
     request.reply(ages.children().isEmpty() ? graph : graph.plus(ages));
     if (request.peer().role().equals("controller")) {
-      keepInput(request, live, graph);
-      reportDecisions(live);
+      keepInput(request, live, graph, planned);
+      reportDecisions(live, planned);
     }
     reportOptions(live.cluster().cib());
   }
 
   /** Any user may ask for a plan and call itself a controller, but only a daemon is the DC. */
-  private void keepInput(IpcRequest request, Plan live, Element graph) {
+  private void keepInput(IpcRequest request, Plan live, Element graph, Instant planned) {
     if (Values.isTrue(request.body().attribute("ledger", ""))
         && Access.ownerAndRoot().allows(request.peer().credentials())
         && (request.body().child("cib").isEmpty()
             || Values.isTrue(request.body().attribute("keep", "")))) {
-      plans.orElseThrow().planned(kept.orElseThrow().cib(), live, graph);
+      plans.orElseThrow().planned(kept.orElseThrow().cib(), live, graph, planned);
     }
   }
 
@@ -216,18 +216,12 @@ public final class SchedulerRole implements Role {
   }
 
   /** Logs what the coordinator has not planned the last time already. */
-  private void reportDecisions(Plan plan) {
-    ImmutableSet<PlanDifference.Decision> now = ImmutableSet.copyOf(PlanDifference.decisions(plan));
-    List<ClusterEvent.Decided> events =
-        Sets.difference(now, decided).stream()
-            .limit(MAX_DECISIONS)
-            .map(one -> new ClusterEvent.Decided(one.subject(), one.service(), one.text()))
-            .toList();
+  private void reportDecisions(Plan plan, Instant planned) {
+    List<ClusterEvent.Decided> events = decisions.next(plan, planned);
     if (!events.isEmpty()) {
       journal.recordAll(() -> events);
     }
     events.forEach(one -> context.orElseThrow().log().info("plans: " + one.text()));
-    decided = now;
   }
 
   /**

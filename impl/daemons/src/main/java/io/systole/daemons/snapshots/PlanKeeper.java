@@ -1,5 +1,6 @@
 package io.systole.daemons.snapshots;
 
+import java.time.Instant;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -41,7 +42,7 @@ public final class PlanKeeper implements AutoCloseable {
    *
    * @param graph as it was sent
    */
-  public void planned(Cib input, Plan live, Element graph) {
+  public void planned(Cib input, Plan live, Element graph, Instant time) {
     if (live.graph().synapses().stream().noneMatch(one -> LedgerMarks.isWork(one.action()))) {
       return;
     }
@@ -54,7 +55,7 @@ public final class PlanKeeper implements AutoCloseable {
             .collect(toImmutableList());
     writer.offer(
         series(cluster),
-        context.platform().nowMillis(),
+        time.toEpochMilli(),
         input,
         () -> {
           List<Digest> before = last;

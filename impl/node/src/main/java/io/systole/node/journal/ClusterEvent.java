@@ -1,5 +1,6 @@
 package io.systole.node.journal;
 
+import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.configuration.ConfigurationDiff;
 import java.time.Instant;
@@ -56,6 +57,29 @@ public sealed interface ClusterEvent {
   record NodeFoundOff(String node, ImmutableList<String> devices, long silentMillis)
       implements ClusterEvent {}
 
+  /**
+   * A node takes part again, after a boot or an orderly stop.
+   *
+   * @param lastRun present if the node had not stopped in order
+   * @param survivors then the nodes that still knew results from before this start
+   * @param needed then all that the services of the cluster need
+   */
+  record NodeStarted(
+      String node,
+      Instant since,
+      Optional<LastRun> lastRun,
+      ImmutableList<String> survivors,
+      ImmutableList<Interruption> needed)
+      implements ClusterEvent {}
+
+  /**
+   * The last running nodes were lost. No daemon records this; it follows from their starts.
+   *
+   * @param lastSign the last time at which a node is known to have run
+   */
+  record AllNodesLost(Instant lastSign, ImmutableList<Interruption> interrupted)
+      implements ClusterEvent {}
+
   /** A node has begun its orderly shutdown. */
   record NodeStopping(String node) implements ClusterEvent {}
 
@@ -65,6 +89,7 @@ public sealed interface ClusterEvent {
    * @param expected whether it was shut down or fenced before
    * @param quorate whether the remaining nodes have quorum
    * @param detectionMillis the longest time that the engine needs to notice a loss
+   * @param epoch in which it left, or 0. Views begin anew when all nodes have stopped
    */
   record NodeLeft(
       String view,
@@ -72,7 +97,8 @@ public sealed interface ClusterEvent {
       boolean expected,
       boolean quorate,
       long detectionMillis,
-      ImmutableList<Interruption> interrupted)
+      ImmutableList<Interruption> interrupted,
+      long epoch)
       implements ClusterEvent {}
 
   /**
@@ -81,8 +107,10 @@ public sealed interface ClusterEvent {
    * @param subject the resource or the node
    * @param service empty for a node
    * @param text the action and its reason, as {@code systole plan} prints them
+   * @param basis empty if an older version has recorded it
    */
-  record Decided(String subject, String service, String text) implements ClusterEvent {}
+  record Decided(String subject, String service, String text, Optional<Basis> basis)
+      implements ClusterEvent {}
 
   /**
    * An operation has ended, or a recurring one has another result.
@@ -96,7 +124,8 @@ public sealed interface ClusterEvent {
       String operation,
       long intervalMillis,
       Result result,
-      ImmutableList<Interruption> interrupted)
+      ImmutableList<Interruption> interrupted,
+      Call call)
       implements ClusterEvent {
 
     public boolean isProbe() {
@@ -164,6 +193,67 @@ public sealed interface ClusterEvent {
    */
   record Result(
       boolean failed, int code, int status, long tookMillis, String reason, String output) {}
+
+  /**
+   * The origin of a result.
+   *
+   * @param id the same on all nodes; empty if an older version has recorded it
+   * @param round of a notification, such as {@code pre-promote}
+   * @param copied whether the recording node has only seen it in the CIB, and so later
+   */
+  record Call(String id, String round, boolean copied) {
+
+    public static final Call UNKNOWN = new Call("", "", false);
+  }
+
+  /**
+   * The facts that the scheduler had for a decision.
+   *
+   * @param planned when the plan was made
+   * @param family one of the resources that constraints tie to the subject; empty for a node
+   * @param owed whether the ledger had duties of an earlier plan for that family
+   * @param steps the operations that carry the decision out, unless they have begun
+   * @param news none if those duties bind the family
+   */
+  record Basis(
+      Instant planned, String family, boolean owed, ImmutableList<Step> steps, News news) {}
+
+  /** A planned operation. */
+  record Step(String operation, String node) {}
+
+  /**
+   * The differences between the inputs of a plan and of the one before it. The lists have nodes.
+   *
+   * @param earlierVersion of the configuration; empty for the first plan of a scheduler
+   * @param cleared those that have lost a fail count
+   */
+  record News(
+      String earlierVersion,
+      String version,
+      ImmutableList<String> joined,
+      ImmutableList<String> left,
+      ImmutableList<String> stopping,
+      ImmutableList<String> health,
+      ImmutableList<String> cleared) {
+
+    public static final News NONE =
+        new News(
+            "",
+            "",
+            ImmutableList.of(),
+            ImmutableList.of(),
+            ImmutableList.of(),
+            ImmutableList.of(),
+            ImmutableList.of());
+  }
+
+  /**
+   * A run of a node that did not end in order.
+   *
+   * @param lastSign the last time at which it is known to have run
+   * @param epoch the term of the CIB that it had stored
+   */
+  record LastRun(Instant lastSign, long epoch) {}
 
   /** The fate of a change at its deadline. */
   enum RevertOutcome {

@@ -1,5 +1,6 @@
 package io.systole.node.journal;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -19,6 +20,11 @@ public interface EventJournal extends AutoCloseable {
 
   default void record(ClusterEvent event) {
     recordAll(() -> List.of(event));
+  }
+
+  /** The node's mark, if this journal lasts. */
+  default Optional<RunMark> mark() {
+    return Optional.empty();
   }
 
   @Override

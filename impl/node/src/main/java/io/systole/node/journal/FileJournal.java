@@ -1,5 +1,6 @@
 package io.systole.node.journal;
 
+import java.util.Optional;
 import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ public final class FileJournal implements EventJournal {
   private static final Duration FLUSH = Duration.ofMillis(250);
 
   private final Appender disk;
+  private final Optional<RunMark> mark;
   private final JournalEntry.Recorder recorder;
   private final InstantSource clock;
   private final Logger log;
@@ -56,7 +58,12 @@ public final class FileJournal implements EventJournal {
   }
 
   FileJournal(Appender disk, JournalEntry.Recorder recorder, InstantSource clock, Logger log) {
+    this(disk, Optional.empty(), recorder, clock, log);
+  }
+
+  private FileJournal(Appender disk, Optional<Path> folder, JournalEntry.Recorder recorder, InstantSource clock, Logger log) {
     this.disk = disk;
+    this.mark = folder.map(path -> new FileRunMark(path, writer, log));
     this.recorder = recorder;
     this.clock = clock;
     this.log = log;
@@ -66,13 +73,18 @@ public final class FileJournal implements EventJournal {
   public static EventJournal open(Path state, JournalEntry.Recorder recorder, Logger log) {
     JournalFiles files = new JournalFiles(state);
     return new FileJournal(
-        lines -> files.append(recorder.name(), lines), recorder, InstantSource.system(), log);
+        lines -> files.append(recorder.name(), lines), Optional.of(state.resolve(JournalFiles.FOLDER)), recorder, InstantSource.system(), log);
   }
 
   @Override
   public void recordAll(Supplier<List<? extends ClusterEvent>> events) {
     Instant time = Instant.ofEpochMilli(clock.millis());
     encoder.execute(() -> encode(time, events));
+  }
+
+  @Override
+  public Optional<RunMark> mark() {
+    return mark;
   }
 
   @Override

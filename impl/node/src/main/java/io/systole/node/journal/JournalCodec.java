@@ -1,5 +1,6 @@
 package io.systole.node.journal;
 
+import io.systole.node.journal.ClusterEvent.NodeStarted;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.SecretRule;
@@ -28,6 +29,9 @@ import java.util.Optional;
  * names may be added but not changed.
  */
 public final class JournalCodec {
+
+  /** An older version would take a copy for a second operation, so it has a name of its own. */
+  private static final String COPY = "operation-seen";
 
   private JournalCodec() {}
 
@@ -64,12 +68,18 @@ public final class JournalCodec {
       case ConfigurationChanged e -> change(e);
       case ViewChanged e -> view(e);
       case NodeStopping e -> Element.builder("node-stopping").attribute("node", e.node());
+      case NodeStarted e -> start(e);
+      case ClusterEvent.AllNodesLost e ->
+          Element.builder("all-lost")
+              .attribute("last-sign", e.lastSign().toEpochMilli())
+              .children(interruptions(e.interrupted()));
       case NodeLeft e -> nodeLeft(e);
       case Decided e ->
           Element.builder("decision")
               .attribute("subject", e.subject())
               .attribute("service", e.service())
-              .attribute("text", e.text());
+              .attribute("text", e.text())
+              .children(e.basis().map(BasisCodec::write).stream().toList());
       case OperationEnded e -> operation(e);
       case FailureCleared e ->
           Element.builder("failure-cleared")
@@ -109,8 +119,15 @@ public final class JournalCodec {
       case "view" -> view(in);
       case "node-stopping" -> new NodeStopping(in.text("node"));
       case "node-left" -> nodeLeft(in);
-      case "decision" -> new Decided(in.text("subject"), in.text("service"), in.text("text"));
-      case "operation" -> operation(in);
+      case "node-started" -> start(in);
+      case "all-lost" -> new ClusterEvent.AllNodesLost(in.time("last-sign"), in.interruptions());
+      case "decision" ->
+          new Decided(
+              in.text("subject"),
+              in.text("service"),
+              in.text("text"),
+              in.element().child("basis").map(BasisCodec::read));
+      case "operation", COPY -> operation(in);
       case "failure-cleared" ->
           new FailureCleared(in.text("resource"), in.text("service"), in.text("node"));
       case "fencing-requested" -> new FencingRequested(in.text("target"), in.text("action"));
@@ -166,6 +183,27 @@ public final class JournalCodec {
         in.flag("quorate"));
   }
 
+  private static Element.Builder start(NodeStarted e) {
+    return Element.builder("node-started")
+        .attribute("node", e.node())
+        .attribute("since", e.since().toEpochMilli())
+        .attribute("last-sign", e.lastRun().map(run -> Long.toString(run.lastSign().toEpochMilli())))
+        .attribute("epoch", e.lastRun().map(run -> Long.toString(run.epoch())))
+        .attribute("survivors", String.join(" ", e.survivors()))
+        .children(interruptions(e.needed()));
+  }
+
+  private static NodeStarted start(Fields in) {
+    return new NodeStarted(
+        in.text("node"),
+        in.time("since"),
+        in.element()
+            .attribute("last-sign")
+            .map(_ -> new ClusterEvent.LastRun(in.time("last-sign"), in.number("epoch"))),
+        in.names("survivors"),
+        in.interruptions());
+  }
+
   private static Element.Builder nodeLeft(NodeLeft e) {
     return Element.builder("node-left")
         .attribute("view", e.view())
@@ -173,6 +211,7 @@ public final class JournalCodec {
         .attribute("expected", Boolean.toString(e.expected()))
         .attribute("quorate", Boolean.toString(e.quorate()))
         .attribute("detection-millis", e.detectionMillis())
+        .attribute("epoch", e.epoch())
         .children(interruptions(e.interrupted()));
   }
 
@@ -183,16 +222,18 @@ public final class JournalCodec {
         in.flag("expected"),
         in.flag("quorate"),
         in.number("detection-millis"),
-        in.interruptions());
+        in.interruptions(),
+        in.element().has("epoch") ? in.number("epoch") : 0);
   }
 
   private static Element.Builder operation(OperationEnded e) {
-    return Element.builder("operation")
+    return Element.builder(e.call().copied() ? COPY : "operation")
         .attribute("resource", e.resource())
         .attribute("service", e.service())
         .attribute("node", e.node())
         .attribute("operation", e.operation())
         .attribute("interval-millis", e.intervalMillis())
+        .attributes("call", e.call().id(), "round", e.call().round())
         .child(result(e.result()))
         .children(interruptions(e.interrupted()));
   }
@@ -205,7 +246,8 @@ public final class JournalCodec {
         in.text("operation"),
         in.number("interval-millis"),
         in.result(),
-        in.interruptions());
+        in.interruptions(),
+        new ClusterEvent.Call(in.text("call"), in.text("round"), in.element().is(COPY)));
   }
 
   private static Element.Builder fencing(FencingEnded e) {

@@ -1,5 +1,6 @@
 package io.systole.tools.report;
 
+import java.util.stream.Stream;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
@@ -26,7 +27,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   private static final String FROM = "168h";
 
   /** The most phases and outages that the list shows of one incident. */
-  private static final int MAX_ROWS = 12;
+  private static final int MAX_ROWS = 30;
 
   @Override
   public Command.Usage usage() {
@@ -36,7 +37,8 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
         "List failures, their recovery and how long services were down",
         "Shows for each incident what failed, each phase of the recovery, how long"
             + " each service was down, and what still needs a person. The newest one"
-            + " has the number 1. With N it shows that one with all its events.",
+            + " has the number 1. With N it shows that one with all its events. N is a number,"
+            + " or the id of an incident, which never changes.",
         ImmutableList.of(
             new Command.Example("systole incidents", "lists those of the last seven days"),
             new Command.Example(
@@ -54,16 +56,13 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   public Incidents ask(Context context, CommandLine line) throws AdminException {
     boolean one = !line.getArgList().isEmpty();
     String word = one ? context.oneArgument(line, "N") : "1";
-    Integer number = Ints.tryParse(word);
-    if (number == null) {
-      throw AdminException.usage(
-          "'" + word + "' is no number of an incident", "List them with 'systole incidents'.");
-    }
-    Incidents all = Incidents.read(context, ReportOptions.read(context, line, FROM));
+    // An id in a ticket may be older than the usual span.
+    String from = Ints.tryParse(word) == null ? "1970-01-02" : FROM;
+    Incidents all = Incidents.read(context, ReportOptions.read(context, line, from));
     if (PictureFile.isAsked(line)) {
-      PictureFile.write(line, all.only(number).incidents().getFirst().chart().svg());
+      PictureFile.write(line, all.only(word).incidents().getFirst().chart().svg());
     }
-    return one ? all.only(number) : all;
+    return one ? all.only(word) : all;
   }
 
   @Override
@@ -94,6 +93,8 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
             + EventTexts.TIME.format(incident.noticed())
             + ": "
             + incident.summary());
+    terminal.line("  Id: " + incident.id());
+    section(terminal, "Change before it", incident.change().map(one -> lines(incident, one)).orElse(List.of()), rows);
     List<String> outages = incident.outages().stream().map(IncidentsCommand::text).toList();
     section(
         terminal, "Services", outages.isEmpty() ? List.of("none was interrupted") : outages, rows);
@@ -117,7 +118,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   private static void section(Terminal terminal, String title, List<String> lines, int most) {
     if (!lines.isEmpty()) {
       terminal.line("  " + title + ":");
-      lines.stream().limit(most).forEach(text -> terminal.line("    " + text));
+      lines.stream().limit(most).flatMap(String::lines).forEach(text -> terminal.line("    " + text));
     }
     if (lines.size() > most) {
       terminal.line(
@@ -127,22 +128,28 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
 
   private static String text(Source plan) {
     return EventTexts.TIME.format(plan.time())
-        + PlainText.line(" " + plan.name() + " of " + plan.dc() + ": " + plan.stepsText());
+        + PlainText.line(" " + plan.name() + " of " + plan.dc() + ": " + plan.inWords().stepsText());
+  }
+
+  private static List<String> lines(Incident incident, Timeline.Event change) {
+    long before = Duration.between(change.time(), incident.noticed()).toMillis();
+    return Stream.concat(
+            Stream.of(TimeChart.duration(before) + " earlier: " + change.text()),
+            EventTexts.details(change.facts()).stream().map("  "::concat))
+        .toList();
   }
 
   private static String text(Incident.Outage outage) {
-    String since = EventTexts.TIME.format(outage.since());
-    return outage.service()
-        + switch (outage.state()) {
-          case RESTORED -> " was down for " + TimeChart.duration(outage.millis().orElseThrow());
-          case STILL_DOWN -> " is down since " + since;
-          case ENDED -> " was down from " + since + " until a time that is not recorded";
-        }
-        + (outage.undetectedMillis() == 0
+    String length =
+        outage.state() == Incident.State.STILL_DOWN
+            ? outage.service() + " is down since " + EventTexts.TIME.format(outage.since())
+            : outage.text();
+    boolean counted = outage.unobserved() && outage.longestMillis().isPresent();
+    return length
+        + (outage.undetectedMillis() == 0 || counted
             ? ""
-            : ", plus at most "
-                + TimeChart.duration(outage.undetectedMillis())
-                + " until it was noticed");
+            : ", plus at most " + TimeChart.duration(outage.undetectedMillis()) + " until it was noticed")
+        + (outage.shares().isEmpty() ? "" : "\n  of which: " + outage.sharesText());
   }
 
   private static String text(Incident incident, Incident.Phase phase) {

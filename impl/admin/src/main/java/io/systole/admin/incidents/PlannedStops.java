@@ -1,0 +1,116 @@
+package io.systole.admin.incidents;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.systole.admin.timeline.Timeline.Event;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.ClusterEvent.Interruption;
+import io.systole.node.journal.ClusterEvent.OperationEnded;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The resources that a plan has stopped outside an incident. If a failure keeps them from coming
+ * back, their outage has begun with that stop.
+ */
+final class PlannedStops {
+
+  private static final List<String> RETURNS = List.of("start", "promote");
+
+  private final Map<String, Event> byId;
+
+  /** The time of each plan with each service that it starts or promotes. */
+  private final Set<List<Object>> returning = new HashSet<>();
+
+  private final Map<Interruption, Event> stops = new LinkedHashMap<>();
+
+  /** By service, the operations that are part of no incident. */
+  private final ListMultimap<String, Event> operations = ArrayListMultimap.create();
+
+  /**
+   * A resource that is still missing.
+   *
+   * @param operations of its service, from its stop on
+   */
+  record Stop(Interruption missing, List<Event> operations) {}
+
+  PlannedStops(Map<String, Event> byId) {
+    this.byId = byId;
+    for (Event event : byId.values()) {
+      if (event.facts() instanceof ClusterEvent.Decided decided
+          && decided.basis().stream()
+              .flatMap(basis -> basis.steps().stream())
+              .anyMatch(step -> RETURNS.contains(step.operation()))) {
+        returning.add(List.of(event.time(), decided.service()));
+      }
+    }
+  }
+
+  void add(Event event, OperationEnded operation) {
+    operations.put(operation.service(), event);
+    for (Interruption one : operation.interrupted()) {
+      stops.merge(one, event, (first, next) -> isToReturn(one, first) ? first : next);
+    }
+  }
+
+  /** A stop whose decision no journal has may have been meant to last until this change. */
+  void configurationChanged() {
+    stops.values().removeIf(stop -> stop.cause().isEmpty());
+  }
+
+  void restored(Interruption one) {
+    stops.remove(one);
+  }
+
+  /**
+   * Removes and returns the stops that an operation of an incident concerns, the oldest first.
+   * Those are of its service, and after a failure of its whole family.
+   */
+  List<Stop> take(Event event, OperationEnded operation) {
+    List<Stop> taken = new ArrayList<>();
+    stops.forEach((missing, stop) -> {
+      boolean own = missing.service().equals(operation.service());
+      boolean related = own || (operation.result().failed() && isOneFamily(stop, event));
+      boolean unexplained =
+          stop.cause().isEmpty() && operation.result().failed() && operation.operation().equals("start");
+      if ((related && isToReturn(missing, stop)) || (own && (unexplained || isOnePlan(stop, event)))) {
+        List<Event> all = operations.get(missing.service());
+        taken.add(new Stop(missing, List.copyOf(all.subList(all.lastIndexOf(stop), all.size()))));
+      }
+    });
+    taken.forEach(one -> stops.remove(one.missing()));
+    return taken;
+  }
+
+  private boolean isToReturn(Interruption missing, Event stop) {
+    return cause(stop)
+        .filter(plan -> returning.contains(List.of(plan.time(), missing.service())))
+        .isPresent();
+  }
+
+  private boolean isOnePlan(Event one, Event other) {
+    return cause(one).isPresent() && cause(one).map(Event::time).equals(cause(other).map(Event::time));
+  }
+
+  private boolean isOneFamily(Event one, Event other) {
+    return family(one).isPresent() && family(one).equals(family(other));
+  }
+
+  private Optional<String> family(Event operation) {
+    return cause(operation)
+        .flatMap(cause ->
+            cause.facts() instanceof ClusterEvent.Decided decided
+                ? decided.basis()
+                : Optional.empty())
+        .map(ClusterEvent.Basis::family);
+  }
+
+  private Optional<Event> cause(Event event) {
+    return event.cause().map(byId::get);
+  }
+}

@@ -1,0 +1,122 @@
+package io.systole.admin.timeline;
+
+import com.google.common.collect.Comparators;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.ClusterEvent.NodeStarted;
+import io.systole.node.journal.JournalEntry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the times in which no node ran, and whose last node had not stopped in order. */
+final class TotalLosses {
+
+  private TotalLosses() {}
+
+  /**
+   * The time in which a node is known to have taken part.
+   *
+   * @param start empty if it is before the journal
+   * @param afterLoss the node's next start, if that found this run unfinished
+   */
+  private record Run(Optional<JournalEntry> start, Instant end, Optional<NodeStarted> afterLoss) {
+
+    Instant begin() {
+      return start.map(JournalEntry::time).orElse(Instant.MIN);
+    }
+  }
+
+  /**
+   * An event for each, at the start that ends it.
+   *
+   * @param records those of all nodes
+   * @param events the same, with one entry per event
+   */
+  static List<JournalEntry> among(List<JournalEntry> records, List<JournalEntry> events) {
+    Set<String> read = records.stream().map(JournalEntry::node).collect(Collectors.toSet());
+    List<Run> runs = runs(records, events);
+    List<JournalEntry> losses = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
+    Optional<Run> last = Optional.empty();
+    for (Run run : runs) {
+      if (last.isPresent() && run.begin().isAfter(last.get().end())) {
+        Instant lastSign = last.get().end();
+        last.get()
+            .afterLoss()
+            // A node whose journal is missing has gone on meanwhile.
+            .filter(start -> read.containsAll(start.survivors()))
+            .map(start -> loss(lastSign, start, run.start().orElseThrow()))
+            .ifPresent(loss -> losses.add(Records.unique(loss, ids)));
+      }
+      if (last.isEmpty() || run.end().isAfter(last.get().end())) {
+        last = Optional.of(run);
+      }
+    }
+    return losses;
+  }
+
+  /** The nodes that were lost together know the same epoch, so the id needs only one of them. */
+  private static JournalEntry loss(Instant lastSign, NodeStarted ofLost, JournalEntry first) {
+    return new JournalEntry(
+        "all-lost-in-" + ofLost.lastRun().orElseThrow().epoch(),
+        first.time(),
+        first.node(),
+        first.role(),
+        new ClusterEvent.AllNodesLost(lastSign, ofLost.needed()));
+  }
+
+  /** In the order of their beginnings. */
+  private static List<Run> runs(List<JournalEntry> records, List<JournalEntry> events) {
+    List<JournalEntry> signs = new ArrayList<>();
+    events.stream().filter(one -> one.event() instanceof NodeStarted).forEach(signs::add);
+    records.stream().filter(TotalLosses::isSignOfLife).forEach(signs::add);
+    signs.sort(Comparator.comparing(JournalEntry::time));
+    List<Run> runs = new ArrayList<>();
+    Map<String, Run> open = new TreeMap<>();
+    Map<String, Instant> stopping = new HashMap<>();
+    for (JournalEntry one : signs) {
+      Optional<Run> run = Optional.ofNullable(open.get(one.node()));
+      if (one.event() instanceof NodeStarted start) {
+        ended(run, start).ifPresent(runs::add);
+        open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
+        stopping.remove(one.node());
+      } else {
+        // The others see a node leave, so one that they outlast has not stopped last.
+        Instant end = stopping.getOrDefault(one.node(), one.time());
+        open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
+        if (one.event() instanceof ClusterEvent.NodeStopping) {
+          stopping.put(one.node(), end);
+        }
+      }
+    }
+    runs.addAll(open.values());
+    runs.sort(Comparator.comparing(Run::begin));
+    return runs;
+  }
+
+  private static Optional<Run> ended(Optional<Run> run, NodeStarted next) {
+    return next.lastRun()
+        .map(lost -> {
+          Instant sign = Comparators.max(lost.lastSign(), run.map(Run::end).orElse(Instant.MIN));
+          // A clock may be behind after a boot.
+          Instant end = Comparators.min(sign, next.since().minusMillis(1));
+          return new Run(run.flatMap(Run::start), end, Optional.of(next));
+        })
+        .or(() -> run);
+  }
+
+  /** The other daemons may record events before the controller has started. */
+  private static boolean isSignOfLife(JournalEntry entry) {
+    return entry.role().equals("controller")
+        && !(entry.event() instanceof NodeStarted)
+        && !(entry.event() instanceof ClusterEvent.ProblemLogged);
+  }
+}

@@ -1,0 +1,260 @@
+package io.systole.daemons.controller;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.ImmutableList;
+import com.google.common.hash.Hashing;
+import io.systole.cib.Cib;
+import io.systole.cib.alerts.AlertEvent;
+import io.systole.cib.alerts.AlertEvents;
+import io.systole.cib.values.Values;
+import io.systole.kernel.OcfResult;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.ClusterEvent.Interruption;
+import io.systole.node.journal.ClusterEvent.OperationEnded;
+import io.systole.xml.Element;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Turns the results of operations into events. A node that is off takes its journal along. So this
+ * node also copies from the CIB each failure, and the end of each interruption that it has
+ * recorded. Some nodes copy all results. For the journal's thread alone.
+ */
+final class OperationEvents {
+
+  /** The most entries of each set. */
+  private static final int MAX_REMEMBERED = 10_000;
+
+  /** A node that returns receives older results. */
+  private static final int MAX_AGE_SECONDS = 60;
+
+  private static final int ID_DIGITS = 12;
+
+  private final String self;
+  private final Interruptions interruptions;
+
+  /** Resources and nodes whose last operation failed. Their next good monitor is no routine. */
+  private final Set<List<String>> failing = new HashSet<>();
+
+  private final Set<Missing> missing = remembered();
+  private final Set<String> calls = remembered();
+
+  private record Missing(String primitive, boolean promoted) {}
+
+  /** A result, from the executor's report or from an entry of a history. */
+  private record Report(AlertEvent.OperationEnded ended, Element xml) {
+
+    static Optional<Report> of(Element xml, String node) {
+      return AlertEvents.operation(xml, node)
+          .map(ended -> new Report((AlertEvent.OperationEnded) ended, xml));
+    }
+
+    boolean is(String task) {
+      return ended.operation().equals(task);
+    }
+
+    boolean isProbe() {
+      return is("monitor") && ended.intervalMillis() == 0;
+    }
+
+    int code() {
+      return OcfResult.withoutDegradation(ended.rc());
+    }
+
+    boolean failed() {
+      boolean found =
+          isProbe()
+              && (code() == OcfResult.OK
+                  || code() == OcfResult.PROMOTED
+                  || code() == OcfResult.NOT_RUNNING);
+      return ended.status() != 0 || (code() != ended.expected() && !found);
+    }
+
+    /** All results of a recurring monitor have one key. */
+    String call() {
+      String facts =
+          String.join(
+              " ",
+              ended.resource(),
+              xml.attribute("transition-key", ""),
+              xml.attribute("last-rc-change", ""),
+              Boolean.toString(failed()));
+      return Hashing.sha256()
+          .hashString(facts, StandardCharsets.UTF_8)
+          .toString()
+          .substring(0, ID_DIGITS);
+    }
+  }
+
+  OperationEvents(String self, Interruptions interruptions) {
+    this.self = self;
+    this.interruptions = interruptions;
+  }
+
+  /**
+   * The event for a report of the executor, unless it is routine.
+   *
+   * @param round of a notification
+   */
+  List<OperationEnded> executed(Cib known, Element result, String round) {
+    return Report.of(result, self).filter(this::isNews).stream()
+        .map(one -> event(known, one, new ClusterEvent.Call(one.call(), round, false)))
+        .toList();
+  }
+
+  /**
+   * The results that are new in a CIB, and that this node's journal has to have.
+   *
+   * @param all whether this node copies all that are no routine
+   */
+  List<OperationEnded> copied(Cib before, Cib after, long nowSeconds, boolean all) {
+    List<OperationEnded> copies = new ArrayList<>();
+    Cib known = before.status().children().isEmpty() ? after : before;
+    changed(
+        before.status(),
+        after.status(),
+        (oldState, state) -> {
+          String node = state.attribute("uname", "");
+          for (Element entry : newEntries(oldState, state)) {
+            Report.of(entry, node)
+                .filter(one -> isRecent(one, nowSeconds) && isWanted(one, all))
+                .map(one -> event(known, one, new ClusterEvent.Call(one.call(), "", true)))
+                .ifPresent(copies::add);
+          }
+        });
+    return copies;
+  }
+
+  /** This node has recorded these interruptions. */
+  ImmutableList<Interruption> follow(ImmutableList<Interruption> all) {
+    all.forEach(one -> missing.add(new Missing(one.resource(), one.promoted())));
+    return all;
+  }
+
+  private boolean isNews(Report report) {
+    List<String> key = List.of(report.ended.resource(), report.ended.node());
+    boolean recovers = !report.failed() && failing.remove(key);
+    if (report.failed() && failing.size() < MAX_REMEMBERED) {
+      failing.add(key);
+    }
+    return report.failed() || recovers || !isRoutine(report);
+  }
+
+  private static boolean isRoutine(Report report) {
+    return report.ended.intervalMillis() > 0 && report.code() == report.ended.rc();
+  }
+
+  /** A result of this node is new here if it came while the controller was away. */
+  private boolean isWanted(Report report, boolean all) {
+    return !calls.contains(report.call())
+        && (report.failed()
+            || restored(report).stream().anyMatch(missing::contains)
+            || ((all || report.ended.node().equals(self)) && !isRoutine(report)));
+  }
+
+  private static boolean isRecent(Report report, long nowSeconds) {
+    long longest = MAX_AGE_SECONDS + report.ended.tookMillis() / 1000;
+    return Values.strictNumber(report.xml.attribute("last-rc-change", ""))
+        .filter(seconds -> nowSeconds - seconds <= longest)
+        .isPresent();
+  }
+
+  private static List<Missing> restored(Report report) {
+    String id = ClusterEvent.primitive(report.ended.resource());
+    if (report.failed()) {
+      return List.of();
+    }
+    if (report.is("promote") || report.code() == OcfResult.PROMOTED) {
+      return List.of(new Missing(id, true));
+    }
+    boolean runs =
+        report.is("start")
+            || report.is("migrate_from")
+            || (report.is("monitor") && report.code() == OcfResult.OK);
+    return runs ? List.of(new Missing(id, false)) : List.of();
+  }
+
+  private OperationEnded event(Cib known, Report report, ClusterEvent.Call call) {
+    AlertEvent.OperationEnded ended = report.ended;
+    boolean failed = report.failed();
+    boolean interrupts =
+        failed
+            ? !report.isProbe() && !report.is("notify")
+            : report.is("stop") || report.is("demote");
+    Interruptions.OperationOutcome outcome =
+        new Interruptions.OperationOutcome(
+            ended.resource(), ended.node(), ended.operation(), failed);
+    calls.add(call.id());
+    restored(report).forEach(missing::remove);
+    return new OperationEnded(
+        ended.resource(),
+        interruptions.service(known, ended.resource()),
+        ended.node(),
+        ended.operation(),
+        ended.intervalMillis(),
+        new ClusterEvent.Result(
+            failed,
+            ended.rc(),
+            ended.status(),
+            ended.tookMillis(),
+            report.xml.attribute("exit-reason", ""),
+            failed ? lastOutput(report.xml) : ""),
+        interrupts ? follow(interruptions.ofOperation(known, outcome)) : ImmutableList.of(),
+        call);
+  }
+
+  /** The executor bounds standard error and hides its secrets. It hides none in standard output. */
+  private static String lastOutput(Element result) {
+    return result
+        .child("errors")
+        .map(errors -> {
+          long dropped = Values.strictNumber(errors.attribute("dropped", "")).orElse(0L);
+          return (dropped == 0 ? "" : "[" + dropped + " earlier characters are left out]\n")
+              + errors.text().strip();
+        })
+        .orElse("");
+  }
+
+  /** The changed entries of a node's histories, each with the name of its resource. */
+  private static List<Element> newEntries(Element oldState, Element state) {
+    List<Element> entries = new ArrayList<>();
+    changed(
+        histories(oldState),
+        histories(state),
+        (oldHistory, history) ->
+            changed(oldHistory, history, (_, entry) -> entries.add(entry.with("rsc", history.id()))));
+    return entries;
+  }
+
+  private static Element histories(Element state) {
+    return state.at("lrm", "lrm_resources").orElseGet(() -> Element.of("lrm_resources"));
+  }
+
+  /** Passes on each child that differs from its namesake, or from an empty one. */
+  private static void changed(Element before, Element after, BiConsumer<Element, Element> pair) {
+    if (before.equals(after)) {
+      return;
+    }
+    for (int place = 0; place < after.children().size(); place++) {
+      Element child = after.children().get(place);
+      if (place >= before.children().size() || !before.children().get(place).equals(child)) {
+        int known = before.indexOf(child.name(), child.id());
+        Element old = known < 0 ? Element.of(child.name()) : before.children().get(known);
+        if (!old.equals(child)) {
+          pair.accept(old, child);
+        }
+      }
+    }
+  }
+
+  private static <T> Set<T> remembered() {
+    return Collections.newSetFromMap(
+        CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED).<T, Boolean>build().asMap());
+  }
+}

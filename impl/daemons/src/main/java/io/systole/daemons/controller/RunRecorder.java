@@ -1,0 +1,137 @@
+package io.systole.daemons.controller;
+
+import java.util.function.LongConsumer;
+import java.util.OptionalLong;
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.values.Values;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.EventJournal;
+import io.systole.node.journal.RunMark;
+import io.systole.scheduler.simulate.Services;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Records the start of this node, and whether it had stopped in order. Nobody else can record the
+ * loss of the last node. For the event loop alone.
+ */
+final class RunRecorder implements AutoCloseable {
+
+  /** The time of a loss of power is known to this precision. */
+  private static final Duration RENEWAL = Duration.ofSeconds(30);
+
+  private final RoleContext context;
+  private final EventJournal journal;
+  private final OperationEvents operations;
+  private final Instant since;
+  private final Optional<EventLoop.Timer> renewal;
+  private Cib cib = Cib.empty();
+
+  /** Present after a loss, until the event is complete. */
+  private Optional<ClusterEvent.LastRun> lost = Optional.empty();
+
+  private boolean namedServices;
+
+  /** The term of the CIB that this node had stored, and the step that waits for it. */
+  private OptionalLong term = OptionalLong.empty();
+
+  private LongConsumer withTerm = _ -> {};
+
+  RunRecorder(RoleContext context, EventJournal journal, OperationEvents operations) {
+ this.operations = operations;
+    this.context = context;
+    this.journal = journal;
+    this.since = Instant.ofEpochMilli(context.platform().nowMillis());
+    this.renewal = journal.mark().map(this::begin);
+  }
+
+  void termKnown(long number) {
+    if (term.isEmpty()) {
+      term = OptionalLong.of(number);
+      withTerm.accept(number);
+    }
+  }
+
+  /** The event is recorded again with each fact that the CIB adds. All records have one id. */
+  void cibChanged(Cib changed) {
+    cib = changed;
+    if (lost.isEmpty()) {
+      return;
+    }
+    boolean configured =
+        cib.configuration().child("resources").filter(all -> !all.children().isEmpty()).isPresent();
+    boolean hasHistories = cib.status().descendants().anyMatch(one -> one.is("lrm_rsc_op"));
+    if (hasHistories || (configured && !namedServices)) {
+      Optional<ClusterEvent.LastRun> run = lost;
+      journal.recordAll(() ->
+          List.of(
+              new ClusterEvent.NodeStarted(
+                  context.node().value(),
+                  since,
+                  run,
+                  survivors(changed),
+                  operations.follow(Interruptions.ofCluster(Services.present(changed.root()))))));
+      namedServices = true;
+      lost = lost.filter(_ -> !hasHistories);
+    }
+  }
+
+  /** A loss from here on interrupts only what was to stop anyway. */
+  void stopping() {
+    journal.mark().ifPresent(RunMark::remove);
+  }
+
+  @Override
+  public void close() {
+    renewal.ifPresent(EventLoop.Timer::cancel);
+  }
+
+  private EventLoop.Timer begin(RunMark mark) {
+    String boot = context.platform().runId();
+    mark.set(
+        boot,
+        left -> {
+          // A controller that starts again within one boot finds its resources as they were.
+          if (left.filter(one -> one.boot().equals(boot)).isEmpty()) {
+            context.loop().post("last run", () -> found(left));
+          }
+        });
+    return context.loop().every(RENEWAL, "renew the mark", mark::renew);
+  }
+
+  private void found(Optional<RunMark.Left> left) {
+    withTerm = number -> started(left.map(one -> new ClusterEvent.LastRun(one.lastSign(), number)));
+    term.ifPresent(withTerm);
+  }
+
+  private void started(Optional<ClusterEvent.LastRun> run) {
+    lost = run;
+    journal.record(
+        new ClusterEvent.NodeStarted(
+            context.node().value(), since, run, ImmutableList.of(), ImmutableList.of()));
+    cibChanged(cib);
+  }
+
+  /** The status is never stored, so a result from before this start has survived in a node. */
+  private ImmutableList<String> survivors(Cib found) {
+    return found.status().children("node_state").stream()
+        .filter(state -> state.descendants().anyMatch(this::isEarlierResult))
+        .map(state -> state.attribute("uname", ""))
+        .collect(toImmutableList());
+  }
+
+  private boolean isEarlierResult(Element entry) {
+    return entry.is("lrm_rsc_op")
+        && Values.strictNumber(entry.attribute("last-rc-change", ""))
+            .filter(seconds -> seconds < since.getEpochSecond())
+            .isPresent();
+  }
+}
