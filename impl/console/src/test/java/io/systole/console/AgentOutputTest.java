@@ -61,7 +61,8 @@ class AgentOutputTest {
             "start",
             0,
             new ClusterEvent.Result(true, 1, 0, 5, "", output),
-            ImmutableList.of(new ClusterEvent.Interruption("web", "web", false)), ClusterEvent.Call.UNKNOWN);
+            ImmutableList.of(new ClusterEvent.Interruption("web", "web", false)),
+            ClusterEvent.Call.UNKNOWN);
     Instant time = Instant.ofEpochSecond(seconds);
     return time.toEpochMilli()
         + " "

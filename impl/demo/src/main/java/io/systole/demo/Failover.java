@@ -20,14 +20,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** One failover from the first start to the last check. */
 final class Failover {
@@ -134,10 +137,14 @@ final class Failover {
 
   private boolean report(Phases phases, ServiceClient users) throws IOException {
     terminal.line("");
-    phase("loss noticed", phases.lost(), phases.noticed());
-    phase("fenced", phases.lost(), phases.fenced());
-    phase("service answering again", phases.lost(), phases.answered());
-    phase("node back, all running", phases.lost(), phases.back());
+    // The status may show the loss only after the fencing has ended.
+    Stream.of(
+            Map.entry("loss noticed", phases.noticed()),
+            Map.entry("fenced", phases.fenced()),
+            Map.entry("service answering again", phases.answered()),
+            Map.entry("node back, all running", phases.back()))
+        .sorted(Comparator.comparingLong(one -> one.getValue() - phases.lost()))
+        .forEach(one -> phase(one.getKey(), phases.lost(), one.getValue()));
     terminal.line(users.measured(Failover::outage));
     List<String> faults =
         new ArrayList<>(

@@ -25,7 +25,6 @@ import io.systole.node.journal.JournalEntry;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.systole.simulation;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +28,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -232,13 +233,14 @@ class IncidentLawTest {
         boolean continues =
             !joined.isEmpty()
                 && failedStarts.stream()
-                    .anyMatch(end -> Math.abs(end - joined.getLast().upperEndpoint()) <= TOLERANCE_MILLIS);
+                    .anyMatch(end ->
+                        Math.abs(end - joined.getLast().upperEndpoint()) <= TOLERANCE_MILLIS);
         joined.add(continues ? joined.removeLast().span(next) : next);
       }
       return joined;
     }
 
-    private Supplier<String> story(String finding, Timeline timeline) {
+    private Supplier<@Nullable String> story(String finding, Timeline timeline) {
       return () ->
           scenario.name()
               + " "

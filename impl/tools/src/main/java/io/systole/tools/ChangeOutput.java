@@ -10,6 +10,7 @@ import io.systole.admin.plan.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
@@ -51,8 +52,15 @@ public final class ChangeOutput {
       return ExitCode.OK;
     }
     checkWait(context, line);
+    // An update of a file has no preview of its own.
+    boolean updates = command.usage().words().endsWith(" update") && command instanceof EditCommand;
+    Optional<Preview> ofFile =
+        updates && !context.cib().isLive()
+            ? Changes.preview(context, action, Instant.now()).preview()
+            : Optional.empty();
     Changes.Done<R> done =
         Changes.apply(context, action, Instant.now(), preview -> interruptions(context, preview));
+    done.preview().or(() -> ofFile).filter(_ -> updates).ifPresent(one -> difference(context, one));
     command.print(context, line, done.result());
     return await(context, line, done.expectation());
   }
@@ -113,6 +121,13 @@ public final class ChangeOutput {
     outcome.missed().forEach(goal -> out.line(out.bad(goal)));
     outcome.failures().forEach(failure -> out.line("  failed: " + failure));
     return outcome.isAsWanted() ? ExitCode.OK : ExitCode.ERROR;
+  }
+
+  /** Scripts read the version from standard output, so this goes beside it. */
+  private static void difference(Context context, Preview preview) {
+    List<String> lines = preview.difference().lines();
+    (lines.isEmpty() ? List.of("The configuration stays as it is.") : lines)
+        .forEach(context.caller().notices());
   }
 
   private static void interruptions(Context context, Preview preview) {

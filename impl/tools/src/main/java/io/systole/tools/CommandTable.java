@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.Suggestions;
+import io.systole.cib.SpellingSuggestions;
 import io.systole.tools.alerts.AlertCommands;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.cib.CibLogCommand;
@@ -69,6 +70,8 @@ final class CommandTable {
 
   /** Longest name of a command, in words. */
   private static final int MAX_WORDS = 2;
+
+  private static final int MAX_SUGGESTIONS = 3;
 
   private final ImmutableSortedMap<String, Command> own;
   private final Supplier<ImmutableSortedMap<String, Command>> all;
@@ -188,9 +191,28 @@ final class CommandTable {
           "there is no command '" + first + " " + args.get(1) + "'",
           Suggestions.sentence(args.get(1), seconds));
     }
+    return AdminException.usage("there is no command '" + first + "'", suggestion(first));
+  }
+
+  /** People leave out the first word, as in {@code systole switchover}. */
+  private String suggestion(String word) {
+    List<String> ending =
+        commands().keySet().stream().filter(words -> words.endsWith(" " + word)).toList();
     List<String> firsts =
         commands().keySet().stream().map(words -> Systole.split(words).getFirst()).toList();
-    return AdminException.usage(
-        "there is no command '" + first + "'", Suggestions.sentence(first, firsts));
+    List<String> near = SpellingSuggestions.nearest(word, firsts, MAX_SUGGESTIONS);
+    List<String> meant = !ending.isEmpty() ? ending : !near.isEmpty() ? near : endingNear(word);
+    return meant.isEmpty()
+        ? "See: systole help"
+        : "Did you mean " + String.join(" or ", meant) + "?";
+  }
+
+  private List<String> endingNear(String word) {
+    List<String> lasts =
+        commands().keySet().stream().map(words -> Systole.split(words).getLast()).toList();
+    List<String> near = SpellingSuggestions.nearest(word, lasts, 1);
+    return commands().keySet().stream()
+        .filter(words -> near.contains(Systole.split(words).getLast()))
+        .toList();
   }
 }

@@ -3,7 +3,6 @@ package io.systole.tools;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.ImmutableSortedMap;
 import io.systole.tools.pacemaker.PacemakerCommands;
 import io.systole.tools.simulate.SimulateCommand;
 import java.util.List;
@@ -12,21 +11,44 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Shell completion, made from the commands' own tables. */
 final class Completion {
 
-  /** Names come from the CIB, so they never pass through the shell's expansions. */
+  /**
+   * Names come from the CIB, so they never pass through the shell's expansions. Each list starts a
+   * JVM, so the next kind is asked only if no name fits. Fence devices come last too.
+   */
   private static final String NAMES =
       """
       _systole_names() {
-        local kind name rest
+        local kind name rest devices=()
         for kind; do
           while read -r name rest; do
-            [[ $name != "${COMP_WORDS[COMP_CWORD]}"* ]] || COMPREPLY+=("$(printf %q "$name")")
+            [[ $name == "${COMP_WORDS[COMP_CWORD]}"* ]] || continue
+            printf -v name %q "$name"
+            if [[ $rest == stonith:* ]]; then devices+=("$name"); else COMPREPLY+=("$name"); fi
           done < <(systole "$kind" list 2>/dev/null)
+          ((${#COMPREPLY[@]} == 0)) || return 0
         done
+        COMPREPLY=("${devices[@]}")
+      }
+      # $1: the number of the command's words; $2: its options with a value; then the kinds of
+      # each argument. The last one stands for all further arguments.
+      _systole_argument() {
+        local at=$(($1 + 1)) valued=" $2 " word before
+        shift 2
+        for (( ; at <= COMP_CWORD; at++)); do
+          word=${COMP_WORDS[at]} before=${COMP_WORDS[at-1]}
+          if [[ $word == [-=]* || $before == = || $valued == *" $before "* ]]; then
+            ((at < COMP_CWORD)) || return 0
+          elif ((at < COMP_CWORD && $# > 1)); then
+            shift
+          fi
+        done
+        _systole_names $1
       }
       _systole_values() {
         case $3 in
@@ -52,21 +74,26 @@ final class Completion {
     StringBuilder out = new StringBuilder();
     out.append(NAMES);
     out.append("_systole() {\n");
-    out.append("  local word=${COMP_WORDS[COMP_CWORD]} choices= kinds=\n");
+    out.append("  local word=${COMP_WORDS[COMP_CWORD]} choices= options= arguments=()\n");
     out.append("  case \"${COMP_WORDS[*]:1:COMP_CWORD-1}\" in\n");
-    ImmutableSortedMap.copyOf(next)
-        .forEach((words, choices) -> choice("\"" + words + "\"", choices, out));
-    for (Command command : table.commands().values()) {
+    next.forEach((words, choices) ->
+        choice("\"" + words + "\" | \"" + ("help " + words).strip() + "\"", choices, out));
+    // A pattern also matches the longer names, such as fence-test for fence.
+    for (Command command : table.commands().descendingMap().values()) {
+      Options options = Systole.optionsOf(command);
       out.append(
           lenientFormat(
-              "    \"%s\"*) choices=\"%s\" kinds='%s' ;;\n",
+              "    \"%s\"*) options=\"%s\" arguments=(%s '%s' %s) ;;\n",
               command.usage().words(),
-              String.join(" ", options(Systole.optionsOf(command))),
+              String.join(" ", options(options)),
+              Systole.split(command.usage().words()).size(),
+              withValue(options),
               kinds(command)));
     }
     out.append("  esac\n");
+    out.append("  [[ $word != -* ]] || choices=$options\n");
     out.append("  COMPREPLY=($(compgen -W \"$choices\" -- \"$word\"))\n");
-    out.append("  [[ $word == -* ]] || _systole_names $kinds\n");
+    out.append("  ((${#arguments[@]} == 0)) || _systole_argument \"${arguments[@]}\"\n");
     out.append("}\n");
     out.append("complete -o default -F _systole systole\n");
     PacemakerCommands.all().forEach(command -> ofProgram(command.name(), command.options(), out));
@@ -79,13 +106,33 @@ final class Completion {
     out.append(String.join(" ", choices)).append("\" ;;\n");
   }
 
+  /** For each argument the kinds of its names, as a word of the shell. */
   private static String kinds(Command command) {
-    if (command.usage().words().matches("constraint (update|delete)")) {
-      return "constraint";
-    }
-    return Stream.of("RESOURCE", "NODE", "TAG", "TICKET")
-        .filter(command.usage().arguments()::contains)
-        .map(Ascii::toLowerCase)
+    List<String> places =
+        switch (command.usage().words()) {
+          case "constraint update" -> List.of("CONSTRAINT");
+          case "constraint delete" -> List.of("CONSTRAINT...");
+          case "constraint add" -> List.of("KIND", "RESOURCE|NODE...");
+          case "why" -> List.of("RESOURCE|NODE", "on", "NODE");
+          default -> Systole.split(command.usage().arguments());
+        };
+    return Stream.concat(
+            places.stream(), Stream.of("").filter(_ -> !places.getLast().contains("...")))
+        .map(place ->
+            Stream.of("RESOURCE", "NODE", "TAG", "TICKET", "CONSTRAINT", "ALERT")
+                .filter(place::contains)
+                .map(Ascii::toLowerCase)
+                .collect(Collectors.joining(" ", "'", "'")))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String withValue(Options options) {
+    return options.getOptions().stream()
+        .filter(Option::hasArg)
+        .flatMap(one ->
+            Stream.concat(
+                Stream.of("--" + one.getLongOpt()),
+                Stream.ofNullable(one.getOpt()).map("-"::concat)))
         .collect(Collectors.joining(" "));
   }
 

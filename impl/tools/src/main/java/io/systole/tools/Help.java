@@ -2,6 +2,7 @@ package io.systole.tools;
 
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ListMultimap;
 import java.util.Collection;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -20,6 +21,12 @@ public final class Help {
           "resource cleanup",
           new ShortForm("", "Forget the failures of all resources", "RESOURCE [NODE]"));
 
+  /** The words that are no commands of the table. */
+  static final ImmutableMap<String, String> BUILT_IN =
+      ImmutableMap.of(
+          "completion", "Print completion for bash: . <(systole completion)",
+          "version", "Print version and build");
+
   private record ShortForm(String arguments, String summary, String fullArguments) {}
 
   private Help() {}
@@ -27,10 +34,13 @@ public final class Help {
   static String overview(CommandTable table) {
     StringBuilder out = new StringBuilder();
     out.append("Systole runs services on a cluster of nodes and keeps them running.\n\n");
-    out.append("usage: systole COMMAND [ARGUMENT...] [OPTION...]\n\n");
-    listing(table.commands().values(), out);
-    out.append(Strings.padEnd("  completion", LEFT, ' ')).append("Print completion for bash.\n");
-    out.append(Strings.padEnd("  version", LEFT, ' ')).append("Print version and build.\n");
+    out.append("usage: systole COMMAND [ARGUMENT...] [OPTION...]\n");
+    ListMultimap<Topic, Command> topics = Topic.sort(table.commands().values());
+    for (Topic topic : Topic.values()) {
+      out.append('\n').append(topic.title()).append(":\n");
+      listing(topics.get(topic), out);
+    }
+    BUILT_IN.forEach((word, summary) -> entry(word, summary, out));
     out.append("\nMore on one of them: systole help COMMAND\n");
     return out.toString();
   }

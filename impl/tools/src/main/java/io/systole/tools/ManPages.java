@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionFacts;
 import io.systole.cib.options.OptionScope;
@@ -9,12 +10,35 @@ import io.systole.tools.simulate.SimulateCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Writes the manual pages and the completion, made from the commands' own tables, to a folder. */
 public final class ManPages {
+
+  private static final String MANUAL = ".PP\nThe manual is in /usr/share/doc/systole.\n";
+
+  /** The statuses with which most commands can end, and those that changes add. */
+  private static final ImmutableList<ExitCode> OF_ALL =
+      ImmutableList.of(
+          ExitCode.OK,
+          ExitCode.ERROR,
+          ExitCode.NOT_ALLOWED,
+          ExitCode.USAGE,
+          ExitCode.UNAVAILABLE,
+          ExitCode.CONFIGURATION,
+          ExitCode.NO_SUCH);
+
+  private static final ImmutableList<ExitCode> OF_CHANGES =
+      ImmutableList.of(
+          ExitCode.INVALID_PARAMETER,
+          ExitCode.OLD,
+          ExitCode.NO_QUORUM,
+          ExitCode.UNSAFE,
+          ExitCode.TIMEOUT);
 
   private ManPages() {}
 
@@ -34,8 +58,8 @@ public final class ManPages {
     CommandTable table = CommandTable.all();
     Files.writeString(users.resolve("systole.1"), overview(table));
     for (Command command : table.commands().values()) {
-      String name = "systole-" + command.usage().words().replace(' ', '-');
-      Files.writeString(users.resolve(name + ".1"), page(name, command));
+      String name = pageName(command);
+      Files.writeString(users.resolve(name + ".1"), page(name, command, table));
     }
     for (PacemakerCommand command : PacemakerCommands.all()) {
       Files.writeString(
@@ -54,16 +78,52 @@ public final class ManPages {
   private static String overview(CommandTable table) {
     StringBuilder out = head("systole", 1, "runs services on a cluster of nodes");
     out.append(".B systole\nCOMMAND [ARGUMENT...] [OPTION...]\n.SH COMMANDS\n");
-    for (Command command : table.commands().values()) {
-      Command.Usage usage = command.usage();
-      out.append(".TP\n.B ").append(text(usage.words())).append('\n');
-      out.append(text(usage.summary())).append(". See\n.BR systole-");
-      out.append(text(usage.words().replace(' ', '-'))).append(" (1).\n");
-    }
-    return out.toString();
+    Topic.sort(table.commands().values())
+        .asMap()
+        .forEach((topic, commands) -> {
+          out.append(".SS ").append(text(topic.title())).append('\n');
+          for (Command command : commands) {
+            Command.Usage usage = command.usage();
+            out.append(".TP\n.B ").append(text(usage.words())).append('\n');
+            out.append(text(usage.summary())).append(". See\n.BR ");
+            out.append(text(pageName(command))).append(" (1).\n");
+          }
+        });
+    out.append(".SH ENVIRONMENT\n.TP\n.B SYSTOLE_CONFIG\n");
+    out.append("The node's configuration, in place of /etc/systole/systole.xml.\n");
+    statuses(List.of(ExitCode.values()), out);
+    out.append(".SH SEE ALSO\n.BR systoled (1),\n.BR systole\\-cib\\-options (7)\n");
+    return out.append(MANUAL).toString();
   }
 
-  private static String page(String name, Command command) {
+  private static String pageName(Command command) {
+    return "systole-" + command.usage().words().replace(' ', '-');
+  }
+
+  private static void statuses(List<ExitCode> codes, StringBuilder out) {
+    out.append(".SH EXIT STATUS\n");
+    for (ExitCode code : codes) {
+      out.append(".TP\n.B ").append(code.status()).append('\n');
+      out.append(text(code.description())).append('\n');
+    }
+  }
+
+  /** The commands of the same first word, or else those of the same task. */
+  private static void references(Command command, CommandTable table, StringBuilder out) {
+    List<Command> related = table.group(Systole.split(command.usage().words()).getFirst());
+    out.append(".SH SEE ALSO\n");
+    for (Command other :
+        related.isEmpty()
+            ? Topic.sort(table.commands().values()).get(Topic.of(command))
+            : related) {
+      if (!other.equals(command)) {
+        out.append(".BR ").append(text(pageName(other))).append(" (1),\n");
+      }
+    }
+    out.append(".BR systole (1)\n").append(MANUAL);
+  }
+
+  private static String page(String name, Command command, CommandTable table) {
     Command.Usage usage = command.usage();
     StringBuilder out = head(name, 1, usage.summary());
     out.append(".B systole ").append(text(usage.words())).append('\n');
@@ -77,6 +137,12 @@ public final class ManPages {
       out.append(".TP\n.B ").append(text(example.line())).append('\n');
       out.append(text(example.effect())).append('\n');
     }
+    boolean changes = Systole.optionsOf(command).hasLongOption(ChangeOutput.DRY_RUN);
+    statuses(
+        Stream.concat(OF_ALL.stream(), OF_CHANGES.stream().filter(_ -> changes)).sorted().toList(),
+        out);
+    out.append(".PP\nThe other statuses are listed in\n.BR systole (1).\n");
+    references(command, table, out);
     return out.toString();
   }
 
@@ -84,6 +150,7 @@ public final class ManPages {
     StringBuilder out = head(name, 8, summary);
     out.append(".B ").append(name).append("\nOPTION...\n");
     options(options, out);
+    out.append(".SH EXIT STATUS\nThose of Pacemaker. They are listed in\n.BR systole (1).\n");
     return out.append(".SH SEE ALSO\n.BR systole (1)\n").toString();
   }
 

@@ -94,8 +94,12 @@ public final class Systole {
   }
 
   private String help(List<String> words) throws AdminException {
-    if (words.isEmpty()) {
+    if (words.isEmpty() || words.equals(List.of("help"))) {
       return Help.overview(table);
+    }
+    String builtIn = Help.BUILT_IN.get(words.getFirst());
+    if (builtIn != null) {
+      return "usage: systole " + words.getFirst() + "\n\n" + builtIn + "\n";
     }
     Optional<CommandTable.Match> match = table.match(words);
     if (match.isPresent()) {

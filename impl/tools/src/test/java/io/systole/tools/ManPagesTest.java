@@ -25,6 +25,8 @@ final class ManPagesTest {
       for (Option option : Systole.optionsOf(command).getOptions()) {
         assertTrue(page.contains(option.getLongOpt().replace("-", "\\-")), name + " " + option);
       }
+      assertTrue(
+          page.contains(".SH EXIT STATUS\n.TP\n.B 0") && page.contains(".SH SEE ALSO"), name);
       assertTrue(page.lines().noneMatch(line -> line.startsWith("'")), name);
     }
     for (PacemakerCommand command : PacemakerCommands.all()) {

@@ -68,6 +68,10 @@ final class SystoleTest {
   void suggestsCommandsAndOptions() {
     assertEquals(ExitCode.USAGE, run("statsu"));
     assertTrue(err().contains("Did you mean status"), err());
+    assertEquals(ExitCode.USAGE, run("switchover", "db"));
+    assertTrue(err().contains("Did you mean resource switchover?"), err());
+    assertEquals(ExitCode.USAGE, run("clenaup"));
+    assertTrue(err().contains("Did you mean resource cleanup?"), err());
     assertEquals(ExitCode.USAGE, run("node", "stnadby"));
     assertTrue(err().contains("standby"), err());
     assertEquals(ExitCode.USAGE, run("status", "--output-sa=xml"));
@@ -80,6 +84,16 @@ final class SystoleTest {
     assertEquals(ExitCode.USAGE, run("resource", "start"));
     assertTrue(err().contains("RESOURCE is missing"), err());
     assertEquals(ExitCode.USAGE, run("fence"));
+  }
+
+  @Test
+  void theHelpBeginsWithADozenDailyCommandsAndHasATaskForEachOther() {
+    var topics = Topic.sort(CommandTable.all().commands().values());
+    assertEquals(12, topics.get(Topic.DAILY).size());
+    assertEquals(List.of(), topics.get(Topic.OTHER));
+    assertEquals(ExitCode.OK, run("help"));
+    assertTrue(out().contains("[OPTION...]\n\nDaily work:\n  status "), out());
+    assertEquals(ExitCode.OK, run("help", "completion"));
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.RunningOperation;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.RunningOperations;
@@ -20,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Waits until a cluster has nothing left to do. */
@@ -27,6 +30,8 @@ public final class WaitForIdle {
 
   /** The DC's rest does not show in the CIB, so it is asked whenever that has been still. */
   private static final Duration STILL = Duration.ofSeconds(1);
+
+  private static final int MAX_TROUBLES = 10;
 
   private WaitForIdle() {}
 
@@ -110,7 +115,22 @@ public final class WaitForIdle {
       }
     } while (end - System.nanoTime() > 0);
     throw new AdminException(
-        Kind.TIMEOUT, "the cluster has still work to do", "See what with: systole status");
+        Kind.TIMEOUT,
+        "the cluster has still work to do" + last.map(WaitForIdle::troubles).orElse(""),
+        "See what with: systole status");
+  }
+
+  /** A line for each failure and each running operation that this user's CIB shows. */
+  static String troubles(Element cib) {
+    return Stream.concat(
+            ClusterStatus.of(cib).failures().stream()
+                .map(one -> "failed: " + one.text())
+                .distinct(),
+            RunningOperation.in(cib, Services.present(cib)).stream()
+                .map(RunningOperation::sentence))
+        .limit(MAX_TROUBLES)
+        .map("\n  "::concat)
+        .collect(Collectors.joining());
   }
 
   public static boolean isIdle(ClusterClient cluster, Element cib) throws AdminException {

@@ -209,6 +209,7 @@ public record AddConstraint(
       throw AdminException.usage("a resource is named twice", "Name different resources.");
     }
     type.requireSettings(settings.keySet());
+    Enumerations.check(settings);
     checkScore(settings, rule.isPresent());
   }
 

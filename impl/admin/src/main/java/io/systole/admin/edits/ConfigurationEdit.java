@@ -36,6 +36,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The cluster refuses the edits if its configuration has changed meanwhile. */
   @Override
   default CibVersion perform(Target target) throws AdminException {
+    Lookalikes.notes(words()).forEach(target::note);
     target.concerns(
         Sets.intersection(Set.copyOf(words()), Set.copyOf(CibFragments.resourceIds(target.cib()))));
     return target.applyIfUnchanged(

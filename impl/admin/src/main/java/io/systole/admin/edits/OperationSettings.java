@@ -77,6 +77,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
   }
 
   void check(Optional<AgentMetadata> agent) throws AdminException {
+    Lookalikes.refuse(Maps.filterKeys(values, key -> !key.equals("description")));
     if (agent.isPresent() && !OF_ALL_AGENTS.contains(name) && !agent.get().hasAction(name)) {
       throw AdminException.noSuch(
           "operation",
@@ -93,6 +94,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
       }
     }
     OptionRules.requirePlausible(OptionScope.OPERATION, own);
+    Enumerations.check(own);
   }
 
   /** Changes the one operation that is meant, or adds it. */

@@ -1,6 +1,5 @@
 package io.systole.admin.edits;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -50,6 +49,8 @@ public record ResourceSettings(
 
   /** Checks names and values. Without an agent, any parameter passes. */
   void check(Optional<NewResource> agent) throws AdminException {
+    Lookalikes.refuse(parameters);
+    Lookalikes.refuse(meta);
     OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
     for (OperationSettings operation : operations) {
       operation.check(agent.map(NewResource::metadata));
@@ -76,24 +77,11 @@ public record ResourceSettings(
             agent.metadata().parameters().stream().map(AgentMetadata.Parameter::name).toList());
       }
     }
-    for (Map.Entry<String, String> pair : parameters.entrySet()) {
-      if (pair.getKey().matches("ip|ipaddr|.*_ip") && isWrongAddress(pair.getValue())) {
-        throw new AdminException(
-            Kind.INVALID_PARAMETER,
-            "'" + pair.getValue() + "' is no IP address",
-            "Each of its four numbers is at most 255. --force accepts it.");
-      }
-    }
+    AddressRules.check(agent, parameters);
     if (agent.agent().isFenceDevice()) {
       OptionRules.requireKnown(
           OptionScope.FENCING, Maps.filterKeys(parameters, name -> name.startsWith("pcmk_")));
     }
-  }
-
-  /** Four numbers are no host name either. */
-  private static boolean isWrongAddress(String value) {
-    return value.matches("\\d{1,9}(\\.\\d{1,9}){3}")
-        && Splitter.on('.').splitToStream(value).anyMatch(part -> Integer.parseInt(part) > 255);
   }
 
   Words appendTo(Words words) {

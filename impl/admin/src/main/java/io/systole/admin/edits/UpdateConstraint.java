@@ -36,6 +36,7 @@ public record UpdateConstraint(
     AddConstraint.Type type = AddConstraint.of(old).type();
     boolean locates = type == AddConstraint.Type.LOCATION;
     check(type, locates);
+    Enumerations.check(settings);
 
     Element edited = locates ? withPlace(draft, old) : old;
     AddConstraint.checkScore(

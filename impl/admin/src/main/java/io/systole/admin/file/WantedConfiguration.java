@@ -112,7 +112,7 @@ public interface WantedConfiguration {
 
   private static WantedConfiguration ofCommands(String text, Parser parser, boolean adds)
       throws AdminException {
-    Map<Integer, ConfigurationEdit> edits = new LinkedHashMap<>();
+    Map<CommandFile.Line, ConfigurationEdit> edits = new LinkedHashMap<>();
     List<CommandFile.Line> lines = CommandFile.parse(text);
     // A truncated or mistaken file must not delete everything.
     if (lines.isEmpty()) {
@@ -124,11 +124,11 @@ public interface WantedConfiguration {
       try {
         if (!words.equals(List.of("set", "-e"))) {
           edits.put(
-              line.number(),
+              line,
               parser.edit(words.subList(words.getFirst().equals("systole") ? 1 : 0, words.size())));
         }
       } catch (AdminException e) {
-        throw onLine(line.number(), e);
+        throw onLine(line, strays(line, lines) ? asContinuation(e) : e);
       }
     }
     return target -> {
@@ -142,7 +142,7 @@ public interface WantedConfiguration {
       Addition addition = new Addition(target.cib(), edits.values());
       Draft draft =
           adds ? addition.draft(agents) : Draft.forReplay(target.cib(), Optional.of(agents));
-      for (Map.Entry<Integer, ConfigurationEdit> edit : edits.entrySet()) {
+      for (Map.Entry<CommandFile.Line, ConfigurationEdit> edit : edits.entrySet()) {
         try {
           edit.getValue().edit(draft);
         } catch (AdminException e) {
@@ -153,7 +153,21 @@ public interface WantedConfiguration {
     };
   }
 
-  private static AdminException onLine(int number, AdminException cause) {
+  /** Whether other commands of the file begin with the program's name, and this one does not. */
+  private static boolean strays(CommandFile.Line line, List<CommandFile.Line> all) {
+    return !line.words().getFirst().equals("systole")
+        && all.stream().anyMatch(one -> one.words().getFirst().equals("systole"));
+  }
+
+  private static AdminException asContinuation(AdminException cause) {
+    return new AdminException(
+        cause.kind(),
+        String.valueOf(cause.getMessage()),
+        cause.remedy() + "\n  If it continues a command, end the line before it with \\.");
+  }
+
+  private static AdminException onLine(CommandFile.Line line, AdminException cause) {
+    int number = line.numberFor(String.valueOf(cause.getMessage()));
     return new AdminException(
         cause.kind(), "line " + number + ": " + cause.getMessage(), cause.remedy());
   }

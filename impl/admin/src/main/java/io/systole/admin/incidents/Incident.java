@@ -1,6 +1,5 @@
 package io.systole.admin.incidents;
 
-import java.util.stream.Collectors;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.past.Source;
 import io.systole.admin.pictures.TimeChart;
@@ -14,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * A failure and all that followed from it.
@@ -54,8 +54,8 @@ public record Incident(
   /**
    * One step of the recovery.
    *
-   * @param action {@code fence}, an operation such as {@code start}, {@link #WAIT}, {@link #UNKNOWN}, or {@link #DETECTION}, whose
-   *     duration is the configured upper bound
+   * @param action {@code fence}, an operation such as {@code start}, {@link #WAIT}, {@link
+   *     #UNKNOWN}, or {@link #DETECTION}, whose duration is the configured upper bound
    * @param resource empty if it concerns a node
    * @param node empty for a wait
    * @param failure empty if it succeeded
@@ -68,12 +68,13 @@ public record Incident(
       Instant begin,
       long millis,
       Optional<String> failure,
- Optional<String> round) {
+      Optional<String> round) {
 
     public String label() {
       return action.equals(DETECTION)
           ? DETECTION + " (at most)"
-          : (action + " " + resource.map(id -> id + " on ").orElse("") + node).strip() + round.map(name -> " (" + name + ")").orElse("");
+          : (action + " " + resource.map(id -> id + " on ").orElse("") + node).strip()
+              + round.map(name -> " (" + name + ")").orElse("");
     }
   }
 
@@ -183,7 +184,10 @@ public record Incident(
     for (Phase phase : phases) {
       long from = Duration.between(zero, phase.begin()).toMillis();
       boolean failed = phase.failure().isPresent();
-      Tone tone = List.of(DETECTION, WAIT, UNKNOWN).contains(phase.action()) ? Tone.NEUTRAL : Tone.of(phase.action());
+      Tone tone =
+          List.of(DETECTION, WAIT, UNKNOWN).contains(phase.action())
+              ? Tone.NEUTRAL
+              : Tone.of(phase.action());
       bars.add(
           TimeChart.Bar.of(
               phase.label() + (failed ? " (failed)" : ""),

@@ -116,7 +116,7 @@ final class IncidentDraft {
         all.addAll(tasks).build(),
         ImmutableList.sortedCopyOf(Comparator.comparing(Timeline.Event::time), events),
         ImmutableList.of(),
- change);
+        change);
   }
 
   private String summary() {

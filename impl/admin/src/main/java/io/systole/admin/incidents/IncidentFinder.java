@@ -1,12 +1,12 @@
 package io.systole.admin.incidents;
 
-import io.systole.admin.timeline.StepTexts;
-import io.systole.admin.timeline.Timeline;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimap;
 import io.systole.admin.incidents.IncidentDraft.Downtime;
 import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.StepTexts;
+import io.systole.admin.timeline.Timeline;
 import io.systole.admin.timeline.Timeline.Event;
 import io.systole.kernel.OcfResult;
 import io.systole.node.journal.ClusterEvent;
@@ -116,7 +116,8 @@ final class IncidentFinder {
       }
       case ClusterEvent.AllNodesLost lost -> allLost(event, lost);
       case ClusterEvent.NodeStarted start -> started(event, start.node());
-      case ClusterEvent.ConfigurationChanged change when !change.automatic() -> plannedStops.configurationChanged();
+      case ClusterEvent.ConfigurationChanged change when !change.automatic() ->
+          plannedStops.configurationChanged();
       case ClusterEvent.EventsDropped _ -> down.values().forEach(one -> one.doubted = true);
       case ClusterEvent.ViewChanged view -> viewChanged(event, view);
       case ClusterEvent.FencingRequested request when !request.action().equals("on") -> {
@@ -125,7 +126,9 @@ final class IncidentFinder {
       }
       case ClusterEvent.FencingEnded fencing when !fencing.action().equals("on") ->
           fenced(event, fencing);
-      case OperationEnded operation when operation.result().failed() && !operation.operation().equals("notify") -> failed(event, operation);
+      case OperationEnded operation
+          when operation.result().failed() && !operation.operation().equals("notify") ->
+          failed(event, operation);
       case OperationEnded operation -> ended(event, operation);
       case ClusterEvent.Decided decided ->
           ofService(decided.service())
@@ -246,7 +249,9 @@ final class IncidentFinder {
     Instant begin = Optional.ofNullable(fencingSince.remove(target)).orElse(fencing.started());
     long millis = Math.max(0, Duration.between(begin, event.time()).toMillis());
     Optional<String> failure = Optional.of(fencing.reason()).filter(_ -> !fencing.succeeded());
-    draft.phases.addFencing(new Incident.Phase(Incident.FENCE, Optional.empty(), target, begin, millis, failure, Optional.empty()));
+    draft.phases.addFencing(
+        new Incident.Phase(
+            Incident.FENCE, Optional.empty(), target, begin, millis, failure, Optional.empty()));
     boolean _ = fencing.succeeded() ? unfenced.remove(target) : unfenced.add(target);
     if (!absent.contains(target)) {
       // The resources of a silent remote node report no failure. Its connection does.
@@ -328,7 +333,8 @@ final class IncidentFinder {
   /** The stop of a silent guest's machine ends resources that may have been down since before. */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
-    boolean silent = first.facts() instanceof OperationEnded failure && failure.intervalMillis() > 0;
+    boolean silent =
+        first.facts() instanceof OperationEnded failure && failure.intervalMillis() > 0;
     for (Interruption one : operation.interrupted()) {
       if (silent && !one.resource().equals(ClusterEvent.primitive(operation.resource()))) {
         interrupt(draft, List.of(one), first.time(), undetectedMillis(first));
@@ -373,7 +379,8 @@ final class IncidentFinder {
 
   private static void phase(IncidentDraft draft, Event event, OperationEnded operation) {
     ClusterEvent.Result result = operation.result();
-    draft.phases.addOperation(operation.service(),
+    draft.phases.addOperation(
+        operation.service(),
         new Incident.Phase(
             operation.isProbe() ? "probe" : operation.operation(),
             Optional.of(operation.resource()),
@@ -381,7 +388,7 @@ final class IncidentFinder {
             beginOf(event),
             result.tookMillis(),
             Optional.of(result).filter(ClusterEvent.Result::failed).map(EventTexts::result),
- Optional.of(operation.call().round()).filter(round -> !round.isEmpty())));
+            Optional.of(operation.call().round()).filter(round -> !round.isEmpty())));
   }
 
   private static long undetectedMillis(Event monitor) {

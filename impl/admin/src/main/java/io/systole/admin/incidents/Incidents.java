@@ -1,7 +1,7 @@
 package io.systole.admin.incidents;
 
-import com.google.common.primitives.Ints;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;

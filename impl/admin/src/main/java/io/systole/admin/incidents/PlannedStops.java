@@ -77,8 +77,11 @@ final class PlannedStops {
       boolean own = missing.service().equals(operation.service());
       boolean related = own || (operation.result().failed() && isOneFamily(stop, event));
       boolean unexplained =
-          stop.cause().isEmpty() && operation.result().failed() && operation.operation().equals("start");
-      if ((related && isToReturn(missing, stop)) || (own && (unexplained || isOnePlan(stop, event)))) {
+          stop.cause().isEmpty()
+              && operation.result().failed()
+              && operation.operation().equals("start");
+      if ((related && isToReturn(missing, stop))
+          || (own && (unexplained || isOnePlan(stop, event)))) {
         List<Event> all = operations.get(missing.service());
         taken.add(new Stop(missing, List.copyOf(all.subList(all.lastIndexOf(stop), all.size()))));
       }
@@ -94,7 +97,8 @@ final class PlannedStops {
   }
 
   private boolean isOnePlan(Event one, Event other) {
-    return cause(one).isPresent() && cause(one).map(Event::time).equals(cause(other).map(Event::time));
+    return cause(one).isPresent()
+        && cause(one).map(Event::time).equals(cause(other).map(Event::time));
   }
 
   private boolean isOneFamily(Event one, Event other) {

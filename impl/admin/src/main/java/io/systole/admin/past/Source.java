@@ -1,8 +1,8 @@
 package io.systole.admin.past;
 
-import io.systole.admin.timeline.StepTexts;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.StepTexts;
 import java.time.Instant;
 
 /**

@@ -1,11 +1,11 @@
 package io.systole.admin.status;
 
-import io.systole.cib.DeviceAttributes;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
+import io.systole.cib.DeviceAttributes;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,7 +26,10 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
   public static void note(
       ClusterClient cluster, String device, boolean answered, String node, long nowSeconds)
       throws AdminException {
-    cluster.setAttribute(node, answered ? DeviceAttributes.success(device) : DeviceAttributes.failure(device), Long.toString(nowSeconds));
+    cluster.setAttribute(
+        node,
+        answered ? DeviceAttributes.success(device) : DeviceAttributes.failure(device),
+        Long.toString(nowSeconds));
     if (answered) {
       cluster.clearAttribute(node, DeviceAttributes.failure(device));
     }

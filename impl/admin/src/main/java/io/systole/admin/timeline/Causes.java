@@ -148,7 +148,8 @@ final class Causes {
       link(entry, decision(operation));
     } else if (operation.isProbe()) {
       // A probe that finds a resource makes its planned start needless.
-      steps.remove(ClusterEvent.primitive(operation.resource()), new Step("start", operation.node()));
+      steps.remove(
+          ClusterEvent.primitive(operation.resource()), new Step("start", operation.node()));
     }
     if (task.equals("notify")) {
       return;

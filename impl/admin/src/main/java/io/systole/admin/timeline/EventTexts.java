@@ -109,9 +109,14 @@ public final class EventTexts {
               view.quorate() ? "" : ", no quorum",
               view.joined().isEmpty() ? "" : "; " + brief(view));
       case ClusterEvent.NodeStarted start ->
-          start.node() + " started" + (start.lastRun().isEmpty() ? "" : "; it had not stopped in order");
+          start.node()
+              + " started"
+              + (start.lastRun().isEmpty() ? "" : "; it had not stopped in order");
       case ClusterEvent.AllNodesLost lost ->
-          brief(lost) + ", at an unknown time after " + TIME.format(lost.lastSign()) + interrupted(lost.interrupted());
+          brief(lost)
+              + ", at an unknown time after "
+              + TIME.format(lost.lastSign())
+              + interrupted(lost.interrupted());
       case ClusterEvent.NodeStopping stop -> stop.node() + " began to shut down";
       case ClusterEvent.NodeLeft left -> brief(left) + interrupted(left.interrupted());
       case ClusterEvent.Decided decided -> "plans: " + StepTexts.plain(decided.text());

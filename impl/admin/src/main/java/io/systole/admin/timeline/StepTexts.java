@@ -40,7 +40,9 @@ public final class StepTexts {
     String from = parts.group(4);
     String to = parts.group(6);
     String place =
-        from != null && to != null ? "from " + from + " to " + to : "on " + (to == null ? from : to);
+        from != null && to != null
+            ? "from " + from + " to " + to
+            : "on " + (to == null ? from : to);
     String role = parts.group(3) == null ? parts.group(7) : parts.group(3);
     String next = parts.group(5);
     boolean obvious = verb.equals("Promote") || verb.equals("Demote");

@@ -1,6 +1,5 @@
 package io.systole.admin.timeline;
 
-import java.util.stream.Stream;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
@@ -11,11 +10,11 @@ import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The events of a cluster, the oldest first. */
 public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {

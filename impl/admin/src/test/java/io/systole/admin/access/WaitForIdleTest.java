@@ -1,6 +1,7 @@
 package io.systole.admin.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.BusyCib;
 import io.systole.xml.Element;
@@ -20,6 +21,13 @@ final class WaitForIdleTest {
     assertEquals(
         WaitForIdle.Work.UNLESS_DC_RESTS,
         WaitForIdle.work(cib.pending("db", "start", "n2").build(), graph));
+  }
+
+  @Test
+  void aWaitThatRunsOutNamesWhatStillRuns() throws XmlException {
+    String text =
+        WaitForIdle.troubles(new BusyCib().resource("db", "n2").runs("db", "start", "n2").build());
+    assertTrue(text.contains("db is starting on n2"), text);
   }
 
   @ParameterizedTest

@@ -1,20 +1,20 @@
 package io.systole.admin.incidents;
 
-import io.systole.admin.AdminException;
-import java.util.stream.Stream;
-import io.systole.node.journal.ClusterEvent.News;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.admin.timeline.Timeline;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
+import io.systole.node.journal.ClusterEvent.News;
 import io.systole.node.journal.JournalEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Times are in seconds. The resources {@code ip} and {@code web} are the service {@code site}. */
@@ -141,7 +141,8 @@ final class IncidentsTest {
     record(2, "n1", change("0.5.0", "n3", false));
     decide(3, "db", false, changed("0.4.0", "0.5.0"), "stop");
     ended(5, "db", "stop");
-    record(6, "n1", new ClusterEvent.NodeLeft("4@n1", "n3", true, true, 2000, ImmutableList.of(), 0));
+    record(
+        6, "n1", new ClusterEvent.NodeLeft("4@n1", "n3", true, true, 2000, ImmutableList.of(), 0));
     assertEquals(List.of(), incidents());
     assertEquals(
         List.of(
@@ -194,7 +195,7 @@ final class IncidentsTest {
     assertEquals(
         List.of("the monitor of db failed on n1 (not installed): db 7000 site 4000"), incidents());
     List<Timeline.Event> events = timeline().events();
- assertEquals(Optional.of(events.getFirst().id()), events.get(3).cause());
+    assertEquals(Optional.of(events.getFirst().id()), events.get(3).cause());
   }
 
   @Test
@@ -256,7 +257,10 @@ final class IncidentsTest {
     ImmutableList<String> nodes = ImmutableList.of("n1", "n3");
     for (int epoch = 1; epoch <= 2; epoch++) {
       int time = 100 * epoch;
-      record(time, "n1", new ClusterEvent.NodeLeft("4@n1", "n3", false, true, 1, interrupted("db"), epoch));
+      record(
+          time,
+          "n1",
+          new ClusterEvent.NodeLeft("4@n1", "n3", false, true, 1, interrupted("db"), epoch));
       ended(time + epoch, "db", "start");
       record(time + 9, "n1", new ClusterEvent.ViewChanged("5@n1", nodes, nodes, nodes, true));
     }
@@ -267,8 +271,14 @@ final class IncidentsTest {
 
   private static ClusterEvent startOnOther(boolean copied) {
     return new ClusterEvent.OperationEnded(
-        "db", "db", "n2", "start", 0, new ClusterEvent.Result(false, 0, 0, 1000, "", ""),
-        interrupted(), new ClusterEvent.Call("a", "", copied));
+        "db",
+        "db",
+        "n2",
+        "start",
+        0,
+        new ClusterEvent.Result(false, 0, 0, 1000, "", ""),
+        interrupted(),
+        new ClusterEvent.Call("a", "", copied));
   }
 
   private static ClusterEvent started(String node, long now, long lastSign, String... survivors) {
@@ -291,9 +301,14 @@ final class IncidentsTest {
             Instant.ofEpochSecond(seconds),
             "db",
             owed,
-            Stream.of(steps).map(one -> new ClusterEvent.Step(one, "n1")).collect(ImmutableList.toImmutableList()),
+            Stream.of(steps)
+                .map(one -> new ClusterEvent.Step(one, "n1"))
+                .collect(ImmutableList.toImmutableList()),
             news);
-    record(seconds, "n1", new ClusterEvent.Decided(resource, service(resource), resource, Optional.of(basis)));
+    record(
+        seconds,
+        "n1",
+        new ClusterEvent.Decided(resource, service(resource), resource, Optional.of(basis)));
   }
 
   private Incident oldest() {
@@ -344,7 +359,10 @@ final class IncidentsTest {
   /** As an older version records it. */
   private void plan(long seconds, String... resources) {
     for (String resource : resources) {
-      record(seconds, "n1", new ClusterEvent.Decided(resource, service(resource), resource, Optional.empty()));
+      record(
+          seconds,
+          "n1",
+          new ClusterEvent.Decided(resource, service(resource), resource, Optional.empty()));
     }
   }
 
@@ -364,7 +382,8 @@ final class IncidentsTest {
         name,
         name.equals("monitor") ? 10_000 : 0,
         new ClusterEvent.Result(failed, failed ? 5 : 0, 0, 1000, "", ""),
-        failed || name.equals("stop") ? interrupted(resource) : interrupted(), ClusterEvent.Call.UNKNOWN);
+        failed || name.equals("stop") ? interrupted(resource) : interrupted(),
+        ClusterEvent.Call.UNKNOWN);
   }
 
   private static ClusterEvent left(String node, boolean quorate, String... resources) {

@@ -51,7 +51,8 @@ final class IncidentsPage {
       return Page.live("Incidents", list(found));
     }
     Incident one =
-        found.withId(id)
+        found
+            .withId(id)
             .orElseThrow(() ->
                 new AdminException(
                     AdminException.Kind.NO_SUCH,
@@ -156,9 +157,7 @@ final class IncidentsPage {
             Parts.sentence(one.summary()),
             all(
                 Parts.time(one.noticed()),
-                one.outages().stream()
-                    .limit(Parts.MAX_ITEMS)
-                    .map(outage -> " · " + outage(outage)),
+                one.outages().stream().limit(Parts.MAX_ITEMS).map(outage -> " · " + outage(outage)),
                 " · ",
                 tag("code", one.id())),
             Parts.button("/incidents", "All incidents")),
@@ -175,11 +174,14 @@ final class IncidentsPage {
                             tag("pre", task.remedy()))))),
         one.change().map(IncidentsPage::change),
         Failures.outputs(one.events()),
-        Parts.card("Recovery", all(Parts.picture("The phases of the recovery", one.chart().svg()),
-            one.outages().stream()
-                .filter(outage -> !outage.shares().isEmpty())
-                .limit(Parts.MAX_ITEMS)
-                .map(outage -> tag("p.quiet", outage.service(), ": ", outage.sharesText())))),
+        Parts.card(
+            "Recovery",
+            all(
+                Parts.picture("The phases of the recovery", one.chart().svg()),
+                one.outages().stream()
+                    .filter(outage -> !outage.shares().isEmpty())
+                    .limit(Parts.MAX_ITEMS)
+                    .map(outage -> tag("p.quiet", outage.service(), ": ", outage.sharesText())))),
         PastPage.plans(one.plans()),
         Parts.cardWith(
             "Chain of causes",

@@ -1,6 +1,5 @@
 package io.systole.console.pages;
 
-import io.systole.admin.timeline.StepTexts;
 import static io.systole.console.pages.Html.tag;
 
 import io.systole.admin.AdminException;
@@ -10,6 +9,7 @@ import io.systole.admin.incidents.Incidents;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.StepTexts;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
 import io.systole.node.journal.ClusterEvent;

@@ -79,9 +79,7 @@ record OutageStrips(TimeSpan span, Instant recorded) {
             outages.stream()
                 .map(one ->
                     bar("rect.tone-down", one.earliest(), millis(one), IncidentsPage.outage(one)))),
-        outages.isEmpty()
-            ? tag("span.quiet", "none")
-            : tag("span", total(outages)));
+        outages.isEmpty() ? tag("span.quiet", "none") : tag("span", total(outages)));
   }
 
   private String total(List<Incident.Outage> outages) {

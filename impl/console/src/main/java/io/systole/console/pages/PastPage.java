@@ -183,7 +183,9 @@ final class PastPage {
         title,
         tag("span.quiet", plan.name(), " of the DC ", plan.dc(), ", ", Parts.time(plan.time())),
         Parts.rows(
-            plan.inWords().steps(), "It had only probes, monitors or clean-ups.", one -> tag("div", one)),
+            plan.inWords().steps(),
+            "It had only probes, monitors or clean-ups.",
+            one -> tag("div", one)),
         when(
             plan.otherSteps() > 0,
             Parts.empty("and ", Parts.count(plan.otherSteps(), "other step"))));

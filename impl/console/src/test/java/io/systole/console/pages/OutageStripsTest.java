@@ -1,9 +1,9 @@
 package io.systole.console.pages;
 
-import com.google.common.collect.ImmutableList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.timeline.TimeSpan;
 import java.time.Duration;
@@ -29,7 +29,15 @@ class OutageStripsTest {
           """)
   void aClusterOfOneHourFillsOneHour(long hours, int begin, String axis) {
     Incident.Outage outage =
-        new Incident.Outage("web", NOW, 0, Incident.State.RESTORED, OptionalLong.of(1), OptionalLong.empty(), false, ImmutableList.of());
+        new Incident.Outage(
+            "web",
+            NOW,
+            0,
+            Incident.State.RESTORED,
+            OptionalLong.of(1),
+            OptionalLong.empty(),
+            false,
+            ImmutableList.of());
     String card =
         new OutageStrips(
                 new TimeSpan(NOW.minus(Duration.ofHours(hours)), NOW), NOW.minusSeconds(3600))

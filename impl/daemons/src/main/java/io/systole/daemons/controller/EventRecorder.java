@@ -1,18 +1,15 @@
 package io.systole.daemons.controller;
 
 import com.google.common.base.Strings;
-import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
-import io.systole.cib.alerts.AlertEvent;
-import io.systole.cib.alerts.AlertEvents;
 import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.OcfResult;
 import io.systole.kernel.View;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
@@ -24,9 +21,7 @@ import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -47,7 +42,8 @@ final class EventRecorder implements AutoCloseable {
   private final RoleContext context;
   private final EventJournal journal;
   private final RunRecorder run;
-  private final Cache<String, String> rounds = CacheBuilder.newBuilder().maximumSize(MAX_ROUNDS).build();
+  private final Cache<String, String> rounds =
+      CacheBuilder.newBuilder().maximumSize(MAX_ROUNDS).build();
   private Cib cib = Cib.empty();
   private ImmutableSortedSet<NodeName> nodes = ImmutableSortedSet.of();
   private long epoch;
@@ -72,7 +68,8 @@ final class EventRecorder implements AutoCloseable {
         boolean all = copiesAll;
         cib = changed.cib();
         run.cibChanged(cib);
-        journal.recordAll(() -> operations.copied(before, changed.cib(), changed.nowSeconds(), all));
+        journal.recordAll(
+            () -> operations.copied(before, changed.cib(), changed.nowSeconds(), all));
       }
       case ControllerEvent.CibStateChanged state -> {
         run.termKnown(state.held().summary().term().number());
@@ -177,7 +174,7 @@ final class EventRecorder implements AutoCloseable {
               view.quorate(),
               detection,
               operations.follow(loss.interrupted()),
- during));
+              during));
     }
     return events;
   }
@@ -196,8 +193,9 @@ final class EventRecorder implements AutoCloseable {
         Instant.ofEpochSecond(Values.strictNumber(result.attribute("started", "")).orElse(0L)),
         result.attribute("reason", ""),
         succeeded && !action.equals("on")
-            ? operations.follow(Interruptions.ofNode(Services.present(known.root()), target, target::equals)
-                .interrupted())
+            ? operations.follow(
+                Interruptions.ofNode(Services.present(known.root()), target, target::equals)
+                    .interrupted())
             : ImmutableList.of());
   }
 

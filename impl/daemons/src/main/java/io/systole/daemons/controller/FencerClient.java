@@ -33,8 +33,8 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
       ControllerEventListener heard,
       AlertSender alerts,
       EventRecorder events,
- WorkingDevices devices) {
- this.devices = devices;
+      WorkingDevices devices) {
+    this.devices = devices;
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();

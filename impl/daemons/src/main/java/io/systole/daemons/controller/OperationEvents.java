@@ -228,7 +228,8 @@ final class OperationEvents {
         histories(oldState),
         histories(state),
         (oldHistory, history) ->
-            changed(oldHistory, history, (_, entry) -> entries.add(entry.with("rsc", history.id()))));
+            changed(
+                oldHistory, history, (_, entry) -> entries.add(entry.with("rsc", history.id()))));
     return entries;
   }
 

@@ -1,7 +1,5 @@
 package io.systole.daemons.controller;
 
-import java.util.function.LongConsumer;
-import java.util.OptionalLong;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -18,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 
 /**
  * Records the start of this node, and whether it had stopped in order. Nobody else can record the
@@ -46,7 +46,7 @@ final class RunRecorder implements AutoCloseable {
   private LongConsumer withTerm = _ -> {};
 
   RunRecorder(RoleContext context, EventJournal journal, OperationEvents operations) {
- this.operations = operations;
+    this.operations = operations;
     this.context = context;
     this.journal = journal;
     this.since = Instant.ofEpochMilli(context.platform().nowMillis());

@@ -40,7 +40,8 @@ final class WorkingDevices implements AutoCloseable {
 
   private void note(String device, String seconds) {
     attributes.update(
-        new UpdateAttribute(context.node(), DeviceAttributes.success(device), Optional.of(seconds)));
+        new UpdateAttribute(
+            context.node(), DeviceAttributes.success(device), Optional.of(seconds)));
     attributes.update(
         new UpdateAttribute(context.node(), DeviceAttributes.failure(device), Optional.empty()));
   }

@@ -1,11 +1,9 @@
 package io.systole.daemons.fencer;
 
-import java.util.Set;
-import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.SetMultimap;
-import io.systole.protocol.fencing.FencingAction;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.systole.cib.EpochCodec;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.BootId;
@@ -31,6 +29,7 @@ import io.systole.protocol.fencing.AgentAbilities;
 import io.systole.protocol.fencing.ClearedHistory;
 import io.systole.protocol.fencing.DelayRange;
 import io.systole.protocol.fencing.FenceRequest;
+import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingConfigurationReader;
 import io.systole.protocol.fencing.FencingEffect;
@@ -57,6 +56,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 
 /** A fencer at work. For the role's event loop alone. */

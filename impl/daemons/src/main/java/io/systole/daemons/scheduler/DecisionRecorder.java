@@ -1,6 +1,5 @@
 package io.systole.daemons.scheduler;
 
-import java.time.Instant;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -21,6 +20,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +113,8 @@ final class DecisionRecorder {
     return added.isEmpty() ? List.of() : explained(plan, planned, added, news);
   }
 
-  private static List<Decided> explained(Plan plan, Instant planned, List<PlanDifference.Decision> all, News news) {
+  private static List<Decided> explained(
+      Plan plan, Instant planned, List<PlanDifference.Decision> all, News news) {
     Families families = Families.of(plan.cluster(), plan.preferences());
     Set<Resource> owing = owing(plan.cluster(), families);
     SetMultimap<List<String>, String> operations = operations(plan);
@@ -124,7 +125,8 @@ final class DecisionRecorder {
                   .filter(_ -> !one.service().isEmpty());
           Optional<Resource> family = subject.map(families::representative);
           ClusterEvent.Basis basis =
-              new ClusterEvent.Basis(planned,
+              new ClusterEvent.Basis(
+                  planned,
                   family.map(Resource::configId).orElse(""),
                   family.filter(owing::contains).isPresent(),
                   subject.map(own -> steps(plan, own, operations)).orElse(ImmutableList.of()),

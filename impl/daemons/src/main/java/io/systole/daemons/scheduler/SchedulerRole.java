@@ -1,8 +1,6 @@
 package io.systole.daemons.scheduler;
 
-import java.time.Instant;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
@@ -24,11 +22,11 @@ import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.FailureAges;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.systole.daemons.snapshots;
 
-import java.time.Instant;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -19,6 +18,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

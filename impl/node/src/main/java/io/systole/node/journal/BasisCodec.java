@@ -1,12 +1,12 @@
 package io.systole.node.journal;
 
-import java.time.Instant;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.node.journal.ClusterEvent.Basis;
 import io.systole.node.journal.ClusterEvent.News;
 import io.systole.node.journal.ClusterEvent.Step;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 

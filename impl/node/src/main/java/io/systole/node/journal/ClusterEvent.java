@@ -1,9 +1,9 @@
 package io.systole.node.journal;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.configuration.ConfigurationDiff;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An event that a daemon records. A service is a resource that is part of no other one. A text that

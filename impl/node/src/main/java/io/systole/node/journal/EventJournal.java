@@ -1,7 +1,7 @@
 package io.systole.node.journal;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Records the events of one daemon. No method blocks on a disk or fails. Safe for any thread. */

@@ -1,6 +1,5 @@
 package io.systole.node.journal;
 
-import java.util.Optional;
 import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -61,7 +61,12 @@ public final class FileJournal implements EventJournal {
     this(disk, Optional.empty(), recorder, clock, log);
   }
 
-  private FileJournal(Appender disk, Optional<Path> folder, JournalEntry.Recorder recorder, InstantSource clock, Logger log) {
+  private FileJournal(
+      Appender disk,
+      Optional<Path> folder,
+      JournalEntry.Recorder recorder,
+      InstantSource clock,
+      Logger log) {
     this.disk = disk;
     this.mark = folder.map(path -> new FileRunMark(path, writer, log));
     this.recorder = recorder;
@@ -73,7 +78,11 @@ public final class FileJournal implements EventJournal {
   public static EventJournal open(Path state, JournalEntry.Recorder recorder, Logger log) {
     JournalFiles files = new JournalFiles(state);
     return new FileJournal(
-        lines -> files.append(recorder.name(), lines), Optional.of(state.resolve(JournalFiles.FOLDER)), recorder, InstantSource.system(), log);
+        lines -> files.append(recorder.name(), lines),
+        Optional.of(state.resolve(JournalFiles.FOLDER)),
+        recorder,
+        InstantSource.system(),
+        log);
   }
 
   @Override

@@ -14,8 +14,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The file {@code running} in the journal's folder. It names the boot, and its date is the last sign
- * of life.
+ * The file {@code running} in the journal's folder. It names the boot, and its date is the last
+ * sign of life.
  *
  * @param disk runs its tasks in order
  */

@@ -1,6 +1,5 @@
 package io.systole.node.journal;
 
-import io.systole.node.journal.ClusterEvent.NodeStarted;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.SecretRule;
@@ -13,6 +12,7 @@ import io.systole.node.journal.ClusterEvent.FencingRequested;
 import io.systole.node.journal.ClusterEvent.HealthChanged;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.node.journal.ClusterEvent.NodeLeft;
+import io.systole.node.journal.ClusterEvent.NodeStarted;
 import io.systole.node.journal.ClusterEvent.NodeStopping;
 import io.systole.node.journal.ClusterEvent.OperationEnded;
 import io.systole.node.journal.ClusterEvent.ProblemLogged;
@@ -187,7 +187,8 @@ public final class JournalCodec {
     return Element.builder("node-started")
         .attribute("node", e.node())
         .attribute("since", e.since().toEpochMilli())
-        .attribute("last-sign", e.lastRun().map(run -> Long.toString(run.lastSign().toEpochMilli())))
+        .attribute(
+            "last-sign", e.lastRun().map(run -> Long.toString(run.lastSign().toEpochMilli())))
         .attribute("epoch", e.lastRun().map(run -> Long.toString(run.epoch())))
         .attribute("survivors", String.join(" ", e.survivors()))
         .children(interruptions(e.needed()));

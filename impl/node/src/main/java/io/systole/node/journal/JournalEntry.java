@@ -23,8 +23,14 @@ public record JournalEntry(String id, Instant time, String node, String role, Cl
         switch (event) {
           case ClusterEvent.ConfigurationChanged change -> "change-" + change.version();
           case ClusterEvent.ViewChanged view -> "view-" + view.view();
-          case ClusterEvent.NodeLeft left -> "view-" + left.view() + "-without-" + left.node() + (left.epoch() == 0 ? "" : "-in-" + left.epoch());
-          case ClusterEvent.NodeStarted start -> "start-" + start.node() + "-" + start.since().toEpochMilli();
+          case ClusterEvent.NodeLeft left ->
+              "view-"
+                  + left.view()
+                  + "-without-"
+                  + left.node()
+                  + (left.epoch() == 0 ? "" : "-in-" + left.epoch());
+          case ClusterEvent.NodeStarted start ->
+              "start-" + start.node() + "-" + start.since().toEpochMilli();
           case ClusterEvent.OperationEnded ended when !ended.call().id().isEmpty() ->
               "result-" + ended.call().id();
           case ClusterEvent.FencingEnded fencing ->

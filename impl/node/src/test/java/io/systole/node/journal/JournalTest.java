@@ -1,7 +1,5 @@
 package io.systole.node.journal;
 
-import java.util.function.Consumer;
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -16,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,7 +75,8 @@ final class JournalTest {
   void onlyARunThatWasNotEndedLeavesItsMark() {
     RunMark mark = new FileRunMark(state.resolve("journal"), Runnable::run, Logger.getGlobal());
     List<String> found = new ArrayList<>();
-    Consumer<Optional<RunMark.Left>> note = left -> found.add(left.map(RunMark.Left::boot).orElse("none"));
+    Consumer<Optional<RunMark.Left>> note =
+        left -> found.add(left.map(RunMark.Left::boot).orElse("none"));
     mark.set("a", note);
     mark.renew();
     mark.set("b", note);
@@ -180,8 +181,20 @@ final class JournalTest {
     var item =
         new ConfigurationDiff.Item(
             ConfigurationDiff.Kind.CHANGED, "primitive", "db", ImmutableList.of(detail));
-    var basis = new ClusterEvent.Basis(END, "db", true, ImmutableList.of(new ClusterEvent.Step("promote", "n1")),
-        new ClusterEvent.News("", "0.2.0", nodes, nodes.reverse(), nodes.subList(0, 1), nodes.subList(1, 2), ImmutableList.of()));
+    var basis =
+        new ClusterEvent.Basis(
+            END,
+            "db",
+            true,
+            ImmutableList.of(new ClusterEvent.Step("promote", "n1")),
+            new ClusterEvent.News(
+                "",
+                "0.2.0",
+                nodes,
+                nodes.reverse(),
+                nodes.subList(0, 1),
+                nodes.subList(1, 2),
+                ImmutableList.of()));
     var result = new ClusterEvent.Result(true, 5, 0, 12, "why", "two\r\nlines \"ü\"");
     return List.of(
         new ClusterEvent.ConfigurationChanged(
@@ -189,12 +202,22 @@ final class JournalTest {
         new ClusterEvent.ViewChanged("3@n1", nodes, nodes.subList(0, 1), ImmutableList.of(), true),
         new ClusterEvent.NodeStopping("n1"),
         new ClusterEvent.NodeLeft("4@n1", "n2", false, true, 2200, lost, 7),
-        new ClusterEvent.NodeStarted("n1", END, Optional.of(new ClusterEvent.LastRun(END, 7)), nodes, lost),
+        new ClusterEvent.NodeStarted(
+            "n1", END, Optional.of(new ClusterEvent.LastRun(END, 7)), nodes, lost),
         new ClusterEvent.AllNodesLost(END, lost),
         new ClusterEvent.Decided("db:0", "db-clone", "Promote db:0", Optional.empty()),
- new ClusterEvent.Decided("db:0", "db-clone", "Promote db:0", Optional.of(basis)),
-        new ClusterEvent.OperationEnded("db", "db-clone", "n1", "monitor", 10, result, lost, ClusterEvent.Call.UNKNOWN),
- new ClusterEvent.OperationEnded("db", "db-clone", "n1", "notify", 0, result, lost, new ClusterEvent.Call("a", "pre-stop", true)),
+        new ClusterEvent.Decided("db:0", "db-clone", "Promote db:0", Optional.of(basis)),
+        new ClusterEvent.OperationEnded(
+            "db", "db-clone", "n1", "monitor", 10, result, lost, ClusterEvent.Call.UNKNOWN),
+        new ClusterEvent.OperationEnded(
+            "db",
+            "db-clone",
+            "n1",
+            "notify",
+            0,
+            result,
+            lost,
+            new ClusterEvent.Call("a", "pre-stop", true)),
         new ClusterEvent.FailureCleared("db", "db-clone", "n1"),
         new ClusterEvent.FencingRequested("n2", "off"),
         new ClusterEvent.FencingEnded(

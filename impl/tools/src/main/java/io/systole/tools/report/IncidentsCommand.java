@@ -1,6 +1,5 @@
 package io.systole.tools.report;
 
-import java.util.stream.Stream;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
@@ -19,6 +18,7 @@ import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole incidents}. */
@@ -94,7 +94,11 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
             + ": "
             + incident.summary());
     terminal.line("  Id: " + incident.id());
-    section(terminal, "Change before it", incident.change().map(one -> lines(incident, one)).orElse(List.of()), rows);
+    section(
+        terminal,
+        "Change before it",
+        incident.change().map(one -> lines(incident, one)).orElse(List.of()),
+        rows);
     List<String> outages = incident.outages().stream().map(IncidentsCommand::text).toList();
     section(
         terminal, "Services", outages.isEmpty() ? List.of("none was interrupted") : outages, rows);
@@ -118,7 +122,10 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   private static void section(Terminal terminal, String title, List<String> lines, int most) {
     if (!lines.isEmpty()) {
       terminal.line("  " + title + ":");
-      lines.stream().limit(most).flatMap(String::lines).forEach(text -> terminal.line("    " + text));
+      lines.stream()
+          .limit(most)
+          .flatMap(String::lines)
+          .forEach(text -> terminal.line("    " + text));
     }
     if (lines.size() > most) {
       terminal.line(
@@ -128,7 +135,8 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
 
   private static String text(Source plan) {
     return EventTexts.TIME.format(plan.time())
-        + PlainText.line(" " + plan.name() + " of " + plan.dc() + ": " + plan.inWords().stepsText());
+        + PlainText.line(
+            " " + plan.name() + " of " + plan.dc() + ": " + plan.inWords().stepsText());
   }
 
   private static List<String> lines(Incident incident, Timeline.Event change) {
@@ -148,7 +156,9 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
     return length
         + (outage.undetectedMillis() == 0 || counted
             ? ""
-            : ", plus at most " + TimeChart.duration(outage.undetectedMillis()) + " until it was noticed")
+            : ", plus at most "
+                + TimeChart.duration(outage.undetectedMillis())
+                + " until it was noticed")
         + (outage.shares().isEmpty() ? "" : "\n  of which: " + outage.sharesText());
   }
 

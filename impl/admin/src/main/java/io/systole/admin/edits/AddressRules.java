@@ -1,0 +1,106 @@
+package io.systole.admin.edits;
+
+import com.google.common.base.Splitter;
+import com.google.common.net.InetAddresses;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.agents.NewResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Refuses parameters that are meant as addresses and cannot be any. Metadata has no type for them,
+ * so their names decide. Host names pass.
+ */
+final class AddressRules {
+
+  private static final String NETMASK = "cidr_netmask";
+
+  /** Parameters for addresses alone. */
+  private static final String OF_ADDRESSES =
+      "(.*_)?(v?ip|ip_?addr(ess)?|ipv6addr)|gateway|broadcast";
+
+  /** These may also have a port, a URL or another kind of address. */
+  private static final String MAY_BE_ADDRESSES = "(.*_)?(addr|address|host|hostname)";
+
+  private AddressRules() {}
+
+  static void check(NewResource resource, Map<String, String> parameters) throws AdminException {
+    for (Map.Entry<String, String> pair : parameters.entrySet()) {
+      Optional<String> remedy = mistake(resource, pair.getKey(), pair.getValue());
+      if (remedy.isPresent()) {
+        throw new AdminException(
+            Kind.INVALID_PARAMETER,
+            "'"
+                + pair.getValue()
+                + "' is no "
+                + (pair.getKey().equals(NETMASK) ? "netmask" : "IP address"),
+            remedy.get() + " --force accepts it.");
+      }
+    }
+  }
+
+  private static Optional<String> mistake(NewResource resource, String name, String value) {
+    if (name.equals(NETMASK)) {
+      boolean length = value.matches("\\d{0,3}") && Integer.parseInt("0" + value) <= 128;
+      return Optional.of("Write the length of the prefix, as in 24.")
+          .filter(_ -> !length && !isFourNumbers(value));
+    }
+    boolean certain = name.matches(OF_ADDRESSES);
+    if (!certain && !name.matches(MAY_BE_ADDRESSES)) {
+      return Optional.empty();
+    }
+    String address = value.replaceFirst("/[\\d.]*$", "");
+    if (isWrongVersion4(address)) {
+      return Optional.of("Write four numbers with dots. Each of its four numbers is at most 255.");
+    }
+    if (!certain) {
+      return Optional.empty();
+    }
+    if (address.matches("\\p{Alnum}*(:\\p{Alnum}*){2,20}")
+        && !InetAddresses.isInetAddress(address)) {
+      return Optional.of("Write eight groups of hexadecimal digits, or fewer with one '::'.");
+    }
+    boolean hasMask = resource.knows(NETMASK);
+    if (!address.equals(value) && (hasMask || takesNoNetwork(resource, name))) {
+      return Optional.of(
+          hasMask
+              ? "Write "
+                  + name
+                  + "="
+                  + address
+                  + " "
+                  + NETMASK
+                  + "="
+                  + value.substring(address.length() + 1)
+                  + "."
+              : "Leave out the length of the prefix.");
+    }
+    return Optional.of("Write one address, without a port.")
+        .filter(_ -> hasMask && value.matches("(\\d+\\.){3}\\d+[:,; ].*"));
+  }
+
+  /** Of resource-agents and fence-agents, only these take a network. Other agents are unknown. */
+  private static boolean takesNoNetwork(NewResource resource, String name) {
+    return (resource.agent().isFenceDevice() || resource.agent().provider().equals("heartbeat"))
+        && !List.of("portblock", "ipsec").contains(resource.agent().type())
+        && !name.equals("alias_ip");
+  }
+
+  /** Numbers with dots are no host name either, and a letter O among them is a slip. */
+  private static boolean isWrongVersion4(String value) {
+    boolean numeric = value.matches("[\\d.,; ]+") && value.replaceAll("\\d", "").length() > 1;
+    boolean slip =
+        value.matches("[\\dOolI]{1,3}(\\.[\\dOolI]{1,3}){3}") && value.matches(".*\\d.*");
+    return (numeric || slip)
+        && !Splitter.onPattern("[,;] ?| ")
+            .splitToStream(value)
+            .allMatch(AddressRules::isFourNumbers);
+  }
+
+  private static boolean isFourNumbers(String value) {
+    return value.matches("\\d{1,3}(\\.\\d{1,3}){3}")
+        && Splitter.on('.').splitToStream(value).allMatch(part -> Integer.parseInt(part) <= 255);
+  }
+}
