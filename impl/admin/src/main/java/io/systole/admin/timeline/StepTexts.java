@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts a recorded step into words. Journals and kept plans of all versions store it in the form of
- * a transition summary, such as {@code Recover db:0 ( Promoted node1 )}.
+ * Puts a recorded step into words. Journals and kept plans of 0.2.0 and older store it in the form
+ * of a transition summary, such as {@code Recover db:0 ( Promoted node1 )}.
  */
 public final class StepTexts {
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -215,7 +216,7 @@ final class KeepersTest {
 
   private static void plan(PlanKeeper keeper, Cib cib) {
     Plan live = new Planner().planLive(cib.root(), 0, Duration.ZERO);
-    keeper.planned(cib, live, live.graph().toXml());
+    keeper.planned(cib, live, live.graph().toXml(), Instant.EPOCH);
   }
 
   /** Each word of the changes is {@code OLD>NEW}. */
