@@ -244,7 +244,6 @@ final class ServiceProblems {
       return Stream.empty();
     }
     return causes.get().ofUnfitReplicas(top.id()).stream()
-        .filter(_ -> steps.get().get(top.id()).isEmpty())
         .map(reason ->
             Problem.of(
                     Kind.NO_FAILOVER,
