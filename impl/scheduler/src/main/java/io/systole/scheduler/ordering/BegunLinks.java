@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.graph.Traverser;
 import io.systole.cib.history.Intent;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
@@ -80,12 +81,30 @@ final class BegunLinks {
    * The same for the start or stop that a migration stands for. Its dependents may migrate, too.
    */
   void addMigrated(Begun begun) {
-    byOrders(
-        begun,
-        order ->
-            !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE)
-                && !isOfOwnGroup(begun, order));
+    Iterable<Resource> firsts =
+        begun.task.equals("start")
+            ? Traverser.forGraph(this::migratingAfter).breadthFirst(begun.resource)
+            : List.of(begun.resource);
+    for (Resource first : firsts) {
+      Begun its = new Begun(first, begun.task, begun.node, begun.end);
+      byOrders(
+          its,
+          order ->
+              !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE)
+                  && !isOfOwnGroup(its, order));
+    }
     besideOrders(begun);
+  }
+
+  /** A dependent that has migrated along has no start that could pass the wait on. */
+  private List<Resource> migratingAfter(Resource first) {
+    return after(first).stream()
+        .filter(order -> order.first().task().equals("start"))
+        .filter(order -> order.then().task().equals("start"))
+        .flatMap(order -> Stream.ofNullable(order.then().resource()))
+        .filter(then -> then.isPrimitive() && then.allowsMigration())
+        .filter(then -> !agenda.ordered.isPlanned(then, "start"))
+        .toList();
   }
 
   private static boolean isOfOwnGroup(Begun begun, Order order) {
