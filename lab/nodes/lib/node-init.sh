@@ -1,6 +1,8 @@
 #!/bin/bash
 # The first process of a node. It makes the node's own mounts, and then becomes tini or systemd.
 #   node-init.sh NAME STACK_SCRIPT AUTOSTART(0|1) INIT(tini|systemd) BOOT_DELAY
+# Outside the node's namespaces, the mounts below would hide the machine's own /run, /tmp and /proc.
+[ $$ = 1 ] || { echo "node-init.sh: only cluster.sh starts this script, in the namespaces of a node" >&2 && exit 2; }
 name=$1 stack=$2 autostart=$3 init=$4 delay=$5
 disk=/tmp/lab/nodes/$name
 # The machine's /proc is still mounted, so this is the pid that the machine knows.
