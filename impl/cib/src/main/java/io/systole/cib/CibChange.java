@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.List;
@@ -32,7 +33,7 @@ public record CibChange(
     Optional<Epoch> epoch,
     boolean dryRun,
     Optional<CibUser> user,
-    Optional<Author> author,
+    @OmittedIfEmpty Optional<Author> author,
     Optional<Outcome> outcome) {
 
   /**

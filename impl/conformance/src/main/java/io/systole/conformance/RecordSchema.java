@@ -100,7 +100,9 @@ public final class RecordSchema {
 
   private Object definition(Class<?> type) {
     if (!type.isRecord()) {
-      return ImmutableMap.of("oneOf", Types.variants(type).stream().map(this::defined).toList());
+      return ImmutableMap.of(
+          "oneOf",
+          Types.variants(type).stream().map(one -> one.isEnum() ? of(one) : defined(one)).toList());
     }
     return Types.isWrapper(type)
         ? of(type.getRecordComponents()[0].getGenericType())

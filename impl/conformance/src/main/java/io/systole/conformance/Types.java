@@ -28,9 +28,9 @@ final class Types {
     return NUMBERS.contains(type);
   }
 
-  /** The records of a sealed interface, at any depth. */
+  /** The records and enums of a sealed interface, at any depth. */
   static List<Class<?>> variants(Class<?> type) {
-    return type.isRecord()
+    return type.isRecord() || type.isEnum()
         ? List.of(type)
         : Stream.of(type.getPermittedSubclasses()).flatMap(one -> variants(one).stream()).toList();
   }

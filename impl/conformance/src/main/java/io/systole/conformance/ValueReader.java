@@ -98,7 +98,11 @@ final class ValueReader {
       return collection(items, raw);
     }
     if (raw.isSealed() && raw.isInterface()) {
-      return variant(text(members(json).get("type")), json, raw);
+      return Types.variants(raw).stream()
+          .filter(one -> one.isEnum() && json instanceof Json.Text)
+          .findFirst()
+          .map(constants -> plain(json, constants))
+          .orElseGet(() -> variant(text(members(json).get("type")), json, raw));
     }
     return raw.isRecord() ? record(json, raw) : plain(json, raw);
   }
