@@ -84,7 +84,7 @@ class WaitsPageTest {
       AgentDescriptions.FRESH_FOR_A_START
       ProbeFirst.NO_QUEUE RelayedSecrets.REREAD RemoteRelay.POKE_INTERVAL
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING
-      Patience.LENGTH SignsOfLife.INTERVAL
+      Patience.LENGTH SignsOfLife.INTERVAL KeptAnswer.FRESH KeptAnswer.INTEREST RunRecorder.RENEWAL
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       TransitionEffect.StartActionTimer PlannerEffect.StartTimer OrdersEffect.StartPendingTimer

@@ -129,7 +129,7 @@ public final class CommandFile {
           ? wrong(
               cutAt,
               "a comment ends the command, but line " + place + " goes on with it",
-              "Put the comment before the command. Each line of it but the last has to end with \\.")
+              "Put the comment before the command. Only its last line has no \\.")
           : wrong(
               place,
               "this continues the command of line "
@@ -137,7 +137,7 @@ public final class CommandFile {
                   + ", but line "
                   + (place - 1)
                   + " does not end with \\",
-              "End each line of a command but the last with \\, and put no empty line between them.");
+              "End each line of a command but the last with \\, and leave no empty line.");
     }
   }
 
@@ -195,7 +195,8 @@ public final class CommandFile {
       throw wrong(
           number,
           "there is " + odd.get() + " in column " + (at - text.lastIndexOf('\n', at)),
-          "Type it again, with plain spaces, quotes and dashes. If you mean it, put the word in single quotes.");
+          "Type it again, with plain spaces, quotes and dashes."
+              + " If you mean it, put the word in single quotes.");
     }
   }
 

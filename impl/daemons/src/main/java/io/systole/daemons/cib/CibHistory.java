@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.primitives.Longs;
 import io.systole.cib.Author;
 import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
 import io.systole.cib.CibException;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
@@ -13,6 +14,8 @@ import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.disk.Disk;
 import io.systole.node.journal.EventJournal;
+import io.systole.protocol.cib.CibEvent;
+import io.systole.protocol.cib.CibMessage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -195,6 +198,25 @@ final class CibHistory implements AutoCloseable {
     CibHistory history = new CibHistory(context, folder);
     history.load();
     return history;
+  }
+
+  /** Notes who has changed the configuration, if a step of the replica has changed it. */
+  void follow(Cib old, Cib cib, CibEvent event) {
+    if (old.version().ofConfiguration().equals(cib.version().ofConfiguration())) {
+      return;
+    }
+    if (event instanceof CibEvent.Delivered delivered
+        && delivered.message() instanceof CibMessage.Propose propose) {
+      CibChange change = propose.change();
+      // Only a coordinator names its epoch.
+      Optional<Author> author =
+          change.author().or(() -> change.epoch().map(_ -> Author.Simple.CLUSTER));
+      String user = change.userName().orElse("hacluster");
+      add(new Source(user, delivered.sender().value(), author), old, cib);
+    } else {
+      // From another replica, which has the history of how it came to be.
+      add(new Source("hacluster", "", Optional.empty()), old, cib);
+    }
   }
 
   /** Keeps a configuration that has just come to be. */

@@ -1,7 +1,6 @@
 package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
@@ -274,7 +273,7 @@ public final class CibRole implements Role {
     Running now = running.orElseThrow();
     CibState before = now.state();
     Runner.Result<CibState, CibEffect> result = now.replica().step(event, cause);
-    keep(now, before, event);
+    now.history().follow(before.copy().cib(), now.state().copy().cib(), event);
     // Clients receive the new CIB before the acknowledgement of their change.
     clients.publish(before, result.step());
     remote.ifPresent(access -> access.follow(now.state().copy().cib().root()));
@@ -293,27 +292,6 @@ public final class CibRole implements Role {
   private void proposeOwn(CibChange change) {
     desk.own(change)
         .ifPresent(own -> feed(new CibEvent.ChangeProposed(clients.unawaitedChange(), own)));
-  }
-
-  /** Notes who has changed the configuration. */
-  private static void keep(Running now, CibState before, CibEvent event) {
-    Cib old = before.copy().cib();
-    Cib cib = now.state().copy().cib();
-    if (old.version().ofConfiguration().equals(cib.version().ofConfiguration())) {
-      return;
-    }
-    if (event instanceof CibEvent.Delivered delivered
-        && delivered.message() instanceof CibMessage.Propose propose) {
-      CibChange change = propose.change();
-      // Only a coordinator names its epoch.
-      Optional<Author> author =
-          change.author().or(() -> change.epoch().map(_ -> Author.Simple.CLUSTER));
-      String user = change.userName().orElse("hacluster");
-      now.history().add(new CibHistory.Source(user, delivered.sender().value(), author), old, cib);
-    } else {
-      // From another replica, which has the history of how it came to be.
-      now.history().add(new CibHistory.Source("hacluster", "", Optional.empty()), old, cib);
-    }
   }
 
   private void carryOut(Running now, CibEffect effect, Iterator<MessageId> sends) {

@@ -50,6 +50,9 @@ final class DurationKeeper implements AutoCloseable {
   private Optional<EventLoop.Timer> write = Optional.empty();
   private Cib cib = Cib.empty();
 
+  /** The time of its last change, for its rules. */
+  private long cibSeconds;
+
   private record Begun(Task task, Duration at) {}
 
   private record Fenced(NodeName target, Duration took) {}
@@ -76,7 +79,10 @@ final class DurationKeeper implements AutoCloseable {
 
   void received(ControllerEvent event) {
     switch (event) {
-      case ControllerEvent.CibChanged changed -> cib = changed.cib();
+      case ControllerEvent.CibChanged changed -> {
+        cib = changed.cib();
+        cibSeconds = changed.nowSeconds();
+      }
       case ControllerEvent.Executed executed -> executed(executed.key(), executed.rc());
       case ControllerEvent.FenceEnded ended ->
           end(ended.target())
@@ -148,10 +154,9 @@ final class DurationKeeper implements AutoCloseable {
   }
 
   private long withoutDelay(Fenced one) {
-    long now = context.platform().nowMillis() / 1000;
     Duration delay =
         FencingMeans.of(
-                List.of(FencingMeans.configuration(cib, now, context.node())),
+                List.of(FencingMeans.configuration(cib, cibSeconds, context.node())),
                 one.target(),
                 Set.of())
             .map(FencingMeans::meanDelay)

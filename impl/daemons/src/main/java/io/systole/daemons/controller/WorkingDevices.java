@@ -27,9 +27,9 @@ final class WorkingDevices implements AutoCloseable {
 
   /** Takes the fencer's event for the end of a fencing. */
   void fenced(Element result) {
-    String now = Long.toString(context.platform().nowMillis() / 1000);
+    String finished = result.attribute("finished", "");
     for (String id : Splitter.on(' ').omitEmptyStrings().split(result.attribute("devices", ""))) {
-      timers.start(id, DELAY, () -> note(id, now));
+      timers.start(id, DELAY, () -> note(id, finished));
     }
   }
 

@@ -68,7 +68,7 @@ public final class FileJournal implements EventJournal {
       InstantSource clock,
       Logger log) {
     this.disk = disk;
-    this.mark = folder.map(path -> new FileRunMark(path, writer, log));
+    this.mark = folder.map(path -> new FileRunMark(path, writer, clock, log));
     this.recorder = recorder;
     this.clock = clock;
     this.log = log;

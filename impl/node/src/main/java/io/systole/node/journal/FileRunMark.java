@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -19,7 +20,7 @@ import java.util.logging.Logger;
  *
  * @param disk runs its tasks in order
  */
-record FileRunMark(Path folder, Executor disk, Logger log) implements RunMark {
+record FileRunMark(Path folder, Executor disk, InstantSource clock, Logger log) implements RunMark {
 
   @FunctionalInterface
   private interface Work {
@@ -39,7 +40,7 @@ record FileRunMark(Path folder, Executor disk, Logger log) implements RunMark {
   public void renew() {
     run(file -> {
       if (Files.exists(file)) {
-        Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+        Files.setLastModifiedTime(file, FileTime.from(clock.instant()));
       }
     });
   }

@@ -62,17 +62,14 @@ final class AgentAction {
         .optional(
             "",
             "validate",
-            "LEVEL",
-            "Have the agent check the parameters. NAME=VALUE overrides one.")
-        .optional(
             "",
-            "force-check",
-            "LEVEL",
-            "Monitor the resource here, without the cluster. LEVEL is its OCF_CHECK_LEVEL.")
-        .optional("", "force-start", "LEVEL", "Start it so.")
-        .optional("", "force-stop", "LEVEL", "Stop it so.")
-        .optional("", "force-promote", "LEVEL", "Promote it so.")
-        .optional("", "force-demote", "LEVEL", "Demote it so.")
+            "Have the agent check the parameters. NAME=VALUE overrides one. --validate=LEVEL sets"
+                + " its OCF_CHECK_LEVEL, also for the next options.")
+        .optional("", "force-check", "", "Monitor the resource here, without the cluster.")
+        .optional("", "force-start", "", "Start it so.")
+        .optional("", "force-stop", "", "Stop it so.")
+        .optional("", "force-promote", "", "Promote it so.")
+        .optional("", "force-demote", "", "Demote it so.")
         .get();
   }
 
