@@ -73,7 +73,9 @@ final class JournalTest {
 
   @Test
   void onlyARunThatWasNotEndedLeavesItsMark() {
-    RunMark mark = new FileRunMark(state.resolve("journal"), Runnable::run, Logger.getGlobal());
+    RunMark mark =
+        new FileRunMark(
+            state.resolve("journal"), Runnable::run, InstantSource.system(), Logger.getGlobal());
     List<String> found = new ArrayList<>();
     Consumer<Optional<RunMark.Left>> note =
         left -> found.add(left.map(RunMark.Left::boot).orElse("none"));
