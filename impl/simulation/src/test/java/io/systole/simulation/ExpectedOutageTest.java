@@ -39,7 +39,8 @@ final class ExpectedOutageTest {
     Estimate expected = next.outage().orElseThrow();
     assertEquals(List.of(), expected.unmeasured());
     long outage = outageMillis(cluster, events, next);
-    assertEquals(outage, expected.millis(), Math.max(1000, outage / 4.0), next.text());
+    assertEquals(
+        (double) outage, (double) expected.millis(), Math.max(1000, outage / 4.0), next.text());
   }
 
   /** The simulated engine reports a loss within a second. */

@@ -72,9 +72,10 @@ public final class Equipment {
   /** The duration of a fencing by the node's watchdog, if the cluster relies on that. */
   public Optional<Duration> watchdogWait(ClusterState cluster, String name) {
     Stream<Duration> reset =
-        Stream.ofNullable(cluster.node(name))
-            .flatMap(node -> node.attribute("watchdog-reset-time").stream())
-            .flatMap(text -> Values.strictDuration(text).stream());
+        Optional.ofNullable(cluster.node(name))
+            .flatMap(node -> node.attribute("watchdog-reset-time"))
+            .flatMap(Values::strictDuration)
+            .stream();
     return watchdog
         .filter(_ -> byNode.containsKey(name))
         .flatMap(wait ->

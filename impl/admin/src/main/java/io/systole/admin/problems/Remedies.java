@@ -82,7 +82,7 @@ final class Remedies {
       return Response.NONE;
     }
     for (Candidate one : candidates.get().reversed()) {
-      List<Candidate> fewer = needed.stream().filter(other -> other != one).toList();
+      List<Candidate> fewer = needed.stream().filter(other -> !other.equals(one)).toList();
       if (helps(fewer, service)) {
         needed.remove(one);
       }

@@ -63,7 +63,7 @@ final class FailoversTest {
           Duration.ofMinutes(2),
           () -> {
             while (question.kept(access).isEmpty()) {
-              Thread.yield();
+              Thread.onSpinWait();
             }
           });
       assertEquals(Optional.of(Failovers.NONE), question.kept(access));
