@@ -240,15 +240,16 @@ Aged(s) ==
                                                           !.rest = Earlier(@)]]]
 
 Stuck(s, r) == Ask(s, r, "STUCK", "DumpStacks")
-Hung(s, r) == Stuck([s EXCEPT !.roles[r].hung = TRUE], r)
 
+(* A role may serve its node before it answers the supervisor. So each hang may follow a join. *)
 Silent(s, r) ==
-  IF Forgiven(s, r).roles[r].hung /\ IsWanted(s) THEN GiveUp(s, TRUE) ELSE Hung(Forgiven(s, r), r)
+  IF Forgiven(s, r).roles[r].hung /\ IsWanted(s) THEN GiveUp(s, TRUE)
+  ELSE Stuck([Forgiven(s, r) EXCEPT !.roles[r].hung = TRUE], r)
 
 Unkillable(s, r) == IF IsWanted(s) THEN GiveUp(Enter(s, r, "DOWN"), FALSE) ELSE Quiet(Enter(s, r, "DOWN"))
 
 LookAt(s, r) ==
-  CASE Is(s, r, "STARTING") -> Hung(s, r)
+  CASE Is(s, r, "STARTING") -> Silent(s, r)
     [] Is(s, r, "RUNNING") -> IF s.roles[r].silent THEN Silent(s, r) ELSE Taken(s, << <<"Ping", r>> >>)
     [] Is(s, r, "FINISHING") -> Terminate(s, r)
     [] Is(s, r, "STOPPING") -> Stuck(s, r)

@@ -117,6 +117,8 @@ def status_values(cib: Element) -> Values:
 
 def configuration(element: Element, path: str) -> Values:
     """A manager may choose the set and the id of a new pair."""
+    if element.get("id") == "systole-authors":  # a record of Systole, and no setting
+        return
     if element.tag in SETS:
         for pair in element.findall("nvpair"):
             name = pair.attrib["name"]

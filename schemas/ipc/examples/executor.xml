@@ -21,4 +21,6 @@
   <reply id="10" status="ok"><accepted/></reply>
   <request id="11"><watches><primitive id="db"/></watches></request>
   <reply id="11" status="ok"><watch-list><watch node="node1" rsc="db" subject="process 812 (postgres)"/></watch-list></reply>
+  <request id="20"><validate rsc="db" provider="heartbeat" type="pgsql" host="node1"><attributes pgdata="/srv/dat"/></validate></request>
+  <reply id="20" status="ok"><validated rc-code="5" reason="Configuration file /srv/dat/postgresql.conf doesn't exist"/></reply>
 </examples>

@@ -17,8 +17,8 @@ MAX_PIPED_BYTES = 1 << 21
 FILE_TYPE, REGULAR, FIFO = 0o170000, 0o100000, 0o010000
 # A caller that has one of these needs a process that has it, too.
 OWN_PROCESS = (b"CIB_", b"TZ", b"SYSTOLE_TOOL_OPTIONS")
-PASSED_ON = (b"OCF_RESOURCE_INSTANCE", b"OCF_RESKEY_CRM_meta_on_node", b"DRBD_RESOURCE",
-             b"SYSTOLE_CONFIG")
+PASSED_ON = (b"OCF_RESOURCE_INSTANCE", b"OCF_RESKEY_CRM_meta_on_node",
+             b"OCF_RESKEY_CRM_meta_preview", b"DRBD_RESOURCE", b"SYSTOLE_CONFIG")
 
 
 def read(daemon: _socket.socket, count: int) -> bytes:

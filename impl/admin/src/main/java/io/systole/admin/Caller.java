@@ -1,5 +1,6 @@
 package io.systole.admin;
 
+import io.systole.agents.AgentCall;
 import io.systole.cib.Author;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,11 @@ public record Caller(
   /** The resource whose agent has started the caller; empty if none has. */
   public String agentsResource() {
     return environment.apply("OCF_RESOURCE_INSTANCE");
+  }
+
+  /** Whether an agent has started the caller while it checks the values of a preview. */
+  public boolean isInPreview() {
+    return !environment.apply("OCF_RESKEY_" + AgentCall.PREVIEW).isEmpty();
   }
 
   /** A variable of the process's environment; empty if it is not set. */

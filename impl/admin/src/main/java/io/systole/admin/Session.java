@@ -207,6 +207,13 @@ public class Session implements AutoCloseable {
     return cluster().query(Element.of("history", "number", number));
   }
 
+  /** Sends {@code <ask-agents>}, and returns the answers of the nodes. */
+  public Element askAgents(Element request) throws AdminException {
+    try (ClusterClient client = cluster()) {
+      return client.askNodes(request);
+    }
+  }
+
   /** Sends a {@code <fence>} request, and returns the result when the cluster knows it. */
   public Element fence(Element request) throws AdminException {
     return cluster().fenceKnownToAll(request);

@@ -28,6 +28,9 @@ public record AgentCall(
   /** The environment variable that identifies the call to which a process belongs. */
   public static final String MARK = "SYSTOLE_CALL";
 
+  /** The parameter that marks the call of a preview. Commands then leave the cluster alone. */
+  public static final String PREVIEW = "CRM_meta_preview";
+
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,200}");
 
   /** The beginning of the name of a resource's file. It is safe for any id. */
@@ -45,5 +48,9 @@ public record AgentCall(
       ImmutableSortedMap<String, String> parameters,
       Duration timeout) {
     return new AgentCall(agent, resource, action, parameters, Command.Limits.of(timeout), "");
+  }
+
+  boolean isPreview() {
+    return parameters.containsKey(PREVIEW);
   }
 }

@@ -23,10 +23,20 @@ public final class AgentLogFile {
   /** A longer file is emptied by {@link #trim}. */
   static final int MAX_BYTES = 1 << 20;
 
+  private static final String PREVIEW = ":preview";
+
   private final Path file;
 
   private AgentLogFile(Path file) {
     this.file = file;
+  }
+
+  /**
+   * The file of a call. A preview runs beside the monitors of its resource and has other secrets,
+   * so they must not take each other's lines.
+   */
+  static Optional<AgentLogFile> of(Path folder, AgentCall call) {
+    return of(folder, call.resource() + (call.isPreview() ? PREVIEW : ""));
   }
 
   /** Empty if this user can't have the folder. Its parent is not created. */
@@ -75,6 +85,7 @@ public final class AgentLogFile {
     boolean active =
         !action.equals("stop")
             && !action.equals("meta-data")
+            && !file.toString().endsWith(PREVIEW + ".log")
             && result.exitCode() != OcfExitCode.NOT_RUNNING.code();
     Output logged = take(active);
     if (logged.text().isEmpty()) {

@@ -171,7 +171,7 @@ public final class AgentRunner {
         settings
             .logs()
             .filter(_ -> !settings.environment().containsKey(AgentLogFile.VARIABLE))
-            .flatMap(folder -> AgentLogFile.of(folder, call.resource()));
+            .flatMap(folder -> AgentLogFile.of(folder, call));
     CommandRun run =
         commands.start(launches.of(call, program, () -> launch(call, found.get(), log)));
     String what = call.action() + " of " + call.resource() + " (" + agent + ")";

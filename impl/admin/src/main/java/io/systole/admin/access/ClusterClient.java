@@ -54,6 +54,9 @@ public final class ClusterClient implements AutoCloseable {
       new ChangeWait.Settings(Optional.empty(), "", Optional.empty(), _ -> {});
   private boolean onRemoteNode;
 
+  /** Some agents set attributes in {@code validate-all}. In a preview that must have no effect. */
+  private boolean inPreview;
+
   /**
    * @param run the folder in which the daemons' sockets lie
    */
@@ -77,6 +80,7 @@ public final class ClusterClient implements AutoCloseable {
    * Sets how long a change waits for a fencing. The caller is its author, and receives the reason.
    */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
+    inPreview = caller.isInPreview();
     waits =
         new ChangeWait.Settings(
             timeout, caller.agentsResource(), Optional.of(caller.author()), caller.notices());
@@ -112,6 +116,9 @@ public final class ClusterClient implements AutoCloseable {
    * come first.
    */
   public Element change(Element change) throws AdminException {
+    if (inPreview) {
+      return request("cib", change.with("dry-run", "true"));
+    }
     try (ChangeWait wait = new ChangeWait(this, waits)) {
       return change(wait, change);
     } catch (IpcException e) {
@@ -175,6 +182,9 @@ public final class ClusterClient implements AutoCloseable {
     Element change =
         Element.of("change")
             .plus(Element.of("modify", "section", section, "create", "true").plus(fragment));
+    if (inPreview) {
+      return change(change);
+    }
     try (ChangeWait wait = new ChangeWait(this, waits)) {
       return wait.send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
     } catch (IpcException e) {
@@ -297,12 +307,18 @@ public final class ClusterClient implements AutoCloseable {
   public void setAttribute(String node, String name, String value, Publication publication)
       throws AdminException {
     Element update = Element.of("update", "node", node, "name", name, "value", value);
-    request("attributes", publication.write(update.toBuilder()).build());
+    update(publication.write(update.toBuilder()).build());
   }
 
   /** Takes a node attribute away. */
   public void clearAttribute(String node, String name) throws AdminException {
-    request("attributes", Element.of("update", "node", node, "name", name));
+    update(Element.of("update", "node", node, "name", name));
+  }
+
+  private void update(Element attribute) throws AdminException {
+    if (!inPreview) {
+      request("attributes", attribute);
+    }
   }
 
   /** Returns the DC, its epoch, and the join phase of each node. */
@@ -371,7 +387,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Answers {@code <ask-nodes>}. */
+  /** Answers {@code <ask-nodes>} or {@code <ask-agents>}. */
   public Element askNodes(Element request) throws AdminException {
     return request("controller", request);
   }

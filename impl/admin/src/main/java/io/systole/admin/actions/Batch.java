@@ -7,6 +7,7 @@ import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
 import io.systole.admin.plan.Course;
+import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -58,6 +59,11 @@ public record Batch(List<Action<?>> edits, Duration limit) implements Action<Cib
   @Override
   public CibVersion executed(CibVersion planned, CibVersion version) {
     return version;
+  }
+
+  @Override
+  public AgentCheck agentCheck() {
+    return edits.stream().map(Action::agentCheck).reduce(AgentCheck.NONE, AgentCheck::and);
   }
 
   @Override

@@ -4,9 +4,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
+import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Preview;
+import io.systole.admin.change.Unchecked;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.admin.secrets.SecretCopies;
@@ -86,8 +88,9 @@ public record ConfigurationRestore(Session session, Backup backup) {
   }
 
   /** The change of the configuration alone. */
-  public Apply action() throws AdminException {
-    return new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced();
+  public Action<Apply.Applied> action() throws AdminException {
+    return new Unchecked<>(
+        new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced());
   }
 
   private static boolean has(Secrets secrets, SecretCopies.Secret secret) {

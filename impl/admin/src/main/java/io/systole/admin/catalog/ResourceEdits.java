@@ -55,7 +55,9 @@ public final class ResourceEdits {
   private static final ActionField BARE =
       ActionField.flag("bare", "Give it only the operations of --op.");
   private static final ActionField FORCE =
-      ActionField.flag("force", "Accept unknown and missing parameters, options and operations.");
+      ActionField.flag(
+          "force",
+          "Accept unknown and missing parameters, options and operations, and values that the agent rejects.");
   private static final ActionField AT_ONCE =
       ActionField.flag(
           "force",

@@ -2,6 +2,7 @@ package io.systole.admin.change;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.CibVersion;
 import java.util.function.Consumer;
 
@@ -20,6 +21,11 @@ public interface Action<R> {
   /** Whether it may be computed again if another change of the configuration comes first. */
   default boolean isRepeatable() {
     return false;
+  }
+
+  /** Whether agents check the values that it gives to resources. */
+  default AgentCheck agentCheck() {
+    return AgentCheck.NONE;
   }
 
   /** The result with the version that the real CIB has got. */

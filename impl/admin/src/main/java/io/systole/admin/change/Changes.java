@@ -10,6 +10,7 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -42,7 +43,9 @@ public final class Changes {
     R result = action.perform(target);
     Verification.check(target);
     askCluster(access, target);
-    return done(result, target, Optional.of(Prediction.of(target, now)));
+    Preview preview = Prediction.of(target, now);
+    List<String> warnings = new AgentReview(action.agentCheck()).warnings(target);
+    return done(result, target, Optional.of(preview.with(warnings)));
   }
 
   /**
@@ -142,6 +145,8 @@ public final class Changes {
       Session session, Action<R> action, Optional<String> basis, Review review)
       throws AdminException {
     CibAccess access = session.cib();
+    AgentReview agents = new AgentReview(action.agentCheck());
+    Set<String> warned = new HashSet<>();
     for (int tries = 1; ; tries++) {
       Target target = Target.read(session, access);
       if (basis.isPresent() && !Preview.isBasisOf(basis.get(), target.cib())) {
@@ -152,6 +157,9 @@ public final class Changes {
       if (target.steps().size() > 1 && Verification.configures(target)) {
         askCluster(access, target);
       }
+      agents.warnings(target).stream()
+          .filter(warned::add)
+          .forEach(text -> session.caller().notices().accept("warning: " + text));
       Optional<Preview> preview = review.of(target);
       StepRunner runner = new StepRunner(target, access, action.progress(session));
       try {

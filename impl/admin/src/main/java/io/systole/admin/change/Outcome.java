@@ -128,7 +128,8 @@ public record Outcome(
         cluster.failedOperations().stream()
             .filter(failed -> tops.contains(failed.resource().outermost()))
             .filter(failed -> visibility.showsState(failed.resource().id()))
-            .map(failed -> ClusterStatus.Failure.of(failed).text())
+            .map(ClusterStatus.Failure.reader(cluster))
+            .map(ClusterStatus.Failure::text)
             .collect(ImmutableList.toImmutableList()),
         Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
   }

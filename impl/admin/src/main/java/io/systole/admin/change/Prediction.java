@@ -2,6 +2,7 @@ package io.systole.admin.change;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Course;
@@ -45,7 +46,8 @@ public final class Prediction {
             .ask(target.session().cib(), before),
         Preview.basisOf(before),
         target.steps().stream().flatMap(Prediction::sentence).collect(toImmutableList()),
-        target.notes());
+        target.notes(),
+        ImmutableList.of());
   }
 
   /** Simulates on the whole CIB, and filters the result for the user. */

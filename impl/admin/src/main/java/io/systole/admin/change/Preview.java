@@ -21,13 +21,19 @@ import java.util.stream.Stream;
  *     and its agents
  * @param steps of an action that stops resources for a time, as sentences; else empty
  * @param notes consequences that neither the difference nor the plan makes plain
+ * @param warnings of the agents that have checked the new values
  */
 public record Preview(
     ConfigurationDiff difference,
     PlanPreview plan,
     String basis,
     ImmutableList<String> steps,
-    ImmutableList<String> notes) {
+    ImmutableList<String> notes,
+    ImmutableList<String> warnings) {
+
+  Preview with(List<String> ofAgents) {
+    return new Preview(difference, plan, basis, steps, notes, ImmutableList.copyOf(ofAgents));
+  }
 
   static String basisOf(Element cib) {
     return ConfigurationFile.ofAdministrators(cib).digest().toString();
@@ -77,6 +83,7 @@ public record Preview(
                 ? List.of("The configuration stays as it is.")
                 : difference.lines())
         .addAll(notes.stream().map(note -> "note: " + note).toList())
+        .addAll(warnings.stream().map(warning -> "warning: " + warning).toList())
         .addAll(steps.isEmpty() ? List.of() : List.of("", "The command takes these steps:"))
         .addAll(steps.stream().map(step -> "  * " + step).toList())
         .add("")

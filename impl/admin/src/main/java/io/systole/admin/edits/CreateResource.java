@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
+import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.Cib;
 import io.systole.cib.resources.SetKind;
 import io.systole.kernel.AgentName;
@@ -125,6 +126,11 @@ public record CreateResource(
           advised && first ? operation.setIn(draft, primitive) : operation.addTo(draft, primitive);
     }
     return primitive;
+  }
+
+  @Override
+  public AgentCheck agentCheck() {
+    return AgentCheck.unless(flags.contains(Flag.FORCE));
   }
 
   @Override

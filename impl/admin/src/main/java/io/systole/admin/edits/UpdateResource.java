@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
+import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.kernel.AgentName;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param settings an empty value removes the setting
  * @param added operations beside those of the same name
- * @param force whether names and values are accepted without a check
+ * @param force whether names and values are accepted without a check, and against the agent's
+ *     verdict
  */
 public record UpdateResource(
     String id,
@@ -139,6 +141,11 @@ public record UpdateResource(
     AgentName agent =
         AgentCatalog.nameOf(template.isPresent() ? draft.resource(template.get()) : primitive);
     return new NewResource(primitive.id(), agent, draft.metadata(agent));
+  }
+
+  @Override
+  public AgentCheck agentCheck() {
+    return AgentCheck.unless(force);
   }
 
   @Override

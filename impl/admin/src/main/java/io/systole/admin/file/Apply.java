@@ -8,6 +8,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.status.Running;
+import io.systole.admin.validation.AgentCheck;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
@@ -30,7 +31,8 @@ import java.util.stream.Collectors;
  * Makes a file the configuration.
  *
  * @param revertAfter the cluster undoes the change if a service that works now does not work then
- * @param force whether the file may bring errors that {@code verify} reports
+ * @param force whether the file may bring errors that {@code verify} reports, and values that
+ *     agents reject
  */
 public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, boolean force)
     implements Action<Apply.Applied> {
@@ -80,6 +82,11 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
             .filter(name -> !known.contains(Ascii.toLowerCase(name)))
             .toList(),
         revert);
+  }
+
+  @Override
+  public AgentCheck agentCheck() {
+    return AgentCheck.unless(force);
   }
 
   @Override

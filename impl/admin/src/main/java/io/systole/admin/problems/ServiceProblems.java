@@ -42,12 +42,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The problems of the services. A healthy cluster costs no plan. */
 final class ServiceProblems {
   private final ClusterState cluster;
   private final StatusReport report;
+  private final Function<FailedOperation, Failure> reader;
   private final Supplier<Plan> plan;
   private final Supplier<ActionCauses> causes;
   private final Supplier<ImmutableListMultimap<String, Step>> steps;
@@ -59,6 +61,7 @@ final class ServiceProblems {
 
   ServiceProblems(Element cib, ClusterState cluster, StatusReport report) {
     this.cluster = cluster;
+    this.reader = Failure.reader(cluster);
     this.report = report;
     plan = Suppliers.memoize(() -> Forecast.plan(cib, cluster.now(), Origin.LIVE));
     causes = Suppliers.memoize(() -> new ActionCauses(plan.get()));
@@ -175,7 +178,7 @@ final class ServiceProblems {
   }
 
   private Optional<Since> since(FailedOperation failed) {
-    return Failure.of(failed).time().map(time -> Since.of(time, cluster.now()));
+    return reader.apply(failed).time().map(time -> Since.of(time, cluster.now()));
   }
 
   private Optional<String> cause(Service service, Resource top) {
@@ -283,8 +286,8 @@ final class ServiceProblems {
     return Ascii.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
   }
 
-  private static String words(FailedOperation failed, Resource top) {
-    Failure failure = Failure.of(failed);
+  private String words(FailedOperation failed, Resource top) {
+    Failure failure = reader.apply(failed);
     return (failure.resource().equals(top.id()) ? "its " : failure.resource() + "'s ")
         + failure.words();
   }

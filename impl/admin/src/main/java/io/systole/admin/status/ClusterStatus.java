@@ -1,10 +1,11 @@
 package io.systole.admin.status;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import io.systole.admin.secrets.Redaction;
 import io.systole.agents.AgentResult;
-import io.systole.cib.SecretRule;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
 import io.systole.node.secrets.AgentSecrets;
@@ -17,6 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -169,7 +172,18 @@ public record ClusterStatus(
       String reason) {
 
     /** A failure as the scheduler has read it. */
-    public static Failure of(FailedOperation failed) {
+    /** Describes the failures of one cluster. Their reasons have no secret of its configuration. */
+    public static Function<FailedOperation, Failure> reader(ClusterState cluster) {
+      Supplier<Redaction> secrets =
+          Suppliers.memoize(() -> {
+            Redaction all = new Redaction(_ -> false);
+            cluster.cib().child("configuration").ifPresent(all::learnAll);
+            return all;
+          });
+      return failed -> of(failed, secrets);
+    }
+
+    private static Failure of(FailedOperation failed, Supplier<Redaction> secrets) {
       HistoryEntry entry = failed.entry();
       int code = entry.rc() < 0 ? OcfResult.ERROR : entry.rc();
       return new Failure(
@@ -180,11 +194,15 @@ public record ClusterStatus(
           Optional.of(entry.changed()).filter(seconds -> seconds > 0).map(Instant::ofEpochSecond),
           code,
           AgentResult.describe(entry.status(), code),
-          reason(failed));
+          reason(failed, secrets));
     }
 
     /** The executor hides secrets in a reason, but the history may be Pacemaker's. */
-    private static String reason(FailedOperation failed) {
+    private static String reason(FailedOperation failed, Supplier<Redaction> secrets) {
+      String reason = failed.entry().xml().attribute("exit-reason", "");
+      if (reason.isEmpty()) {
+        return reason;
+      }
       Map<String, String> parameters = new TreeMap<>();
       failed
           .resource()
@@ -192,9 +210,7 @@ public record ClusterStatus(
           .descendants()
           .filter(one -> one.is("nvpair"))
           .forEach(pair -> parameters.put(pair.attribute("name", ""), pair.attribute("value", "")));
-      return SecretRule.STANDARD.text(
-          AgentSecrets.of(parameters, parameters)
-              .hiddenIn(failed.entry().xml().attribute("exit-reason", "")));
+      return secrets.get().of(AgentSecrets.of(parameters, parameters).hiddenIn(reason));
     }
 
     /** The name of its operation as a noun. */

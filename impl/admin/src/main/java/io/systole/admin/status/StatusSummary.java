@@ -245,7 +245,7 @@ final class StatusSummary {
 
   private ImmutableList<Failure> failures() {
     return cluster.failedOperations().stream()
-        .map(Failure::of)
+        .map(Failure.reader(cluster))
         .sorted(Comparator.comparing(Failure::node))
         .collect(ImmutableList.toImmutableList());
   }

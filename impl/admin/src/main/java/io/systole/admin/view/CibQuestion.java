@@ -23,6 +23,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusReport;
+import io.systole.admin.validation.Objections;
 import io.systole.admin.why.Reasons;
 import io.systole.node.access.CibQuestions;
 import io.systole.scheduler.Origin;
@@ -44,6 +45,11 @@ public sealed interface CibQuestion<R> {
   Class<R> result();
 
   R answer(CibView view) throws AdminException;
+
+  /** The answer where the nodes can be asked. Most questions need only the CIB. */
+  default R answer(CibView view, CibQuestions.Controller controller) throws AdminException {
+    return answer(view);
+  }
 
   /** The answer for the caller. */
   default R ask(CibAccess access) throws AdminException {
@@ -281,6 +287,25 @@ public sealed interface CibQuestion<R> {
     @Override
     public PlanPreview answer(CibView view) throws AdminException {
       return Prediction.plan(view, stages, nowEpochSeconds);
+    }
+  }
+
+  /** The agents' objections to the new values of a {@code <change>}. */
+  record Validated(Element change, long nowEpochSeconds) implements CibQuestion<Objections> {
+    @Override
+    public Class<Objections> result() {
+      return Objections.class;
+    }
+
+    @Override
+    public Objections answer(CibView view) throws AdminException {
+      return answer(view, CibQuestions.Controller.NONE);
+    }
+
+    @Override
+    public Objections answer(CibView view, CibQuestions.Controller controller)
+        throws AdminException {
+      return Objections.to(change, view, nowEpochSeconds, controller);
     }
   }
 

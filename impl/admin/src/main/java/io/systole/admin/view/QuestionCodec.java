@@ -13,10 +13,11 @@ public final class QuestionCodec implements CibQuestions {
   public record Refused(AdminException.Kind kind, String problem, String remedy) {}
 
   @Override
-  public Element answer(Element question, Cib whole, CibUser user) {
+  public Element answer(Element question, Cib whole, CibUser user, Controller controller) {
     try {
       CibQuestion<?> asked = RecordXml.read(CibQuestion.class, content(question));
-      return Element.of(ANSWER).plus(RecordXml.write(asked.answer(CibView.of(whole, user))));
+      return Element.of(ANSWER)
+          .plus(RecordXml.write(asked.answer(CibView.of(whole, user), controller)));
     } catch (AdminException e) {
       return Element.of(ANSWER, "refused", "true")
           .plus(RecordXml.write(new Refused(e.kind(), e.getMessage(), e.remedy())));
@@ -24,7 +25,8 @@ public final class QuestionCodec implements CibQuestions {
   }
 
   static Element write(CibQuestion<?> question) {
-    return Element.of(QUESTION).plus(RecordXml.write(question));
+    Element written = Element.of(QUESTION).plus(RecordXml.write(question));
+    return question instanceof CibQuestion.Validated ? written.with(ASKS_AGENTS, "true") : written;
   }
 
   static <R> R result(Class<R> type, Element answer) throws AdminException {

@@ -160,7 +160,7 @@ public record Reasons(
                     ? failed.node().name().equals(name)
                     : isPart(failed.resource(), resource))
             .filter(failed -> on == null || failed.node().equals(on))
-            .map(Failure::of)
+            .map(Failure.reader(plan.cluster()))
             .collect(toImmutableList()),
         explanation.tables().stream()
             .map(table -> ScoreTable.of(table, withoutNumbers(table.resource(), plan)))

@@ -21,6 +21,7 @@ import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotName;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.FailureAges;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.seeds.Seeds;
@@ -164,7 +165,7 @@ final class ReplayLawTest {
           .child(PatchCodec.write(Patchset.between(sent.get(), cib)));
     }
     sent = Optional.of(cib);
-    return controller.request(request.build());
+    return controller.request(request.build()).withoutChildren(one -> one.is(FailureAges.ELEMENT));
   }
 
   /** Waits for the file after the last one that was read. */

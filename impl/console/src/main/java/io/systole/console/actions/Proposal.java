@@ -6,6 +6,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
+import io.systole.admin.change.Unchecked;
 import io.systole.console.web.Edit;
 import io.systole.console.web.Request;
 import java.time.Instant;
@@ -54,8 +55,10 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
             : Optional.empty();
+    // An agent runs as root, so it gets no value from a token that could not apply it.
+    Action<?> previewed = request.isReadOnly() ? new Unchecked<>(action) : action;
     Preview preview =
-        Changes.preview(request.session(), action, Instant.now()).preview().orElseThrow();
+        Changes.preview(request.session(), previewed, Instant.now()).preview().orElseThrow();
     return new ActionType.Previewed(
         command,
         new Preview(
@@ -63,7 +66,8 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
             preview.plan(),
             open.orElse(preview.basis()),
             preview.steps(),
-            preview.notes()));
+            preview.notes(),
+            preview.warnings()));
   }
 
   /** Applies it, unless the configuration differs from the basis of its preview. */

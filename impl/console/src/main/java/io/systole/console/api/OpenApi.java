@@ -74,6 +74,8 @@ final class OpenApi {
                 "steps",
                 array(STRING),
                 "notes",
+                array(STRING),
+                "warnings",
                 array(STRING)));
     return of(
         "Problem", record(of("kind", kind, "problem", STRING, "remedy", STRING)),

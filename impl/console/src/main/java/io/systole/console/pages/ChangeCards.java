@@ -60,6 +60,7 @@ final class ChangeCards {
     int interruptions = preview.plan().interruptions().size();
     return all(
         warnings(visit.request().notices()),
+        warnings(preview.warnings()),
         warnings(preview.notes()),
         when(
             !preview.steps().isEmpty(),

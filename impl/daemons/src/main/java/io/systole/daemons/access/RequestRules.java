@@ -73,6 +73,8 @@ public final class RequestRules {
               RequestRule.one(Senders.WRITERS, RequestRules::alert),
               "ask-nodes",
               RequestRule.one(Senders.READERS, _ -> Element.of("cib")),
+              "ask-agents",
+              UNRESTRICTED,
               "leave",
               DAEMONS),
           "supervisor",

@@ -4,35 +4,48 @@ import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.node.access.CibQuestions;
+import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 
-/** Answers the questions of users with access lists beside the event loop, one at a time. */
+/**
+ * Answers the questions of users with access lists beside the event loop, one at a time. Those that
+ * wait for agents run side by side, so that they delay no other.
+ */
 final class RestrictedQuestions implements AutoCloseable {
+
   private static final int MAX_WAITING = 16;
+  private static final int MAX_WITH_AGENTS = 4;
 
   private final Semaphore places = new Semaphore(MAX_WAITING);
+  private final Semaphore placesWithAgents = new Semaphore(MAX_WITH_AGENTS);
   private Optional<Platform.Worker> worker = Optional.empty();
 
   /** Handles a {@code <query>} that has a question. */
   void requested(RoleContext context, IpcRequest request, Cib cib, CibUser user) {
-    if (!places.tryAcquire()) {
+    Element question = request.body().child(CibQuestions.QUESTION).orElseThrow();
+    boolean asksAgents = question.has(CibQuestions.ASKS_AGENTS);
+    Semaphore lane = asksAgents ? placesWithAgents : places;
+    if (!lane.tryAcquire()) {
+      int limit = asksAgents ? MAX_WITH_AGENTS : MAX_WAITING;
       request.fail(
-          new IpcError("busy", MAX_WAITING + " questions wait for answers already", "try again"));
+          new IpcError("busy", limit + " questions wait for answers already", "try again"));
       return;
     }
-    worker = worker.or(() -> Optional.of(context.platform().worker("cib-questions")));
-    worker
-        .orElseThrow()
-        .execute(() -> {
+    CibQuestions.Controller controller =
+        asksAgents ? body -> askController(context, body) : CibQuestions.Controller.NONE;
+    Runnable work =
+        () -> {
           try {
-            request.reply(
-                CibQuestions.service()
-                    .answer(request.body().child(CibQuestions.QUESTION).orElseThrow(), cib, user));
+            request.reply(CibQuestions.service().answer(question, cib, user, controller));
           } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // The exception may quote hidden values.
             context.log().log(Level.SEVERE, "a question failed: " + e, e);
@@ -40,9 +53,25 @@ final class RestrictedQuestions implements AutoCloseable {
                 new IpcError(
                     "internal-error", "the question failed", "see the log of the CIB manager"));
           } finally {
-            places.release();
+            lane.release();
           }
-        });
+        };
+    if (asksAgents) {
+      context.platform().aside("cib-question", work);
+    } else {
+      worker = worker.or(() -> Optional.of(context.platform().worker("cib-questions")));
+      worker.orElseThrow().execute(work);
+    }
+  }
+
+  private static Element askController(RoleContext context, Element request) {
+    ClientOptions options =
+        ClientOptions.of(context.socket("controller"), context.role(), context.build());
+    try (IpcClient controller = IpcClient.connect(options, ClientListener.NONE)) {
+      return controller.request(request);
+    } catch (IpcException e) {
+      return CibQuestions.Controller.noAnswer(e.error().reason());
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.inquiry.AgentAnswers;
 import io.systole.daemons.inquiry.LocalAnswers;
 import io.systole.daemons.revert.RevertWatch;
 import io.systole.daemons.runtime.AttributeBoot;
@@ -20,6 +21,7 @@ import io.systole.kernel.Step;
 import io.systole.node.Builds;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.journal.EventJournal;
+import io.systole.node.validation.ValidationCall;
 import io.systole.protocol.controller.Controller;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerEffect;
@@ -116,7 +118,11 @@ final class ControllerShell implements AutoCloseable {
             services
                 .executor()
                 .watches()
-                .before(new RestAnswer(machine::state, timers, new LocalAnswers(context))));
+                .before(
+                    new RestAnswer(
+                        machine::state,
+                        timers,
+                        new AgentAnswers(context, new LocalAnswers(context)))));
     services.open();
   }
 
@@ -160,7 +166,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case "alert-results" -> alerts.results(request);
       case "alert-test" -> alerts.test(request);
-      case "ask-nodes" -> groups.ask(request);
+      case "ask-nodes", ValidationCall.REQUEST -> groups.ask(request);
       case "leave" -> {
         leaving.add(request);
         if (machine.state().participation().left()) {

@@ -6,8 +6,8 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 
 /**
- * An {@code <execute>}, {@code <cancel>} or {@code <forget-failure>}, from a local socket or from
- * the host of a remote node. It is answered once.
+ * An {@code <execute>}, {@code <cancel>}, {@code <forget-failure>} or {@code <validate>}, from a
+ * local socket or from the host of a remote node. It is answered once.
  */
 record ExecutorRequest(Element body, Consumer<Element> reply, Consumer<IpcError> fail) {
 

@@ -18,6 +18,8 @@ import io.systole.ipc.Peer;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
+import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.ValidationResult;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
@@ -106,7 +108,7 @@ public final class ExecutorRole implements Role {
                     ? remote.perform(order)
                     : pauses.watch(call, agents.start(call), () -> {}),
             descriptions,
-            Optional.of(open),
+            Optional.of(new Operations.Machine(agents, open)),
             agents::watcher,
             Secrets.remembered(context.configuration()));
     var runner =
@@ -137,6 +139,8 @@ public final class ExecutorRole implements Role {
         case "execute" -> execute(request);
         case "cancel" -> pass(request, Element.of("cancelled"));
         case "forget-failure" -> pass(request, Element.of("failure-forgotten"));
+        case ValidationCall.TAG ->
+            pass(request, ValidationResult.unknown("its host has no connection to it").toXml());
         case "set-watches" -> {
           ImmutableSortedSet<String> wanted = ExecutorMessages.watched(body);
           shells().forEach(shell -> shell.watchesWanted(wanted));

@@ -14,6 +14,7 @@ import io.systole.kernel.Refusal;
 import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.kernel.Trace;
+import io.systole.node.validation.ValidationCall;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorEffect;
@@ -52,6 +53,7 @@ final class ExecutorShell implements NodeExecutor {
   private final ExecutorStore store;
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final Operations operations;
+  private final Validations validations;
   private final OpenWatches watches;
   private final ResultLog results;
   private final KeyedTimers<Long> timers;
@@ -103,6 +105,7 @@ final class ExecutorShell implements NodeExecutor {
     this.store = parts.store();
     this.runner = parts.runner();
     this.watches = new OpenWatches(parts.site().watcher(), context.loop(), this::hinted);
+    this.validations = new Validations(context, parts.site(), this::isChanging);
     this.operations =
         new Operations(
             parts.site(),
@@ -130,6 +133,7 @@ final class ExecutorShell implements NodeExecutor {
     timers.cancelAll();
     watches.close();
     operations.killAll();
+    validations.close();
   }
 
   /** The date of orders and results. It decides nothing. */
@@ -165,6 +169,12 @@ final class ExecutorShell implements NodeExecutor {
     return ExecutorMessages.watches(node, watches.subjects(), primitives);
   }
 
+  private boolean isChanging(String resource) {
+    return Stream.ofNullable(state().resources().get(resource))
+        .flatMap(known -> Stream.concat(known.running().stream(), known.waiting().stream()))
+        .anyMatch(call -> !call.operation().name().equals("monitor"));
+  }
+
   private void hinted(String resource, String evidence) {
     results.hint(resource, evidence);
     step(new ExecutorEvent.Hinted(resource, evidence), new Cause.Local("watch"));
@@ -177,6 +187,7 @@ final class ExecutorShell implements NodeExecutor {
       switch (body.name()) {
         case "execute" -> execute(request, ExecutorMessages.order(body));
         case "cancel" -> cancel(request);
+        case ValidationCall.TAG -> validations.requested(request);
         case "forget-failure" ->
             answer(request, ExecutorMessages.cleaned(body), Element.of("failure-forgotten"));
         default -> request.fail().accept(IpcError.unknownRequest(ExecutorRole.NAME, body.name()));
@@ -323,6 +334,7 @@ final class ExecutorShell implements NodeExecutor {
 
   /** Carries out what need not be remembered. */
   private void act(Step<ExecutorState, ExecutorEffect> step, Optional<ExecutorMessages.Ran> ran) {
+    validations.proceed();
     for (ExecutorEffect effect : step.effects()) {
       switch (effect) {
         case ExecutorEffect.Run(Call call, boolean started) -> run(call, started);

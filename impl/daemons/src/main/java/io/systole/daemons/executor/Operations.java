@@ -10,6 +10,7 @@ import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.watch.Watcher;
+import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.SortedCollections;
@@ -60,14 +61,22 @@ final class Operations {
    * Where agents run.
    *
    * @param start may be called on any thread
-   * @param open notes the calls, if their processes are on this machine
+   * @param machine present if their processes are on this machine
    */
   record Site(
       BiFunction<OperationOrder, AgentCall, AgentRun> start,
       AgentDescriptions descriptions,
-      Optional<OpenCalls> open,
+      Optional<Machine> machine,
       Supplier<Watcher> watcher,
-      SecretSource secrets) {}
+      SecretSource secrets) {
+
+    Optional<OpenCalls> open() {
+      return machine.map(Machine::calls);
+    }
+  }
+
+  /** The agents of this machine, and the list of their calls. */
+  record Machine(Agents agents, OpenCalls calls) {}
 
   Operations(Site site, RoleContext context, Listener listener) {
     this.site = site;

@@ -9,6 +9,7 @@ import io.systole.protocol.executor.OperationOrder;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -32,13 +33,15 @@ final class RelayedSecrets {
   }
 
   void sendFor(OperationOrder order) {
-    order
-        .parameters()
-        .forEach((name, value) -> {
-          if (value.equals(Secrets.ELSEWHERE)) {
-            send(order.resource(), name);
-          }
-        });
+    sendFor(order.resource(), order.parameters());
+  }
+
+  void sendFor(String resource, Map<String, String> parameters) {
+    parameters.forEach((name, value) -> {
+      if (value.equals(Secrets.ELSEWHERE)) {
+        send(resource, name);
+      }
+    });
     if (timer.isEmpty() && !sent.isEmpty()) {
       timer = Optional.of(loop.every(REREAD, "secrets", this::reread));
     }

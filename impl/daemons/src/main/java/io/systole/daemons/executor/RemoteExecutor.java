@@ -72,7 +72,7 @@ public final class RemoteExecutor {
         new Operations.Site(
             this::start,
             new AgentDescriptions(agents, context),
-            Optional.of(open),
+            Optional.of(new Operations.Machine(agents, open)),
             () -> reporting,
             secrets);
     this.shell =

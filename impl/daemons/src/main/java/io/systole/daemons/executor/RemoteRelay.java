@@ -9,6 +9,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.node.validation.ValidationCall;
 import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorCopy;
 import io.systole.protocol.executor.ExecutorJournalCodec;
@@ -78,6 +79,12 @@ final class RemoteRelay implements NodeExecutor {
 
     long timeoutMillis() {
       return order.map(OperationOrder::timeoutMillis).orElse(OperationOrder.DEFAULT_TIMEOUT_MILLIS);
+    }
+
+    Optional<ValidationCall> validation() {
+      return Optional.of(request.body())
+          .filter(body -> body.is(ValidationCall.TAG))
+          .map(ValidationCall::read);
     }
 
     /** A monitor does no harm if it begins unseen, and there may be thousands. */
@@ -245,6 +252,7 @@ final class RemoteRelay implements NodeExecutor {
       report(ExecutorMessages.executed(end.get(), Optional.empty(), node));
     } else {
       passed.order().ifPresent(secrets::sendFor);
+      passed.validation().ifPresent(call -> secrets.sendFor(call.resource(), call.parameters()));
       connection.send(RelayMessages.request(id, passed.request().body()));
     }
   }
@@ -309,7 +317,9 @@ final class RemoteRelay implements NodeExecutor {
   private void poke() {
     Stream.concat(
             ExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),
-            unanswered.values().stream().map(Passed::timeoutMillis))
+            unanswered.values().stream()
+                .filter(one -> one.validation().isEmpty())
+                .map(Passed::timeoutMillis))
         .min(Long::compare)
         .filter(_ -> joined)
         .map(timeout -> Duration.ofMillis(timeout).plus(RemoteLink.PATIENCE))

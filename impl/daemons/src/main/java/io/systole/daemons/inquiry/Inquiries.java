@@ -6,6 +6,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.NodeName;
+import io.systole.node.validation.ValidationCall;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,13 @@ public final class Inquiries {
   private static final String QUESTION = "inquiry";
   private static final String ACCEPTED = "inquiry-accepted";
   private static final String ANSWERED = "inquiry-answer";
+
+  /**
+   * The asking controller has checked the right to this very question. One of version 0.2.0 passes
+   * on any question of a user who may only read.
+   */
+  private static final String PERMITTED = "permitted";
+
   private static final ImmutableSet<String> MESSAGES =
       ImmutableSet.of(QUESTION, ACCEPTED, ANSWERED);
 
@@ -66,7 +74,7 @@ public final class Inquiries {
     return Element.of("no-answer", "reason", reason);
   }
 
-  /** Handles {@code <ask-nodes>}. */
+  /** Handles {@code <ask-nodes>} and {@code <ask-agents>}. */
   public void requested(IpcRequest request) {
     Optional<Element> question =
         request.body().children().stream().filter(child -> !child.is("node")).findFirst();
@@ -74,6 +82,12 @@ public final class Inquiries {
         request.body().children("node").stream().map(one -> one.attribute("name", "")).toList();
     if (question.isEmpty() || names.isEmpty()) {
       request.fail(IpcError.badRequest("<ask-nodes> needs a question and a <node>"));
+    } else if (runsAgents(question.get()) != request.body().is(ValidationCall.REQUEST)) {
+      request.fail(IpcError.badRequest("<validations> is the question of <ask-agents> alone"));
+    } else if (runsAgents(question.get())
+        && question.get().children().size() > ValidationCall.MAX_CALLS) {
+      request.fail(
+          IpcError.badRequest("there are more than " + ValidationCall.MAX_CALLS + " calls"));
     } else if (open.size() >= MAX_OPEN) {
       request.fail(
           new IpcError("busy", MAX_OPEN + " questions wait for answers already", "try again"));
@@ -112,12 +126,16 @@ public final class Inquiries {
     boolean named =
         message.children("node").stream()
             .anyMatch(one -> one.attribute("name", "").equals(context.node().value()));
-    if (named) {
+    if (named && (message.has(PERMITTED) || !runsAgents(message.children().getFirst()))) {
       multicast.accept(Element.of(ACCEPTED, "id", message.id()));
       answerer.answer(
           message.children().getFirst(),
           answer -> multicast.accept(Element.of(ANSWERED, "id", message.id()).plus(answer)));
     }
+  }
+
+  private static boolean runsAgents(Element question) {
+    return question.is(ValidationCall.QUESTION);
   }
 
   private Set<NodeName> withSelf(Set<NodeName> nodes) {
@@ -153,7 +171,7 @@ public final class Inquiries {
                 member -> awaited.put(member, name),
                 () -> note(name, failure("it is no member of the cluster now")));
       }
-      Element message = Element.of(QUESTION, "id", id).plus(question);
+      Element message = Element.of(QUESTION, "id", id, PERMITTED, "true").plus(question);
       for (NodeName node : awaited.keySet()) {
         if (!node.equals(context.node())) {
           message = message.plus(Element.of("node", "name", node.value()));

@@ -33,7 +33,10 @@ final class NodeLifecycle {
     Optional<String> excess = state.limits().excess(restarts.size(), failed);
     if (excess.isPresent()) {
       return giveUp(
-          counted.with(role.without(RolePhase.DOWN, state.awake())), role, excess.get(), report);
+          counted.with(role.without(RolePhase.DOWN, state.awake())),
+          role.phase() == RolePhase.RUNNING,
+          excess.get(),
+          report);
     }
     long rest = SupervisorLimits.rest(failed.failures());
     return rest == 0
@@ -49,8 +52,7 @@ final class NodeLifecycle {
    * peers would never fence it, but start nothing while they wait for it. Then the node stays away.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
-      SupervisorState state, SupervisedRole failing, String why, SupervisorEffect... reports) {
-    boolean answered = failing.phase() == RolePhase.RUNNING;
+      SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {
     ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
     effects.add(reports);
     effects.add(SupervisorMachine.alarm(why + ": the node gives up, and its peers take over"));
@@ -108,7 +110,7 @@ final class NodeLifecycle {
             + role.pid()
             + ") was killed and does not end; it may wait for a disk, see the kernel's log";
     return switch (state.phase()) {
-      case UP, LEAVING -> giveUp(without, role, what);
+      case UP, LEAVING -> giveUp(without, false, what);
       case STOPPING, ABANDONED, ENDED -> Step.to(without, SupervisorMachine.alarm(what));
     };
   }

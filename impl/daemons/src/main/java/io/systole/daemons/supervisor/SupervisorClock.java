@@ -50,7 +50,7 @@ final class SupervisorClock {
     return switch (role.phase()) {
       case STARTING ->
           isOver(state, role.since(), limits.startTimeout())
-              ? stuck(state, role.hungUntil(state.awake()))
+              ? silent(state, role)
               : ping(state, role);
       case RUNNING -> running(state, role);
       case STOPPING ->
@@ -99,12 +99,18 @@ final class SupervisorClock {
       SupervisorState state, SupervisedRole role) {
     long due = role.heard() + state.limits().peace();
     if (isOver(state, due, state.limits().pingTimeout())) {
-      SupervisedRole failing = role.forgiven();
-      return failing.hung() >= SupervisorLimits.MINUTE && isWanted(state)
-          ? NodeLifecycle.giveUp(state, role, role.name() + " is stuck again and again")
-          : stuck(state, failing.hungUntil(state.awake()));
+      return silent(state, role);
     }
     return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
+  }
+
+  /** A role may serve its node before it answers the supervisor. So each hang may follow a join. */
+  private static Step<SupervisorState, SupervisorEffect> silent(
+      SupervisorState state, SupervisedRole role) {
+    SupervisedRole failing = role.forgiven();
+    return failing.hung() >= SupervisorLimits.MINUTE && isWanted(state)
+        ? NodeLifecycle.giveUp(state, true, role.name() + " is stuck again and again")
+        : stuck(state, failing.hungUntil(state.awake()));
   }
 
   private static boolean isWanted(SupervisorState state) {

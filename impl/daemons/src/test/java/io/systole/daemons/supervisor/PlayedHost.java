@@ -27,6 +27,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
   String installed;
   boolean inherited;
   boolean launchFails;
+  boolean startsHang;
   boolean chores;
   boolean managed;
 
@@ -162,6 +163,9 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
       node.played(role).comeBack();
       node.played(role)
           .answers("ping", Element.of("pong", "pid", Long.toString(pid), "build", installed));
+      if (startsHang) {
+        node.played(role).ignores("ping");
+      }
     }
 
     void end() {

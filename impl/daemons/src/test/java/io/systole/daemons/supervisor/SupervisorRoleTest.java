@@ -123,6 +123,17 @@ class SupervisorRoleTest {
   }
 
   @Test
+  void aDaemonThatHangsAtEachStartMakesTheNodeGiveUp() throws Exception {
+    host.startsHang = true;
+    role.start(node);
+
+    pass(110);
+    assertEquals(0, node.logged("stuck again and again").size());
+    pass(20);
+    assertEquals(1, node.logged("stuck again and again").size());
+  }
+
+  @Test
   void aDaemonThatIgnoresItsStopGetsTheStopTimeout() throws Exception {
     start();
     host.daemon("controller").stubborn = true;

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class ActionAttributes {
 
   private static final String META = "CRM_meta_";
-  private static final String ON_NODE = META + "on_node";
-  private static final String ON_NODE_UUID = META + "on_node_uuid";
+  static final String ON_NODE = META + "on_node";
+  static final String ON_NODE_UUID = META + "on_node_uuid";
 
   private final OrderedActions ordered;
   private final RemoteRouting routing;
@@ -184,21 +184,26 @@ final class ActionAttributes {
     Operation operation = OperationMeta.find(resource, action.task(), action.interval(), true);
     Node node = action.node();
     if (operation != null && node != null) {
-      Map<String, String> own = new LinkedHashMap<>();
-      cluster
-          .sets()
-          .read(
-              operation.xml(),
-              SetKind.PARAMETERS,
-              cluster.ruleInput().withNode(node.attributes()),
-              own);
-      found.putAll(own);
+      found.putAll(ownParameters(cluster, operation, node));
     }
     return found;
   }
 
+  /** The parameters that an operation has beside those of its resource. */
+  static Map<String, String> ownParameters(ClusterState cluster, Operation operation, Node node) {
+    Map<String, String> own = new LinkedHashMap<>();
+    cluster
+        .sets()
+        .read(
+            operation.xml(),
+            SetKind.PARAMETERS,
+            cluster.ruleInput().withNode(node.attributes()),
+            own);
+    return own;
+  }
+
   /** Adds the meta-attributes that describe the structure of a resource to its agent. */
-  private static void addNature(Resource resource, Map<String, String> into) {
+  static void addNature(Resource resource, Map<String, String> into) {
     if (resource.instance() >= 0 && resource.isPrimitive()) {
       into.put(META + "clone", Integer.toString(resource.instance()));
     }

@@ -51,7 +51,8 @@ final class Execution {
 
   /** Executes a plan with Pacemaker's call numbers; the operations in {@code failures} fail. */
   static Result of(Plan plan, ImmutableList<OperationSpec> failures) {
-    return new Execution(plan, failures, 0).run(_ -> true);
+    Execution execution = new Execution(plan, failures, 0);
+    return execution.result(new GraphRunner(plan.graph()).run(execution::execute));
   }
 
   /**
@@ -62,7 +63,10 @@ final class Execution {
    */
   static Result inSeries(
       Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
-    return new Execution(plan, failures, lastSimulatedCall(plan.cluster().cib())).run(possible);
+    Execution execution = new Execution(plan, failures, lastSimulatedCall(plan.cluster().cib()));
+    return execution.result(
+        new GraphRunner(plan.graph())
+            .runBesideFailures(one -> possible.test(one) && execution.execute(one)));
   }
 
   private static int lastSimulatedCall(Element cib) {
@@ -73,9 +77,7 @@ final class Execution {
         .reduce(0, Math::max);
   }
 
-  private Result run(Predicate<Synapse> possible) {
-    GraphRunner.End end =
-        new GraphRunner(plan.graph()).run(synapse -> possible.test(synapse) && execute(synapse));
+  private Result result(GraphRunner.End end) {
     return new Result(draft.build(), executed.build(), end);
   }
 

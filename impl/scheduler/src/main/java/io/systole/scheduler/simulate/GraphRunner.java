@@ -64,13 +64,23 @@ final class GraphRunner {
     }
   }
 
+  /** A failed action ends the transition, as in {@code crm_simulate}. */
   End run(Executor executor) {
+    return run(executor, true);
+  }
+
+  /** A failed action holds only its followers back. A DC finishes the recoveries beside it. */
+  End runBesideFailures(Executor executor) {
+    return run(executor, false);
+  }
+
+  private End run(Executor executor, boolean endsAtFailure) {
     int done = 0;
     while (!round.isEmpty()) {
       while (!round.isEmpty()) {
         int position = round.poll();
         Synapse synapse = synapses.get(position);
-        if (aborted && synapse.priority() < Score.INFINITY) {
+        if (aborted && endsAtFailure && synapse.priority() < Score.INFINITY) {
           continue;
         }
         done++;

@@ -1,8 +1,10 @@
 package io.systole.tools.configuration;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
+import io.systole.admin.change.Unchecked;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.values.Values;
@@ -48,7 +50,8 @@ public final class ApplyCommand implements Command {
                 REVERT,
                 "TIME",
                 "The cluster goes back if a service that runs now does not run after this time.")
-            .flag("force", "Accept a file in which 'systole verify' finds new errors.")
+            .flag(
+                "force", "Accept new errors of 'systole verify', and values that an agent rejects.")
             .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
             .build();
     usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
@@ -70,7 +73,10 @@ public final class ApplyCommand implements Command {
                 : WantedConfiguration.read(file, EditCommand.parser(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
-    Changes.Done<Apply.Applied> planned = Changes.preview(context, apply, Instant.now());
+    // The agents are asked once, for the preview.
+    Action<Apply.Applied> unchecked = new Unchecked<>(apply);
+    Changes.Done<Apply.Applied> planned =
+        Changes.preview(context, line.hasOption("check") ? unchecked : apply, Instant.now());
     Preview preview = planned.preview().orElseThrow();
     planned
         .result()
@@ -99,8 +105,8 @@ public final class ApplyCommand implements Command {
     report(
         context,
         line.hasOption("no-restart")
-            ? Changes.applyWithoutInterruption(context, apply, preview.basis())
-            : Changes.applyAsPreviewed(context, apply, preview.basis()));
+            ? Changes.applyWithoutInterruption(context, unchecked, preview.basis())
+            : Changes.applyAsPreviewed(context, unchecked, preview.basis()));
     return ChangeOutput.await(context, line, planned.expectation());
   }
 

@@ -1,0 +1,73 @@
+package io.systole.admin.change;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.validation.AgentCheck;
+import io.systole.admin.validation.Objections;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
+import io.systole.node.access.CibQuestions;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Has the agents check the new values of one action. An unchanged repetition asks nobody again. */
+final class AgentReview {
+
+  private final AgentCheck check;
+  private List<Element> asked = List.of();
+  private Objections objections = Objections.NONE;
+
+  AgentReview(AgentCheck check) {
+    this.check = check;
+  }
+
+  /** Fails if an agent's rejection refuses the action. */
+  ImmutableList<String> warnings(Target target) throws AdminException {
+    if (check == AgentCheck.NONE
+        || !target.access().isLive()
+        || !Verification.configures(target)
+        || target.session().caller().isInPreview()) {
+      return ImmutableList.of();
+    }
+    List<Element> resources =
+        target.copy().root().at("configuration", "resources").stream().toList();
+    if (!resources.equals(asked)) {
+      objections = ask(target);
+      asked = resources;
+    }
+    return objections.judged(check);
+  }
+
+  /** A check that cannot be made refuses nothing: the change may be the repair. */
+  private static Objections ask(Target target) throws AdminException {
+    Session session = target.session();
+    CibQuestion.Validated question =
+        new CibQuestion.Validated(
+            Element.of("change").withChildren(target.copy().edits()),
+            Instant.now().getEpochSecond());
+    Optional<Objections> filtered;
+    try {
+      filtered = question.askIfRestricted(session.cib());
+    } catch (AdminException e) {
+      if (e.kind() == AdminException.Kind.NOT_ALLOWED) {
+        throw e;
+      }
+      return new Objections(
+          ImmutableList.of(), ImmutableList.of("no agent was asked: " + e.getMessage()));
+    }
+    return filtered.isPresent()
+        ? filtered.get()
+        : question.answer(CibView.of(target.cib()), request -> askAgents(session, request));
+  }
+
+  private static Element askAgents(Session session, Element request) {
+    try {
+      return session.askAgents(request);
+    } catch (AdminException e) {
+      return CibQuestions.Controller.noAnswer(e.getMessage());
+    }
+  }
+}

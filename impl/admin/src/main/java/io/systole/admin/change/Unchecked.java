@@ -1,0 +1,30 @@
+package io.systole.admin.change;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.cib.CibVersion;
+import java.util.function.Consumer;
+
+/** An action for which no agent is asked. */
+public record Unchecked<R>(Action<R> action) implements Action<R> {
+
+  @Override
+  public R perform(Target target) throws AdminException {
+    return action.perform(target);
+  }
+
+  @Override
+  public boolean isRepeatable() {
+    return action.isRepeatable();
+  }
+
+  @Override
+  public R executed(R planned, CibVersion version) {
+    return action.executed(planned, version);
+  }
+
+  @Override
+  public Consumer<String> progress(Session session) {
+    return action.progress(session);
+  }
+}

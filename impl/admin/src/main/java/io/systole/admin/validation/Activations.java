@@ -1,0 +1,75 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.graph.Traverser;
+import io.systole.admin.status.Running;
+import io.systole.cib.graph.GraphDocument;
+import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The actions of a graph that bring a service up or give it new values. */
+final class Activations {
+
+  private static final ImmutableSet<String> TASKS =
+      ImmutableSet.of("start", "migrate_from", "reload", "reload-agent");
+
+  private final Map<String, Synapse> byId = new HashMap<>();
+  private final Map<Place, Synapse> byPlace = new HashMap<>();
+
+  private record Place(String resource, String node) {}
+
+  Activations(GraphDocument graph) {
+    for (Synapse synapse : graph.synapses()) {
+      Element action = synapse.action();
+      byId.put(action.id(), synapse);
+      if (TASKS.contains(action.attribute("operation", ""))) {
+        service(action)
+            .ifPresent(id -> byPlace.put(new Place(id, action.attribute("on_node", "")), synapse));
+      }
+    }
+  }
+
+  boolean has(Resource primitive, Node node) {
+    return byPlace.containsKey(new Place(primitive.nameOnNodes(), node.name()));
+  }
+
+  /** The configured ids of the other primitives whose activation or promotion comes first. */
+  List<String> before(Resource primitive, Node node) {
+    Synapse own = byPlace.get(new Place(primitive.nameOnNodes(), node.name()));
+    if (own == null) {
+      return List.of();
+    }
+    Set<String> found = new TreeSet<>();
+    for (Synapse earlier : Traverser.forGraph(this::inputs).breadthFirst(own)) {
+      String task = earlier.action().attribute("operation", "");
+      if (TASKS.contains(task) || task.equals("promote")) {
+        service(earlier.action()).map(Running::configuredId).ifPresent(found::add);
+      }
+    }
+    found.remove(primitive.configId());
+    return List.copyOf(found);
+  }
+
+  private List<Synapse> inputs(Synapse synapse) {
+    return synapse.inputs().stream()
+        .map(id -> Objects.requireNonNull(byId.get(id.toString())))
+        .toList();
+  }
+
+  /** A fence device provides nothing that an agent could miss. */
+  private static Optional<String> service(Element action) {
+    return action
+        .child("primitive")
+        .filter(one -> action.is("rsc_op") && !one.attribute("class", "").equals("stonith"))
+        .map(Element::id);
+  }
+}

@@ -1,0 +1,175 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.plan.Forecast;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.kernel.AgentName;
+import io.systole.node.validation.ValidationCall;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.graph.ValidationAttributes;
+import io.systole.scheduler.preferences.Scores;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A primitive, or an instance of one, to which a change gives another agent or other parameters.
+ *
+ * @param node where it will run; for one that stays stopped, where it could run
+ * @param present its values before the change; empty if it is new
+ * @param restarts whether it runs without a failure, and the plan restarts or reloads it
+ * @param awaited the other resources that the plan starts, promotes or reloads before this one
+ */
+record ChangedInstance(
+    Resource resource,
+    Node node,
+    Values wanted,
+    Optional<Values> present,
+    boolean restarts,
+    List<String> awaited) {
+
+  /** An agent with its parameters on one node. */
+  record Values(AgentName agent, ImmutableSortedMap<String, String> parameters) {
+
+    static Values of(ClusterState cluster, Resource primitive, Node node) {
+      return new Values(
+          AgentCatalog.nameOf(primitive.xml()),
+          ValidationAttributes.parameters(cluster, primitive, node));
+    }
+  }
+
+  /** Those of a change from one whole CIB to another. */
+  static List<ChangedInstance> between(Element before, Element after, long now) {
+    ClusterState old = ClusterState.read(EffectiveCib.of(before), now, Origin.LIVE);
+    Map<String, Resource> known = new HashMap<>();
+    primitives(old).forEach(one -> known.putIfAbsent(one.configId(), one));
+    Plan plan = Forecast.plan(after, now, Origin.LIVE);
+    Activations activations = new Activations(plan.graph());
+    List<ChangedInstance> changed = new ArrayList<>();
+    for (Resource one : primitives(plan.cluster()).filter(ChangedInstance::isAsked).toList()) {
+      Optional<Node> place = place(plan, one);
+      if (place.isEmpty()) {
+        continue;
+      }
+      Node node = place.get();
+      Node former = Objects.requireNonNullElse(old.node(node.name()), node);
+      Values wanted = Values.of(plan.cluster(), one, node);
+      Optional<Values> present =
+          Optional.ofNullable(known.get(one.configId())).map(its -> Values.of(old, its, former));
+      if (!present.equals(Optional.of(wanted))) {
+        boolean restarts = isHealthy(one) && activations.has(one, node);
+        changed.add(
+            new ChangedInstance(
+                one, node, wanted, present, restarts, activations.before(one, node)));
+      }
+    }
+    return changed;
+  }
+
+  /**
+   * Whether a rejection can refuse the change. The agent sees the node as it is now, so all that
+   * the start needs has to be there already.
+   */
+  boolean isDecisive() {
+    return restarts && awaited.isEmpty();
+  }
+
+  /** The call that checks some values; empty if no cluster node reaches the node now. */
+  Optional<ValidationCall> call(Values values) {
+    Map<String, String> all = new HashMap<>();
+    // OCF 1.1: at this level the agent also looks at the machine.
+    all.put("OCF_CHECK_LEVEL", "10");
+    all.putAll(values.parameters());
+    all.putAll(SideEffects.of(values.agent()).replaced());
+    all.putAll(ValidationAttributes.meta(resource, node));
+    Resource connection = node.connection();
+    return Optional.ofNullable(connection == null ? node : connection.status().onlyRunning())
+        .filter(_ -> node.online())
+        .map(host ->
+            new ValidationCall(
+                resource.nameOnNodes(),
+                values.agent(),
+                host.name(),
+                Optional.of(node.name()).filter(_ -> connection != null),
+                ImmutableSortedMap.copyOf(all)));
+  }
+
+  /** The parameters with a new value that the agent must not see in a preview. */
+  List<String> withheld() {
+    return SideEffects.of(wanted.agent()).unchecked().stream()
+        .filter(name ->
+            present
+                .filter(old ->
+                    !Objects.equals(old.parameters().get(name), wanted.parameters().get(name)))
+                .isPresent())
+        .toList();
+  }
+
+  private static Stream<Resource> primitives(ClusterState cluster) {
+    return cluster.resources().stream().filter(one -> one.isPrimitive() && !one.orphan());
+  }
+
+  private static boolean isAsked(Resource primitive) {
+    Operation own = OperationMeta.find(primitive, ValidationCall.ACTION, 0, true);
+    return primitive.standard().equals("ocf")
+        && !primitive.isConnection()
+        && !primitive.implicit()
+        && (own == null || own.enabled());
+  }
+
+  private static boolean isHealthy(Resource primitive) {
+    List<Node> nodes = primitive.status().running();
+    return !primitive.status().failed()
+        && !nodes.isEmpty()
+        && nodes.stream().allMatch(node -> node.online() && !node.unclean());
+  }
+
+  /** Of a clone that runs nowhere, the first instance stands for all. */
+  private static Optional<Node> place(Plan plan, Resource primitive) {
+    Node assigned = plan.assignment().node(primitive);
+    if (assigned != null) {
+      return Optional.of(assigned);
+    }
+    List<Resource> instances =
+        primitive
+            .top()
+            .primitives()
+            .filter(one -> one.configId().equals(primitive.configId()))
+            .toList();
+    boolean standsForAll =
+        instances.getFirst().equals(primitive)
+            && instances.stream().allMatch(one -> plan.assignment().node(one) == null);
+    return standsForAll ? likeliestNode(plan, primitive) : Optional.empty();
+  }
+
+  /** Where it runs now, or the rest of its group, or else the node that it prefers. */
+  private static Optional<Node> likeliestNode(Plan plan, Resource primitive) {
+    Scores scores = plan.preferences().scores(primitive);
+    Stream<Node> used =
+        Stream.concat(Stream.of(primitive), primitive.top().primitives())
+            .flatMap(one -> one.status().running().stream());
+    Stream<Node> allowed =
+        plan.cluster().nodes().stream()
+            .filter(node -> scores.has(node.index()) && scores.get(node.index()) >= 0)
+            .sorted(
+                Comparator.comparing(Node::standby)
+                    .thenComparing(node -> -scores.get(node.index()))
+                    .thenComparing(node -> !node.isMember()));
+    return Stream.concat(used, allowed)
+        .filter(node -> node.online() && !node.unclean())
+        .findFirst();
+  }
+}

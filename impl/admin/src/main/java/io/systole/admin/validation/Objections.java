@@ -1,0 +1,113 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.view.CibView;
+import io.systole.kernel.OcfResult;
+import io.systole.node.access.CibQuestions;
+import io.systole.node.validation.ValidationResult;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The results of the agents' checks of a change, as sentences that its user may read.
+ *
+ * @param refusals rejections of values that a running resource would get
+ * @param warnings all other rejections, and the checks that could not be made
+ */
+public record Objections(ImmutableList<String> refusals, ImmutableList<String> warnings) {
+
+  public static final Objections NONE = new Objections(ImmutableList.of(), ImmutableList.of());
+
+  /**
+   * By these an agent states that a start has to fail. Source: OCF Resource Agent API 1.1. Any
+   * other status may be a habit of the agent, and counts only if the present values pass.
+   */
+  private static final ImmutableSet<Integer> DEFINITE =
+      ImmutableSet.of(
+          OcfResult.INVALID_PARAMETER,
+          OcfResult.INSUFFICIENT_PRIVILEGES,
+          OcfResult.NOT_INSTALLED,
+          OcfResult.NOT_CONFIGURED);
+
+  /**
+   * Asks the agents about a {@code <change>}. No agent runs unless the user may make it.
+   *
+   * @param now in seconds since 1970
+   */
+  public static Objections to(
+      Element change, CibView before, long now, CibQuestions.Controller controller)
+      throws AdminException {
+    CibView after = before.changed(change);
+    List<ChangedInstance> changed =
+        ChangedInstance.between(before.whole(), after.whole(), now).stream()
+            .sorted(Comparator.comparing(one -> !one.isDecisive()))
+            .toList();
+    ValidationRound wanted =
+        new ValidationRound(
+            controller, changed.stream().flatMap(one -> one.call(one.wanted()).stream()).toList());
+    ValidationRound present =
+        new ValidationRound(
+            controller,
+            changed.stream()
+                .filter(one ->
+                    one.isDecisive() && result(one, wanted).stream().anyMatch(Objections::isVague))
+                .flatMap(one -> one.present().flatMap(one::call).stream())
+                .toList());
+    Sentences refusals = new Sentences(before.visibility().plus(after.visibility()));
+    Sentences warnings = new Sentences(before.visibility().plus(after.visibility()));
+    for (ChangedInstance one : changed) {
+      Optional<ValidationResult> answered = result(one, wanted);
+      if (answered.isEmpty()) {
+        warnings.leftOut();
+        continue;
+      }
+      ValidationResult result = answered.get();
+      if (result.exitCode().isEmpty()) {
+        warnings.unchecked(one, result.reason());
+      } else if (!result.rejects()) {
+        warnings.withheld(one);
+      } else if (!one.isDecisive()) {
+        warnings.rejected(one, result, "");
+      } else if (!isVague(result) || presentValuesPass(one, present)) {
+        refusals.rejected(one, result, "");
+      } else {
+        warnings.rejected(one, result, "; the present values do not pass either");
+      }
+    }
+    return new Objections(refusals.all(), warnings.all());
+  }
+
+  /** The warnings of an action. Fails if the action is refused. */
+  public ImmutableList<String> judged(AgentCheck check) throws AdminException {
+    if (check == AgentCheck.REFUSES && !refusals.isEmpty()) {
+      throw new AdminException(
+          AdminException.Kind.UNSAFE,
+          refusals.getFirst()
+              + (refusals.size() > 1 ? " (and " + (refusals.size() - 1) + " more)" : ""),
+          "Nothing was changed, and nothing was stopped. --force accepts the values.");
+    }
+    return ImmutableList.<String>builder().addAll(refusals).addAll(warnings).build();
+  }
+
+  private static Optional<ValidationResult> result(ChangedInstance one, ValidationRound round) {
+    return one.call(one.wanted())
+        .map(round::result)
+        .orElse(Optional.of(ValidationResult.unknown("it is not online")));
+  }
+
+  private static boolean isVague(ValidationResult result) {
+    return result.rejects() && !DEFINITE.contains(result.exitCode().orElseThrow());
+  }
+
+  private static boolean presentValuesPass(ChangedInstance one, ValidationRound round) {
+    return one.present()
+        .flatMap(one::call)
+        .flatMap(round::result)
+        .filter(ValidationResult::accepts)
+        .isPresent();
+  }
+}

@@ -1,0 +1,122 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.systole.admin.view.Visibility;
+import io.systole.agents.OcfExitCode;
+import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.ValidationResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Puts results into words, without hidden names and values. Equal ones share a sentence. */
+final class Sentences {
+
+  private final Visibility visibility;
+
+  /** The nodes of each sentence. */
+  private final SetMultimap<Sentence, String> nodes = LinkedHashMultimap.create();
+
+  private boolean leftOut;
+
+  private record Sentence(String beforeNodes, String afterNodes) {}
+
+  Sentences(Visibility visibility) {
+    this.visibility = visibility;
+  }
+
+  void rejected(ChangedInstance one, ValidationResult result, String remark) {
+    String status = OcfExitCode.describe(result.exitCode().orElseThrow());
+    String words =
+        result.reason().isEmpty() || !showsValues(one)
+            ? status
+            : result.reason() + " (" + status + ")";
+    List<String> awaited = one.awaited().stream().map(visibility::name).distinct().toList();
+    add(
+        one,
+        "the agent of " + name(one) + " rejects its values",
+        words
+            + remark
+            + (awaited.isEmpty()
+                ? ""
+                : "; they may be right once the cluster has started " + listed(awaited)));
+  }
+
+  void unchecked(ChangedInstance one, String reason) {
+    add(
+        one,
+        "the values of " + name(one) + " were not checked",
+        showsValues(one) ? visibility.text(reason) : "there is no result");
+  }
+
+  void withheld(ChangedInstance one) {
+    if (!one.withheld().isEmpty() && showsValues(one)) {
+      add(
+          one,
+          "the values of " + name(one) + " were checked in part",
+          "its agent would change files to check " + String.join(", ", one.withheld()));
+    }
+  }
+
+  void leftOut() {
+    leftOut = true;
+  }
+
+  ImmutableList<String> all() {
+    ImmutableList.Builder<String> all = ImmutableList.builder();
+    nodes
+        .asMap()
+        .forEach((sentence, names) ->
+            all.add(
+                sentence.beforeNodes()
+                    + " on "
+                    + String.join(", ", names.stream().sorted().toList())
+                    + ": "
+                    + sentence.afterNodes()));
+    if (leftOut) {
+      all.add(
+          "some values were not checked: a change has at most "
+              + ValidationCall.MAX_CALLS
+              + " checks");
+    }
+    return all.build();
+  }
+
+  private void add(ChangedInstance one, String beforeNodes, String afterNodes) {
+    nodes.put(
+        new Sentence(beforeNodes, afterNodes),
+        visibility.showsState(one.resource().configId())
+            ? visibility.name(one.node().name())
+            : Visibility.HIDDEN);
+  }
+
+  private String name(ChangedInstance one) {
+    return visibility.name(one.resource().configId());
+  }
+
+  private static String listed(List<String> names) {
+    return names.size() <= 3
+        ? String.join(", ", names)
+        : names.getFirst() + " and " + (names.size() - 1) + " others";
+  }
+
+  /** An agent may quote any of its parameters, in any form, and the name of its node. */
+  private boolean showsValues(ChangedInstance one) {
+    if (visibility.showsCluster()) {
+      return true;
+    }
+    Set<Map.Entry<String, String>> readable =
+        visibility
+            .seen()
+            .descendants()
+            .filter(part -> part.is("nvpair"))
+            .map(pair -> Map.entry(pair.attribute("name", ""), pair.attribute("value", "")))
+            .collect(Collectors.toSet());
+    return visibility.showsState(one.resource().configId())
+        && visibility.shows(one.node().name())
+        && readable.containsAll(one.wanted().parameters().entrySet());
+  }
+}

@@ -1,0 +1,28 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.kernel.AgentName;
+
+/**
+ * Keeps an agent's {@code validate-all} from changing the files of a running service. An agent's
+ * changes of the cluster need no entry here, because the commands drop them.
+ *
+ * @param replaced the parameters with which the agent leaves out the harmful part
+ * @param unchecked the parameters that only this part checks
+ */
+record SideEffects(ImmutableMap<String, String> replaced, ImmutableList<String> unchecked) {
+
+  private static final SideEffects NONE = new SideEffects(ImmutableMap.of(), ImmutableList.of());
+
+  /** With replication it edits the file {@code config}, and gives {@code tmpdir} away. */
+  private static final SideEffects PGSQL =
+      new SideEffects(
+          ImmutableMap.of("rep_mode", "none"),
+          ImmutableList.of("master_ip", "node_list", "rep_mode", "tmpdir"));
+
+  /** A copy of an agent under another provider has the same effects. */
+  static SideEffects of(AgentName agent) {
+    return agent.type().equals("pgsql") ? PGSQL : NONE;
+  }
+}

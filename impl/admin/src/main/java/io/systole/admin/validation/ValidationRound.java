@@ -1,0 +1,71 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import io.systole.node.access.CibQuestions;
+import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.ValidationResult;
+import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs calls on their nodes, all in one request. */
+final class ValidationRound {
+
+  private final Map<ValidationCall, ValidationResult> results = new HashMap<>();
+
+  /** Runs the first {@link ValidationCall#MAX_CALLS} of the calls. */
+  ValidationRound(CibQuestions.Controller controller, List<ValidationCall> wanted) {
+    List<ValidationCall> calls =
+        wanted.stream().distinct().limit(ValidationCall.MAX_CALLS).toList();
+    if (calls.isEmpty()) {
+      return;
+    }
+    ImmutableListMultimap<String, ValidationCall> byHost =
+        Multimaps.index(calls, ValidationCall::host);
+    Element.Builder request =
+        Element.builder(ValidationCall.REQUEST)
+            .child(
+                Element.of(ValidationCall.QUESTION)
+                    .withChildren(calls.stream().map(ValidationCall::toXml).toList()));
+    byHost.keySet().forEach(host -> request.child(Element.of("node", "name", host)));
+    Element answers = controller.ask(request.build());
+    for (String host : byHost.keySet()) {
+      note(byHost.get(host), answerOf(host, answers));
+    }
+  }
+
+  /** Empty if the call was one too many. */
+  Optional<ValidationResult> result(ValidationCall call) {
+    return Optional.ofNullable(results.get(call));
+  }
+
+  private static Element answerOf(String host, Element answers) {
+    return answers.children("answer").stream()
+        .filter(answer -> answer.attribute("node", "").equals(host))
+        .flatMap(answer -> answer.children().stream())
+        .findFirst()
+        .orElse(answers);
+  }
+
+  private void note(List<ValidationCall> calls, Element answer) {
+    List<Element> each = answer.children(ValidationResult.TAG);
+    for (int at = 0; at < calls.size(); at++) {
+      results.put(
+          calls.get(at),
+          each.size() == calls.size()
+              ? ValidationResult.read(each.get(at))
+              : ValidationResult.unknown(reason(answer)));
+    }
+  }
+
+  /** A controller of version 0.2.0 names the question that it does not know. */
+  private static String reason(Element answer) {
+    String reason = answer.attribute("reason", "its answer is not understood");
+    return reason.contains("<" + ValidationCall.QUESTION + ">")
+        ? "it runs an older version"
+        : reason;
+  }
+}

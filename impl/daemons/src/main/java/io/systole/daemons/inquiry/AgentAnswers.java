@@ -1,0 +1,90 @@
+package io.systole.daemons.inquiry;
+
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.NodeName;
+import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.ValidationResult;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes this node's calls of {@code <validations>} to its executor, and other questions on. Each
+ * question has a connection of its own, so that no order of the coordinator waits behind its calls.
+ * For the event loop alone.
+ */
+public final class AgentAnswers implements Inquiries.Answerer {
+
+  private static final int MAX_OPEN = 8;
+
+  private final RoleContext context;
+  private final Inquiries.Answerer others;
+  private int open;
+
+  public AgentAnswers(RoleContext context, Inquiries.Answerer others) {
+    this.context = context;
+    this.others = others;
+  }
+
+  @Override
+  public void answer(Element question, Consumer<Element> receiver) {
+    if (!question.is(ValidationCall.QUESTION)) {
+      others.answer(question, receiver);
+    } else if (open >= MAX_OPEN) {
+      receiver.accept(Inquiries.failure("it runs agents for " + open + " other previews"));
+    } else {
+      open++;
+      List<Element> calls =
+          question.children(ValidationCall.TAG).stream()
+              .filter(call -> NodeName.same(call.attribute("host", ""), context.node().value()))
+              .toList();
+      Consumer<Element> done =
+          answer -> {
+            open--;
+            receiver.accept(answer);
+          };
+      Runnable asking =
+          () -> {
+            var _ = ask(calls).thenAcceptAsync(done, context.loop());
+          };
+      context.platform().aside("validation", asking);
+    }
+  }
+
+  /** Blocks while it connects. The result never completes exceptionally. */
+  private CompletableFuture<Element> ask(List<Element> calls) {
+    Conversation executor;
+    try {
+      executor = context.platform().connect("executor", ClientListener.NONE);
+    } catch (IpcException e) {
+      return CompletableFuture.completedFuture(
+          Inquiries.failure("its executor does not answer: " + e.error().reason()));
+    }
+    List<CompletableFuture<Element>> results =
+        calls.stream()
+            .map(call -> executor.requestAsync(call).handle(AgentAnswers::result))
+            .toList();
+    return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> {
+          executor.close();
+          return Element.of(ValidationResult.ANSWER)
+              .withChildren(results.stream().map(CompletableFuture::join).toList());
+        });
+  }
+
+  /** A remote node may have sent any reply, so it is written anew. */
+  private static Element result(@Nullable Element reply, @Nullable Throwable failure) {
+    if (reply != null) {
+      return ValidationResult.read(reply).toXml();
+    }
+    boolean old = failure instanceof IpcException e && e.error().code().equals("unknown-request");
+    return ValidationResult.unknown(
+            old ? "it runs an older version" : "its executor has not answered: " + failure)
+        .toXml();
+  }
+}

@@ -1,0 +1,42 @@
+package io.systole.scheduler.graph;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.Parameters;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The attributes of {@code validate-all}, which no graph has: those that a start would have. */
+public final class ValidationAttributes {
+
+  private ValidationAttributes() {}
+
+  /** The parameters of a primitive on a node, with those of its start and its validation. */
+  public static ImmutableSortedMap<String, String> parameters(
+      ClusterState cluster, Resource primitive, Node node) {
+    Map<String, String> all = new TreeMap<>(Parameters.of(cluster, primitive, node));
+    for (String task : List.of("start", "validate-all")) {
+      Operation operation = OperationMeta.find(primitive, task, 0, true);
+      if (operation != null) {
+        all.putAll(ActionAttributes.ownParameters(cluster, operation, node));
+      }
+    }
+    return ImmutableSortedMap.copyOf(all);
+  }
+
+  /** The {@code CRM_meta_*} that name the node and describe the structure of the resource. */
+  public static ImmutableSortedMap<String, String> meta(Resource primitive, Node node) {
+    Map<String, String> all = new TreeMap<>();
+    all.put(ActionAttributes.ON_NODE, node.name());
+    all.put(ActionAttributes.ON_NODE_UUID, node.id());
+    for (Resource part = primitive; part != null; part = part.parent()) {
+      ActionAttributes.addNature(part, all);
+    }
+    return ImmutableSortedMap.copyOf(all);
+  }
+}
