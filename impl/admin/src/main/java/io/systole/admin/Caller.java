@@ -42,7 +42,7 @@ public record Caller(
 
   /** Whether an agent has started the caller while it checks the values of a preview. */
   public boolean isInPreview() {
-    return !environment.apply("OCF_RESKEY_" + AgentCall.PREVIEW).isEmpty();
+    return environment.apply("OCF_RESKEY_" + AgentCall.PREVIEW).equals("true");
   }
 
   /** A variable of the process's environment; empty if it is not set. */

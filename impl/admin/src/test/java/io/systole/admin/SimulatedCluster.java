@@ -30,6 +30,8 @@ import io.systole.cib.acl.CibUser;
 import io.systole.cib.configuration.Authors;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.ValidationResult;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.state.ClusterState;
@@ -215,6 +217,30 @@ public class SimulatedCluster extends Session {
   @Override
   public Element clusterCib() {
     return root();
+  }
+
+  /** The agents accept all values. */
+  protected ValidationResult validate(ValidationCall call) {
+    return ValidationResult.of(0, "");
+  }
+
+  @Override
+  public Element askAgents(Element request) {
+    List<ValidationCall> calls =
+        request.children().getFirst().children().stream().map(ValidationCall::read).toList();
+    Element.Builder answers = Element.builder("answers");
+    for (Element node : request.children("node")) {
+      String host = node.attribute("name", "");
+      List<Element> results =
+          calls.stream()
+              .filter(call -> call.host().equals(host))
+              .map(call -> validate(call).toXml())
+              .toList();
+      answers.child(
+          Element.of("answer", "node", host)
+              .plus(Element.of(ValidationResult.ANSWER).withChildren(results)));
+    }
+    return answers.build();
   }
 
   @Override

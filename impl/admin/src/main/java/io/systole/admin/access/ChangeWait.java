@@ -27,6 +27,10 @@ final class ChangeWait implements AutoCloseable {
 
   static final String AWAITS_FENCING = "awaits-fencing";
 
+  private static final String NOT_SYNCHRONISED = "not-synchronised";
+  private static final String UNKNOWN_OUTCOME = "unknown-outcome";
+  private static final int MAX_TRIES = 5;
+
   /** How long a change waits for a fencing to begin, or for a further attempt. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
@@ -72,8 +76,41 @@ final class ChangeWait implements AutoCloseable {
     this.operation = settings.resource().isEmpty() ? Optional.empty() : pauseTimeout();
   }
 
+  /** Each new view can leave the outcome open. The change is repeated only if it was not made. */
+  Element sendOnce(Element change) throws AdminException, IpcException {
+    for (int tries = 1; ; tries++) {
+      try {
+        return send(change, ImmutableSet.of(NOT_SYNCHRONISED));
+      } catch (IpcException e) {
+        if (!ClusterClient.code(e).equals(UNKNOWN_OUTCOME) || tries == MAX_TRIES) {
+          throw e;
+        }
+        Element outcome = outcome(e);
+        if (outcome.is("changed")) {
+          return outcome;
+        }
+      }
+    }
+  }
+
+  /** Repeats the change whenever its outcome is open. */
+  Element sendAtLeastOnce(Element change) throws AdminException, IpcException {
+    return send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
+  }
+
+  /** Whether the next term has the last change. Older versions do not know the question. */
+  private Element outcome(IpcException doubt) throws AdminException, IpcException {
+    try {
+      return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
+    } catch (IpcException e) {
+      doubt.addSuppressed(e);
+      throw doubt;
+    }
+  }
+
   /** After an error with one of the {@code passing} codes, the request is sent again. */
-  Element send(Element request, ImmutableSet<String> passing) throws AdminException, IpcException {
+  private Element send(Element request, ImmutableSet<String> passing)
+      throws AdminException, IpcException {
     Element plain = request.without(CibEditCodec.AUTHOR);
     Element authored =
         settings

@@ -1,7 +1,6 @@
 package io.systole.admin.access;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Caller;
@@ -37,14 +36,9 @@ public final class ClusterClient implements AutoCloseable {
   /** The variable that asks for compressed messages. */
   private static final String COMPRESS = "SYSTOLE_COMPRESS";
 
-  private static final int MAX_CHANGE_TRIES = 5;
   private static final String STORE = "coordination";
   private static final Duration STORE_STATUS = Duration.ofSeconds(3);
   private static final Duration CONTROLLER_STATUS = Duration.ofSeconds(1);
-
-  private static final String NOT_SYNCHRONISED = "not-synchronised";
-
-  private static final String UNKNOWN_OUTCOME = "unknown-outcome";
 
   private final Path run;
   private final String command;
@@ -120,38 +114,9 @@ public final class ClusterClient implements AutoCloseable {
       return request("cib", change.with("dry-run", "true"));
     }
     try (ChangeWait wait = new ChangeWait(this, waits)) {
-      return change(wait, change);
+      return wait.sendOnce(change);
     } catch (IpcException e) {
       throw failed("cib", e);
-    }
-  }
-
-  /** Each new view can leave the outcome open. The change is repeated only if it was not made. */
-  private static Element change(ChangeWait wait, Element change)
-      throws AdminException, IpcException {
-    for (int tries = 1; ; tries++) {
-      try {
-        return wait.send(change, ImmutableSet.of(NOT_SYNCHRONISED));
-      } catch (IpcException e) {
-        if (!code(e).equals(UNKNOWN_OUTCOME) || tries == MAX_CHANGE_TRIES) {
-          throw e;
-        }
-        Element outcome = outcome(wait, e);
-        if (outcome.is("changed")) {
-          return outcome;
-        }
-      }
-    }
-  }
-
-  /** Whether the next term has the last change. Older versions do not know the question. */
-  private static Element outcome(ChangeWait wait, IpcException doubt)
-      throws AdminException, IpcException {
-    try {
-      return wait.send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
-    } catch (IpcException e) {
-      doubt.addSuppressed(e);
-      throw doubt;
     }
   }
 
@@ -186,7 +151,7 @@ public final class ClusterClient implements AutoCloseable {
       return change(change);
     }
     try (ChangeWait wait = new ChangeWait(this, waits)) {
-      return wait.send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
+      return wait.sendAtLeastOnce(change);
     } catch (IpcException e) {
       throw failed("cib", e);
     }

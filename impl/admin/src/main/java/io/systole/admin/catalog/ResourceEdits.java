@@ -57,7 +57,8 @@ public final class ResourceEdits {
   private static final ActionField FORCE =
       ActionField.flag(
           "force",
-          "Accept unknown and missing parameters, options and operations, and values that the agent rejects.");
+          "Accept unknown and missing parameters, options and operations,"
+              + " and values that the agent rejects.");
   private static final ActionField AT_ONCE =
       ActionField.flag(
           "force",

@@ -41,26 +41,10 @@ class ObjectionsTest {
     }
 
     @Override
-    public Element askAgents(Element request) {
+    protected ValidationResult validate(ValidationCall call) {
       assertEquals(List.of(), operations(), "an operation has preceded the question");
-      List<ValidationCall> asked =
-          request.children().getFirst().children().stream().map(ValidationCall::read).toList();
-      calls.addAll(asked);
-      return Element.of("answers")
-          .withChildren(
-              request.children("node").stream()
-                  .map(node -> answer(node.attribute("name", ""), asked))
-                  .toList());
-    }
-
-    private Element answer(String host, List<ValidationCall> asked) {
-      List<Element> results =
-          asked.stream()
-              .filter(call -> call.host().equals(host))
-              .map(call -> ValidationResult.of(agent.applyAsInt(call), "no such file").toXml())
-              .toList();
-      return Element.of("answer", "node", host)
-          .plus(Element.of(ValidationResult.ANSWER).withChildren(results));
+      calls.add(call);
+      return ValidationResult.of(agent.applyAsInt(call), "no such file");
     }
   }
 
