@@ -64,7 +64,7 @@ final class ValidationRound {
   /** A controller of version 0.2.0 names the question that it does not know. */
   private static String reason(Element answer) {
     String reason = answer.attribute("reason", "its answer is not understood");
-    return reason.contains("<" + ValidationCall.QUESTION + ">")
+    return reason.equals("it does not know <" + ValidationCall.QUESTION + ">")
         ? "it runs an older version"
         : reason;
   }

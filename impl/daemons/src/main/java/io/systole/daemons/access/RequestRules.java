@@ -96,6 +96,7 @@ public final class RequestRules {
               "execute",
               "cancel",
               "forget-failure",
+              "validate",
               "set-watches",
               "watches",
               "history",
