@@ -171,7 +171,6 @@ public record ClusterStatus(
       String result,
       String reason) {
 
-    /** A failure as the scheduler has read it. */
     /** Describes the failures of one cluster. Their reasons have no secret of its configuration. */
     public static Function<FailedOperation, Failure> reader(ClusterState cluster) {
       Supplier<Redaction> secrets =
