@@ -51,6 +51,12 @@ final class ProblemLawsTest {
     check(Seeds.range(6, 6));
   }
 
+  /** Each has shown a wrong forecast. */
+  @Test
+  void holdForEarlierFindings() {
+    check(LongStream.of(57, 342, 422, 589, 720, 820, 949));
+  }
+
   @Test
   @Tag("slow")
   void holdForDrawnClusters() {
@@ -100,9 +106,18 @@ final class ProblemLawsTest {
     private void play() {
       Scenario.prepare(cluster, events);
       cluster.awaitQuiet();
-      if (!layout.has(Feature.AWAY, Feature.FAILED) && !problems().isEmpty()) {
+      if (!layout.has(Feature.AWAY, Feature.FAILED) && !problems().stream().allMatch(this::lacksRoom)) {
         broken("a healthy cluster has " + listed());
       }
+      keepOff();
+      for (int count = draws.pick(List.of(0, 1, 1, 2, 2, 2)); count > 0; count--) {
+        happen(drawnEvent());
+      }
+      followAdvice();
+      checkForecast();
+    }
+
+    private void keepOff() {
       cluster
           .run()
           .power()
@@ -112,11 +127,14 @@ final class ProblemLawsTest {
                       layout.remoteNodes().stream().filter(Layout.REMOTES::contains))
                   .map(NodeName::new)
                   .collect(Collectors.toSet()));
-      for (int count = draws.pick(List.of(0, 1, 1, 2, 2, 2)); count > 0; count--) {
-        happen(drawnEvent());
-      }
-      followAdvice();
-      checkForecast();
+    }
+
+    /** A rival can take the capacity that an instance of a clone would need. */
+    private boolean lacksRoom(Problem problem) {
+      return layout.has(Feature.UTILIZATION)
+          && layout.services().stream()
+              .filter(one -> one.is(Service.Trait.CLONED) && top(one).equals(problem.subject()))
+              .anyMatch(one -> cluster.run().cluster().world().runningOn(one.id()).size() == 1);
     }
 
     private Event drawnEvent() {
@@ -180,15 +198,27 @@ final class ProblemLawsTest {
         return;
       }
       Problem problem = first.get();
+      if (layout.remoteNodes().contains(problem.subject())) {
+        repair(problem.subject());
+      }
       problem.response().remedies().forEach(this::follow);
       cluster.runFor(Duration.ofSeconds(30));
       cluster.awaitQuiet();
+      downSince.clear();
       if (problems().stream()
               .anyMatch(
                   one -> one.kind() == problem.kind() && one.subject().equals(problem.subject()))
           || (problem.kind() == Problem.Kind.DOWN && !works(problem.subject()))) {
         broken("the advice has not solved " + text(List.of(problem)) + ", but left " + listed());
       }
+    }
+
+    /** The advice for a failed start begins with the correction of its cause. */
+    private void repair(String remoteNode) {
+      cluster.run().power().keepOff(Set.of());
+      cluster.machine(remoteNode).crash();
+      cluster.run().power().restore(cluster.machine(remoteNode));
+      keepOff();
     }
 
     private void follow(Problem.Remedy remedy) {
@@ -293,6 +323,9 @@ final class ProblemLawsTest {
     }
 
     private boolean works(String top) {
+      if (layout.remoteNodes().contains(top)) {
+        return cluster.run().cluster().remotes().get(new NodeName(top)).isConnected();
+      }
       List<Service> wanted =
           layout.services().stream().filter(one -> top(one).equals(top) && isWanted(one)).toList();
       return !wanted.isEmpty() && wanted.stream().allMatch(this::runs);

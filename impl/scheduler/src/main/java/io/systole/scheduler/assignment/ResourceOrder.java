@@ -16,6 +16,7 @@ final class ResourceOrder {
   private final List<Node> nodes;
   private final ColocationScores colocationScores;
   private final Map<Resource, Scores> withPrimaries = new LinkedHashMap<>();
+  private final Map<Resource, Boolean> owed = new LinkedHashMap<>();
 
   ResourceOrder(AssignmentBuilder assignment, NodeOrder order, ColocationScores colocationScores) {
     this.assignment = assignment;
@@ -32,6 +33,11 @@ final class ResourceOrder {
   }
 
   private int compare(Resource a, Resource b) {
+    // The first plan has found room for these. Their own stop must not cost them their turn.
+    int byDuty = Boolean.compare(isOwed(b), isOwed(a));
+    if (byDuty != 0) {
+      return byDuty;
+    }
     int byPriority = Integer.compare(assignment.priority(b), assignment.priority(a));
     if (byPriority != 0) {
       return byPriority;
@@ -49,6 +55,11 @@ final class ResourceOrder {
       }
     }
     return 0;
+  }
+
+  private boolean isOwed(Resource resource) {
+    return owed.computeIfAbsent(
+        resource, _ -> resource.primitives().anyMatch(assignment.preferences.duties()::isOwedMore));
   }
 
   private static int current(Resource resource, Scores scores) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import java.util.HashSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.GraphDocument.Synapse;
@@ -27,6 +28,7 @@ final class Execution {
   private final ImmutableList<OperationSpec> failures;
   private final Set<String> names = new LinkedHashSet<>();
   private final ImmutableList.Builder<Executed> executed = ImmutableList.builder();
+  private final Map<String, Set<String>> startedAfterReset = new TreeMap<>();
   private final long now;
   private final int lastCall;
 
@@ -66,7 +68,7 @@ final class Execution {
     Execution execution = new Execution(plan, failures, lastSimulatedCall(plan.cluster().cib()));
     return execution.result(
         new GraphRunner(plan.graph())
-            .runBesideFailures(one -> possible.test(one) && execution.execute(one)));
+            .runBesideFailures(one -> possible.test(one) && execution.executeAsDc(one)));
   }
 
   private static int lastSimulatedCall(Element cib) {
@@ -79,6 +81,34 @@ final class Execution {
 
   private Result result(GraphRunner.End end) {
     return new Result(draft.build(), executed.build(), end);
+  }
+
+  /**
+   * A DC also erases the history of a guest that counts as fenced. A monitor there finds only what
+   * was started afterwards.
+   */
+  private boolean executeAsDc(Synapse synapse) {
+    Element action = synapse.action();
+    String task = action.attribute("operation", "");
+    String node = action.attribute("on_node", "");
+    if (action.is("pseudo_event") && task.equals("stonith")) {
+      draft.node(node, action.attribute("on_node_uuid", node)).forget();
+      startedAfterReset.put(node, new HashSet<>());
+    }
+    Set<String> started = startedAfterReset.get(node);
+    if (started != null && action.is("rsc_op")) {
+      String resource = action.child("primitive").orElseThrow().id();
+      if (task.equals("start")) {
+        started.add(resource);
+      } else if (task.equals("monitor") && interval(action) > 0 && !started.contains(resource)) {
+        return true;
+      }
+    }
+    return execute(synapse);
+  }
+
+  private static long interval(Element action) {
+    return Values.leadingNumber(attributes(action).attribute(META + "interval", "0")).orElse(0);
   }
 
   private boolean execute(Synapse synapse) {
@@ -126,7 +156,7 @@ final class Execution {
       return true;
     }
     Element attributes = attributes(action);
-    long interval = Values.leadingNumber(attributes.attribute(META + "interval", "0")).orElse(0);
+    long interval = interval(action);
     executed.add(new Executed.ResourceAction(resource, task, interval, node));
     int expected =
         (int) Values.leadingNumber(attributes.attribute(META + "op_target_rc", "0")).orElse(0);
