@@ -106,7 +106,8 @@ final class ProblemLawsTest {
     private void play() {
       Scenario.prepare(cluster, events);
       cluster.awaitQuiet();
-      if (!layout.has(Feature.AWAY, Feature.FAILED) && !problems().stream().allMatch(this::lacksRoom)) {
+      if (!layout.has(Feature.AWAY, Feature.FAILED)
+          && !problems().stream().allMatch(this::lacksRoom)) {
         broken("a healthy cluster has " + listed());
       }
       keepOff();

@@ -1,6 +1,5 @@
 package io.systole.scheduler.simulate;
 
-import java.util.HashSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.GraphDocument.Synapse;
@@ -9,6 +8,7 @@ import io.systole.cib.values.Values;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
