@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -325,7 +326,8 @@ final class ProblemLawsTest {
 
     private boolean works(String top) {
       if (layout.remoteNodes().contains(top)) {
-        return cluster.run().cluster().remotes().get(new NodeName(top)).isConnected();
+        return Objects.requireNonNull(cluster.run().cluster().remotes().get(new NodeName(top)))
+            .isConnected();
       }
       List<Service> wanted =
           layout.services().stream().filter(one -> top(one).equals(top) && isWanted(one)).toList();

@@ -166,7 +166,7 @@ record ChangedInstance(
             .filter(node -> scores.has(node.index()) && scores.get(node.index()) >= 0)
             .sorted(
                 Comparator.comparing(Node::standby)
-                    .thenComparing(node -> -scores.get(node.index()))
+                    .thenComparingInt(node -> -scores.get(node.index()))
                     .thenComparing(node -> !node.isMember()));
     return Stream.concat(used, allowed)
         .filter(node -> node.online() && !node.unclean())
