@@ -200,7 +200,7 @@ final class ProblemLawsTest {
         return;
       }
       Problem problem = first.get();
-      if (layout.remoteNodes().contains(problem.subject())) {
+      if (layout.remoteNodes().contains(problem.subject()) && !works(problem.subject())) {
         repair(problem.subject());
       }
       problem.response().remedies().forEach(this::follow);
