@@ -69,6 +69,7 @@ def run(site: RecipeSite) -> None:
                 site.follow("Switch over")
             lose_gateway(site, client)
             lose_node(site, client)
+            site.lose_as_forecast(client, "proxy")
             lose_process(site, client)
             lose_gateway_everywhere(site, client)
 

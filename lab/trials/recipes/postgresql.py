@@ -90,7 +90,7 @@ def lose_replica(site: RecipeSite, client: Client) -> None:
 
 def lose_power(site: RecipeSite, client: Client) -> None:
     """The primary is now on the node whose fencing is delayed."""
-    with site.fencing("node1"), client.outage("postgresql, node1 loses its power"):
+    with site.fencing("node1"), site.forecast(client, "db-address"):
         site.switch("off", "node1")
         site.until("crm_mon -1 | grep -w 'Promoted.*node2'", "node2")
     site.backend.node("node1").await_boot()

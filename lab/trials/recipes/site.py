@@ -1,13 +1,15 @@
 """Debian nodes at the point where a recipe begins: a cluster that has only its fence devices."""
+import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
 from harness.client import Client
-from harness.commands import call, in_namespace
+from harness.commands import call, in_namespace, say
 from harness.debian import NODE_TOOL, Machines, unpack
 from harness.promises import Observer
 from harness.software import archive_after, debian_archive, make_packages
+from harness.waiting import expect
 from harness.web_cluster import WEB, WebCluster
 from machines.pages import debian_packages
 from recipes.page import Page
@@ -48,6 +50,25 @@ class RecipeSite(WebCluster, Steps[Machines]):
 
     def with_address(self) -> list[str]:
         return [node.name for node in self.nodes if node.has_address(WEB)]
+
+    @contextmanager
+    def forecast(self, client: Client, service: str) -> Iterator[str]:
+        """Yields the node of a service. Prints the expected outage beside that of the block."""
+        status = "systole status --output-as=json"
+        self.until(f"{status} | grep -F '\"service\":\"{service}\",\"node\"'")
+        [failover] = [one for one in json.loads(self.run(status))["result"]["failovers"]
+                      if one["service"] == service]
+        expect(failover["obstacle"], None, f"the obstacle to a failover of {service}")
+        with client.outage(f"{self.page.recipe}, {failover['node']} loses its power"):
+            yield failover["node"]
+        say(f"FORECAST {self.page.recipe}: {failover['outage']}")
+
+    def lose_as_forecast(self, client: Client, service: str) -> None:
+        with self.forecast(client, service) as node:
+            self.switch("off", node)
+            self.wait(lambda: self.with_address() not in ([], [node]), "the move of the address")
+        self.backend.node(node).await_boot()
+        self.check_healthy()
 
     @contextmanager
     def watched(self, write: Callable[[int], bool],
