@@ -7,16 +7,17 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Streams;
 import com.google.common.primitives.Primitives;
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,11 @@ final class RecordXml {
           Instant::parse,
           Duration.class,
           Duration::parse);
+
+  private static final ClassValue<Constructor<?>> CONSTRUCTORS = perClass(RecordXml::constructor);
+  private static final ClassValue<List<Type>> COMPONENT_TYPES =
+      perClass(type ->
+          Stream.of(type.getRecordComponents()).map(RecordComponent::getGenericType).toList());
 
   private RecordXml() {}
 
@@ -143,19 +149,36 @@ final class RecordXml {
   }
 
   private static Object record(Class<?> type, List<Element> parts) {
-    List<RecordComponent> components = List.of(type.getRecordComponents());
-    Preconditions.checkArgument(components.size() == parts.size(), "it has %s parts", parts.size());
+    Constructor<?> constructor = CONSTRUCTORS.get(type);
+    List<Type> types = COMPONENT_TYPES.get(type);
+    Preconditions.checkArgument(types.size() == parts.size(), "it has %s parts", parts.size());
+    Object[] values = new Object[parts.size()];
+    Arrays.setAll(values, at -> value(types.get(at), parts.get(at)));
     try {
-      return type.getConstructor(
-              components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
-          .newInstance(
-              Streams.zip(
-                      components.stream(),
-                      parts.stream(),
-                      (one, part) -> value(one.getGenericType(), part))
-                  .toArray());
+      return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException("cannot make a " + type.getSimpleName(), e);
     }
+  }
+
+  private static Constructor<?> constructor(Class<?> type) {
+    try {
+      return type.getConstructor(
+          Stream.of(type.getRecordComponents())
+              .map(RecordComponent::getType)
+              .toArray(Class<?>[]::new));
+    } catch (NoSuchMethodException e) {
+      throw new IllegalArgumentException("cannot make a " + type.getSimpleName(), e);
+    }
+  }
+
+  /** Reflection takes longer than the rest of the reading, so it is done once per class. */
+  private static <T> ClassValue<T> perClass(Function<Class<?>, T> compute) {
+    return new ClassValue<>() {
+      @Override
+      protected T computeValue(Class<?> type) {
+        return compute.apply(type);
+      }
+    };
   }
 }

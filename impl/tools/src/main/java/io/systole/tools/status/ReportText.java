@@ -1,6 +1,7 @@
 package io.systole.tools.status;
 
 import com.google.common.base.Strings;
+import io.systole.admin.failover.Failover;
 import io.systole.admin.problems.Problem;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.ResourceGraph;
@@ -14,6 +15,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -25,6 +28,8 @@ final class ReportText {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd 'at' HH:mm:ss", Locale.ROOT);
+
+  private static final int MAX_FAILOVERS = 24;
 
   private final Terminal terminal;
   private final ZoneId zone;
@@ -49,8 +54,7 @@ final class ReportText {
             report.progress().waiting().stream().map(one -> name(one.resource()) + one.text()),
             report.progress().otherDuties().stream()
                 .map(one -> name(PlainText.line(one.resource())) + one.text())));
-    text.section(
-        "Failover", report.failovers().stream().map(one -> name(one.service()) + one.text()));
+    text.section("Failover", failovers(report.failovers()));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
     // Other bans are part of the design of the cluster. These are easily forgotten.
     text.section(
@@ -68,6 +72,26 @@ final class ReportText {
     report.pendingRevert().ifPresent(text::revert);
     report.daemons().ifPresent(text::daemons);
     return text.lines;
+  }
+
+  /** A long list would hide the services that cannot fail over. */
+  private static Stream<String> failovers(List<Failover> all) {
+    List<Failover> possible = all.stream().filter(Failover::isPossible).toList();
+    if (possible.size() <= MAX_FAILOVERS) {
+      return all.stream().map(ReportText::failover);
+    }
+    Failover slowest =
+        Collections.max(
+            possible, Comparator.comparingLong(one -> one.outage().orElseThrow().millis()));
+    return Stream.concat(
+        all.stream().filter(one -> !one.isPossible()).map(ReportText::failover),
+        Stream.of(
+            failover(slowest),
+            (possible.size() - 1) + " other services can fail over in at most that time"));
+  }
+
+  private static String failover(Failover one) {
+    return name(one.service()) + one.text();
   }
 
   /** The highest alarm also stands below the headline. Other sections show the notices. */
