@@ -1,6 +1,7 @@
 package io.systole.cib;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -10,9 +11,12 @@ import java.util.Optional;
 
 /**
  * How long the last successful operations and fencings of one node took. It is a {@code
- * <durations>} element in the status. Forecasts read it, and no decision does.
+ * <durations>} element in the status. Forecasts and reports read it, and no decision does.
+ *
+ * @param devices when each fence device has last fenced from this node, in seconds since 1970
  */
-public record DurationSection(String node, ImmutableMap<Task, Long> millis) {
+public record DurationSection(
+    String node, ImmutableMap<Task, Long> millis, ImmutableMap<String, Long> devices) {
   private static final String ELEMENT = "durations";
   private static final String ID_PREFIX = "durations-";
 
@@ -44,6 +48,12 @@ public record DurationSection(String node, ImmutableMap<Task, Long> millis) {
     }
   }
 
+  /** The section of a node. It is empty if the node has stored none. */
+  public static DurationSection of(Element cib, String node) {
+    return all(cib)
+        .getOrDefault(node, new DurationSection(node, ImmutableMap.of(), ImmutableMap.of()));
+  }
+
   /** By the name of the node. */
   public static ImmutableMap<String, DurationSection> all(Element cib) {
     ImmutableMap.Builder<String, DurationSection> all = ImmutableMap.builder();
@@ -64,6 +74,9 @@ public record DurationSection(String node, ImmutableMap<Task, Long> millis) {
                 Element.of("took", "resource", one.getKey().resource)
                     .with("action", one.getKey().action)
                     .with("millis", one.getValue().toString())));
+    ImmutableSortedMap.copyOf(devices)
+        .forEach((id, seconds) ->
+            section.child(Element.of("worked", "device", id, "at", seconds.toString())));
     return all(cib).containsKey(node)
         ? new CibEdit.Replace("status", section.build())
         : new CibEdit.Create("status", section.build());
@@ -71,13 +84,20 @@ public record DurationSection(String node, ImmutableMap<Task, Long> millis) {
 
   private static DurationSection read(Element section) {
     Map<Task, Long> millis = new LinkedHashMap<>();
-    for (Element one : section.children()) {
+    for (Element one : section.children("took")) {
       Task task = new Task(one.attribute("resource", ""), one.attribute("action", ""));
       Optional.ofNullable(Longs.tryParse(one.attribute("millis", "")))
           .filter(took -> took >= 0 && took <= Integer.MAX_VALUE)
           .ifPresent(took -> millis.put(task, took));
     }
+    Map<String, Long> devices = new LinkedHashMap<>();
+    for (Element one : section.children("worked")) {
+      Optional.ofNullable(Longs.tryParse(one.attribute("at", "")))
+          .ifPresent(seconds -> devices.put(one.attribute("device", ""), seconds));
+    }
     return new DurationSection(
-        section.id().replaceFirst("^" + ID_PREFIX, ""), ImmutableMap.copyOf(millis));
+        section.id().replaceFirst("^" + ID_PREFIX, ""),
+        ImmutableMap.copyOf(millis),
+        ImmutableMap.copyOf(devices));
   }
 }

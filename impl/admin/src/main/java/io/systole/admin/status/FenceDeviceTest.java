@@ -1,11 +1,12 @@
 package io.systole.admin.status;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.cib.DeviceAttributes;
+import io.systole.cib.DurationSection;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param failure of the last test that it did not answer, unless the same node had an answer later
  */
 public record FenceDeviceTest(String device, Optional<When> success, Optional<When> failure) {
+  private static final String SUCCESS = "fence-test-ok-";
+  private static final String FAILURE = "fence-test-failed-";
 
   /** A node that has tested a device, and when, in seconds since 1970. */
   public record When(String node, long seconds) {}
@@ -26,38 +29,39 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
   public static void note(
       ClusterClient cluster, String device, boolean answered, String node, long nowSeconds)
       throws AdminException {
-    cluster.setAttribute(
-        node,
-        answered ? DeviceAttributes.success(device) : DeviceAttributes.failure(device),
-        Long.toString(nowSeconds));
+    cluster.setAttribute(node, (answered ? SUCCESS : FAILURE) + device, Long.toString(nowSeconds));
     if (answered) {
-      cluster.clearAttribute(node, DeviceAttributes.failure(device));
+      cluster.clearAttribute(node, FAILURE + device);
     }
   }
 
-  /** Reads what is known of these devices from the attributes of all nodes. */
-  static ImmutableList<FenceDeviceTest> read(
-      Iterable<String> devices, ImmutableMap<String, Map<String, String>> attributesOfNodes) {
-    ImmutableList.Builder<FenceDeviceTest> tests = ImmutableList.builder();
-    for (String device : devices) {
-      tests.add(
-          new FenceDeviceTest(
-              device,
-              last(attributesOfNodes, DeviceAttributes.success(device)),
-              last(attributesOfNodes, DeviceAttributes.failure(device))));
-    }
-    return tests.build();
-  }
-
-  private static Optional<When> last(
-      ImmutableMap<String, Map<String, String>> attributesOfNodes, String attribute) {
-    Optional<When> last = Optional.empty();
-    for (Map.Entry<String, Map<String, String>> node : attributesOfNodes.entrySet()) {
-      Long seconds = Longs.tryParse(node.getValue().getOrDefault(attribute, ""));
-      if (seconds != null && last.filter(other -> other.seconds() >= seconds).isEmpty()) {
-        last = Optional.of(new When(node.getKey(), seconds));
+  /** Reads the tests of a device from the attributes, and its fencings from the sections. */
+  static FenceDeviceTest read(
+      String device, ClusterState cluster, Map<String, DurationSection> sections) {
+    Map<String, Long> successes = attribute(cluster, SUCCESS + device);
+    Map<String, Long> failures = attribute(cluster, FAILURE + device);
+    for (DurationSection section : sections.values()) {
+      Long fenced = section.devices().get(device);
+      if (fenced != null) {
+        successes.merge(section.node(), fenced, Math::max);
+        failures.computeIfPresent(section.node(), (_, failed) -> failed > fenced ? failed : null);
       }
     }
-    return last;
+    return new FenceDeviceTest(device, last(successes), last(failures));
+  }
+
+  /** By the name of the node. */
+  private static Map<String, Long> attribute(ClusterState cluster, String name) {
+    Map<String, Long> seconds = new LinkedHashMap<>();
+    for (Node node : cluster.nodes()) {
+      node.attribute(name).map(Longs::tryParse).ifPresent(one -> seconds.put(node.name(), one));
+    }
+    return seconds;
+  }
+
+  private static Optional<When> last(Map<String, Long> secondsOfNodes) {
+    return secondsOfNodes.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(one -> new When(one.getKey(), one.getValue()));
   }
 }

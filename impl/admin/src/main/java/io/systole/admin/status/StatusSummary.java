@@ -2,7 +2,6 @@ package io.systole.admin.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.status.ClusterStatus.Condition;
@@ -10,6 +9,7 @@ import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.status.ClusterStatus.Node;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.cib.DurationSection;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -94,17 +94,13 @@ final class StatusSummary {
   }
 
   static ImmutableList<FenceDeviceTest> deviceTests(ClusterState cluster) {
-    ImmutableMap.Builder<String, Map<String, String>> attributes = ImmutableMap.builder();
-    for (io.systole.scheduler.state.Node node : cluster.nodes()) {
-      attributes.put(node.name(), node.attributes());
-    }
-    return FenceDeviceTest.read(
-        cluster.resources().stream()
-            .filter(resource -> resource.agent().standard().equals("stonith"))
-            .map(io.systole.scheduler.state.Resource::configId)
-            .distinct()
-            .toList(),
-        attributes.buildKeepingLast());
+    Map<String, DurationSection> sections = DurationSection.all(cluster.cib());
+    return cluster.resources().stream()
+        .filter(resource -> resource.agent().standard().equals("stonith"))
+        .map(io.systole.scheduler.state.Resource::configId)
+        .distinct()
+        .map(device -> FenceDeviceTest.read(device, cluster, sections))
+        .collect(ImmutableList.toImmutableList());
   }
 
   private ImmutableSortedMap<String, Node> nodes() {

@@ -54,7 +54,6 @@ final class ControllerShell implements AutoCloseable {
   private final ControllerGroups groups;
   private final VoteFile votes;
   private final OwnStartState startState;
-  private final DurationKeeper durations;
   private final NodeListReader nodeList;
   private final AlertSender alerts;
   private final EventJournal journal;
@@ -110,7 +109,6 @@ final class ControllerShell implements AutoCloseable {
     this.states = new StateKeeper(context, () -> machine.state().join().dc());
     this.services = new DaemonClients(context, this::handle, alerts, events);
     this.startState = new OwnStartState(context, services.cib());
-    this.durations = new DurationKeeper(context, services.cib());
     this.groups =
         new ControllerGroups(
             context,
@@ -195,7 +193,6 @@ final class ControllerShell implements AutoCloseable {
     votes.close();
     nodeList.close();
     revert.close();
-    durations.close();
     states.close();
     events.close();
     journal.close();
@@ -213,7 +210,7 @@ final class ControllerShell implements AutoCloseable {
       ControllerState before = machine.state();
       events.received(next.event());
       startState.received(next.event());
-      durations.received(next.event());
+      services.durations().received(next.event());
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
       if (next.event() instanceof ControllerEvent.ViewChanged changed) {
         nodeList.viewChanged(changed.view());
@@ -230,7 +227,7 @@ final class ControllerShell implements AutoCloseable {
 
   private void perform(ControllerEffect effect, Optional<MessageId> id) {
     events.performed(effect);
-    durations.performed(effect);
+    services.durations().performed(effect);
     switch (effect) {
       case ControllerEffect.Multicast multicast ->
           groups.multicast(multicast.message(), id.orElseThrow());

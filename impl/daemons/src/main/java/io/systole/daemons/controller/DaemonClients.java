@@ -10,7 +10,7 @@ final class DaemonClients implements AutoCloseable {
   private final ExecutorClient executor;
   private final FencerClient fencer;
   private final AttributesClient attributes;
-  private final WorkingDevices devices;
+  private final DurationKeeper durations;
 
   DaemonClients(
       RoleContext context,
@@ -21,8 +21,8 @@ final class DaemonClients implements AutoCloseable {
     this.scheduler = new SchedulerClient(context, heard);
     this.executor = new ExecutorClient(context, heard, alerts, events);
     this.attributes = new AttributesClient(context, heard);
-    this.devices = new WorkingDevices(context, attributes);
-    this.fencer = new FencerClient(context, heard, alerts, events, devices);
+    this.durations = new DurationKeeper(context, cib);
+    this.fencer = new FencerClient(context, heard, alerts, events, durations);
   }
 
   void open() {
@@ -53,13 +53,17 @@ final class DaemonClients implements AutoCloseable {
     return attributes;
   }
 
+  DurationKeeper durations() {
+    return durations;
+  }
+
   @Override
   public void close() {
     cib.close();
     scheduler.close();
     executor.close();
     fencer.close();
-    devices.close();
+    durations.close();
     attributes.close();
   }
 }

@@ -1,8 +1,11 @@
 package io.systole.daemons.controller;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Longs;
 import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
@@ -28,7 +31,8 @@ import java.util.stream.Collectors;
 
 /**
  * Measures the operations and fencings that this node runs, and stores their durations in the
- * status. It writes only after a pause in that work, and only if a duration has changed.
+ * status, with the fence devices that have worked. It writes only after a pause in that work, and
+ * only if a value has changed.
  */
 final class DurationKeeper implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -46,9 +50,13 @@ final class DurationKeeper implements AutoCloseable {
   private final Map<Object, Begun> open = new LinkedHashMap<>();
 
   private final Map<Task, Long> measured = new HashMap<>();
+  private final Map<String, Long> devices = new HashMap<>();
   private Optional<Fenced> fenced = Optional.empty();
   private Optional<EventLoop.Timer> write = Optional.empty();
   private Cib cib = Cib.empty();
+
+  /** The CIB manager refuses a write while a node joins. The next change of the CIB renews it. */
+  private boolean refused;
 
   /** The time of its last change, for its rules. */
   private long cibSeconds;
@@ -82,6 +90,10 @@ final class DurationKeeper implements AutoCloseable {
       case ControllerEvent.CibChanged changed -> {
         cib = changed.cib();
         cibSeconds = changed.nowSeconds();
+        if (refused) {
+          refused = false;
+          postpone();
+        }
       }
       case ControllerEvent.Executed executed -> executed(executed.key(), executed.rc());
       case ControllerEvent.FenceEnded ended ->
@@ -92,6 +104,17 @@ final class DurationKeeper implements AutoCloseable {
       case ControllerEvent.ConfirmedOff(NodeName target) -> open.remove(target);
       case ControllerEvent.Disconnected _ -> open.clear();
       default -> {}
+    }
+  }
+
+  /** Takes the fencer's event for the end of a fencing. It names the devices of this node. */
+  void fenced(Element result) {
+    Long seconds = Longs.tryParse(result.attribute("finished", ""));
+    if (seconds != null && result.has("devices")) {
+      Splitter.on(' ')
+          .split(result.attribute("devices", ""))
+          .forEach(id -> devices.put(id, seconds));
+      postpone();
     }
   }
 
@@ -131,26 +154,28 @@ final class DurationKeeper implements AutoCloseable {
     write = Optional.of(context.loop().after(PAUSE, "durations", this::store));
   }
 
-  /** A refused write is made with the next one. */
   private void store() {
     fenced.ifPresent(one -> measured.put(Task.FENCING, withoutDelay(one)));
     fenced = Optional.empty();
     Set<String> ids =
         cib.configuration().descendants().map(Element::id).collect(Collectors.toSet());
     measured.keySet().removeIf(task -> !isConfigured(task, ids));
-    String self = context.node().value();
-    Map<Task, Long> all = new HashMap<>();
-    Optional.ofNullable(DurationSection.all(cib.root()).get(self))
-        .ifPresent(stored -> all.putAll(stored.millis()));
-    if (measured.entrySet().stream().anyMatch(one -> differs(one, all))) {
-      all.keySet().removeIf(task -> !isConfigured(task, ids));
-      all.putAll(measured);
-      CibChange change =
-          CibChange.of(
-              ImmutableList.of(
-                  new DurationSection(self, ImmutableMap.copyOf(all)).storedIn(cib.root())));
-      manager.change(CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> {});
+    devices.keySet().retainAll(ids);
+    DurationSection stored = DurationSection.of(cib.root(), context.node().value());
+    if (measured.entrySet().stream().anyMatch(one -> differs(one, stored.millis()))
+        || !stored.devices().entrySet().containsAll(devices.entrySet())) {
+      DurationSection next =
+          new DurationSection(
+              stored.node(),
+              merged(Maps.filterKeys(stored.millis(), task -> isConfigured(task, ids)), measured),
+              merged(Maps.filterKeys(stored.devices(), ids::contains), devices));
+      CibChange change = CibChange.of(ImmutableList.of(next.storedIn(cib.root())));
+      manager.change(CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> refused = true);
     }
+  }
+
+  private static <K> ImmutableMap<K, Long> merged(Map<K, Long> old, Map<K, Long> fresh) {
+    return ImmutableMap.<K, Long>builder().putAll(old).putAll(fresh).buildKeepingLast();
   }
 
   private long withoutDelay(Fenced one) {

@@ -26,15 +26,15 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   private final AlertSender alerts;
   private final EventRecorder events;
   private final FencingStreaks streaks;
-  private final WorkingDevices devices;
+  private final DurationKeeper durations;
 
   FencerClient(
       RoleContext context,
       ControllerEventListener heard,
       AlertSender alerts,
       EventRecorder events,
-      WorkingDevices devices) {
-    this.devices = devices;
+      DurationKeeper durations) {
+    this.durations = durations;
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();
@@ -105,7 +105,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
       }
       askForEarlier(target);
       alerts.fenced(body);
-      devices.fenced(body);
+      durations.fenced(body);
     } catch (CibException e) {
       link.warn("the fencer sent an invalid result: " + e.getMessage());
     }

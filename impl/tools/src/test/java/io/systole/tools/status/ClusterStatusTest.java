@@ -8,11 +8,13 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.admin.status.FenceDeviceTest;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -122,6 +124,31 @@ final class ClusterStatusTest {
         text.contains(
             "did not answer n1 on 2023-11-14 at 23:13; has answered n2 on 2023-11-14 at 22:14"),
         text);
+  }
+
+  @Test
+  void aFencingEndsOnlyAnEarlierFailedTest() throws XmlException {
+    String cib =
+        """
+        <cib><configuration><nodes><node id="1" uname="n1"/></nodes>
+        <resources><primitive id="power" class="stonith" type="fence_x"/></resources></configuration>
+        <status>
+          <node_state id="1" uname="n1"><transient_attributes id="1"><instance_attributes id="s1">
+            <nvpair id="a" name="fence-test-failed-power" value="200"/>
+          </instance_attributes></transient_attributes></node_state>
+          <durations id="durations-n1"><worked device="power" at="AT"/></durations>
+        </status></cib>
+        """;
+    assertEquals(
+        List.of(new FenceDeviceTest("power", onN1(300), Optional.empty())),
+        ClusterStatus.of(Xml.parse(cib.replace("AT", "300"))).deviceTests());
+    assertEquals(
+        List.of(new FenceDeviceTest("power", onN1(100), onN1(200))),
+        ClusterStatus.of(Xml.parse(cib.replace("AT", "100"))).deviceTests());
+  }
+
+  private static Optional<FenceDeviceTest.When> onN1(long seconds) {
+    return Optional.of(new FenceDeviceTest.When("n1", seconds));
   }
 
   @Test
