@@ -55,7 +55,7 @@ final class ProblemLawsTest {
   /** Each has shown a wrong forecast. */
   @Test
   void holdForEarlierFindings() {
-    check(LongStream.of(57, 342, 422, 589, 720, 820, 949));
+    check(LongStream.of(57, 342, 422, 490, 586, 589, 720, 820, 949));
   }
 
   @Test

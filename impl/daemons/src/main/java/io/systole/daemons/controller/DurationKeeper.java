@@ -170,7 +170,8 @@ final class DurationKeeper implements AutoCloseable {
               merged(Maps.filterKeys(stored.millis(), task -> isConfigured(task, ids)), measured),
               merged(Maps.filterKeys(stored.devices(), ids::contains), devices));
       CibChange change = CibChange.of(ImmutableList.of(next.storedIn(cib.root())));
-      manager.change(CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> refused = true);
+      manager.change(
+          CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> refused = true);
     }
   }
 

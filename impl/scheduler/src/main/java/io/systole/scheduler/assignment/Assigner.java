@@ -189,6 +189,10 @@ final class Assigner {
         connects
             ? assignment.conditions.connected(remote)
             : assignment.conditions.disconnected(remote);
+    // Each further attempt would pull resources back, and keep them down until its timeout.
+    if (cluster.isForLivePlan() && remote.isSilent()) {
+      assignment.conditions = assignment.conditions.disconnected(remote);
+    }
   }
 
   private void applyColocations(Resource resource, boolean mandatory) {

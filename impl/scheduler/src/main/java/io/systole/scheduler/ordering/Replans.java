@@ -16,6 +16,14 @@ record Replans(Agenda agenda) {
     agenda
         .all(one -> leavesNoCopy(one) || mayEndHold(one) || endsFailure(one))
         .forEach(agenda::replanAfter);
+    agenda
+        .all(one ->
+            agenda.isOrder(one, "start") && isOfSilentNode(requireNonNull(one.resource()).id()))
+        .forEach(agenda::replanAfter);
+    agenda.underWay.entries().stream()
+        .filter(one -> one.call().is("start") && agenda.underWay.runs(one))
+        .filter(one -> isOfSilentNode(one.call().resource()))
+        .forEach(one -> agenda.replanAfter(agenda.ledger.begun(one)));
     for (Action fencing : agenda.all(Action::isFencing)) {
       Node node = requireNonNull(fencing.node());
       if ((agenda.ordered.pseudo(fencing) ? hasFailures(node) : abandons(node))
@@ -48,6 +56,12 @@ record Replans(Agenda agenda) {
             .flatMap(Node::machine)
             .filter(machine -> machine.status().isHeld())
             .isPresent();
+  }
+
+  /** Only the plan after a successful start of this connection uses its node. */
+  private boolean isOfSilentNode(String resource) {
+    Node node = agenda.cluster.node(resource);
+    return node != null && node.isSilent();
   }
 
   /** They end with the guest, which may then be the best node again. */

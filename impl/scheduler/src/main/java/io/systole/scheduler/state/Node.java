@@ -216,6 +216,17 @@ public final class Node {
     return reconnects && !remoteRequiresReset;
   }
 
+  /**
+   * Whether it is an empty remote node that has not answered the last start of its connection. A
+   * live plan places nothing there before a start has succeeded.
+   */
+  public boolean isSilent() {
+    return connection != null
+        && isRemote()
+        && running.isEmpty()
+        && connection.status().hasFailedToStart();
+  }
+
   public boolean probesAllowed() {
     return probesAllowed;
   }

@@ -191,6 +191,17 @@ public final class ResourceStatus {
         .flatMap(history -> HistoryEntry.lastCall(history.entries()));
   }
 
+  /** Whether a start has failed, and no result shows that the resource has started since. */
+  boolean hasFailedToStart() {
+    return histories.values().stream()
+            .flatMap(history -> history.entries().stream())
+            .anyMatch(one -> one.isLastFailure() && one.task().equals("start"))
+        && running.stream()
+            .flatMap(node -> lastCall(node).stream())
+            .noneMatch(
+                last -> last.rc() == OcfResult.OK && !last.xml().has(HistoryEntry.PROJECTED));
+  }
+
   /**
    * Whether the resource may lack this role although it counts as active: the last call that leads
    * there has failed or lost its result, or its remote node is to be fenced.

@@ -216,6 +216,9 @@ public final class ActionCauses {
     if (node.unclean()) {
       return Optional.of(node.name() + " has to be fenced");
     }
+    if (node.isSilent() && !plan.assignment().conditions().available(node)) {
+      return Optional.of("the connection to " + node.name() + " has failed to start");
+    }
     String condition = Conditions.of(plan.cluster(), node);
     if (!condition.isEmpty() && !plan.assignment().conditions().available(node)) {
       return Optional.of(node.name() + " " + condition);
