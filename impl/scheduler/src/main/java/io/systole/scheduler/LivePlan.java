@@ -139,8 +139,9 @@ public final class LivePlan {
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
+  /** A later state gets the numbers of instances that a later plan would give it. */
   private ClusterState read(Element cib) {
-    ClusterState cluster = reader.apply(cib);
+    ClusterState cluster = reader.apply(cib.without(ClusterState.NUMBERED_FIRST));
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);
   }
 

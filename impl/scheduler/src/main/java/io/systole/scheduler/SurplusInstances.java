@@ -2,9 +2,7 @@ package io.systole.scheduler;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import io.systole.cib.history.StatusHistories;
 import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Outcome;
 import io.systole.scheduler.state.ClusterState;
@@ -12,7 +10,6 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,7 +26,7 @@ final class SurplusInstances {
    * Histories get their instances in the order of the status. A surplus group with an unmanaged
    * member would lose its other members, and get them back once it has a number.
    *
-   * @return the CIB with the nodes of such groups first; empty if there is none
+   * @return the CIB that names the nodes of such groups; empty if there is none
    */
   static Optional<Element> numberedFirst(ClusterState cluster) {
     Set<String> nodes =
@@ -38,17 +35,11 @@ final class SurplusInstances {
             .flatMap(Resource::primitives)
             .filter(SurplusInstances::isStuck)
             .flatMap(one -> one.status().running().stream())
-            .map(Node::id)
+            .map(Node::name)
             .collect(toImmutableSet());
-    Comparator<Element> order = Comparator.comparing(state -> !nodes.contains(state.id()));
-    return Optional.of(cluster.cib())
+    return Optional.of(nodes)
         .filter(_ -> !nodes.isEmpty())
-        .map(cib ->
-            StatusHistories.changed(
-                cib,
-                "status",
-                status ->
-                    status.withChildren(ImmutableList.sortedCopyOf(order, status.children()))));
+        .map(_ -> cluster.cib().with(ClusterState.NUMBERED_FIRST, String.join(" ", nodes)));
   }
 
   private static boolean hasPartlyStuckSurplus(Resource clone) {

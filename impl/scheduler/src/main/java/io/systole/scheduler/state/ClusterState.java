@@ -34,6 +34,12 @@ public final class ClusterState {
    */
   public static final String HELD_GUESTS = "held-guests";
 
+  /**
+   * An attribute of a CIB: the names of the nodes whose histories get the first numbers of
+   * instances, separated by spaces.
+   */
+  public static final String NUMBERED_FIRST = "numbered-first";
+
   final Element cib;
   final long now;
   final Origin origin;
