@@ -57,6 +57,7 @@ def lose_node(site: RecipeSite, client: Client) -> None:
         site.switch("heal", "node2")
         site.follow("Bring the node back")
         site.check_healthy()
+    site.lose_as_forecast(client, "db-address")
 
 
 def lose_process(site: RecipeSite, client: Client) -> None:
