@@ -2,6 +2,7 @@ package io.systole.admin.failover;
 
 import com.google.common.collect.ImmutableList;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * An expected time, with its parts. The rest of it is that of operations.
@@ -17,10 +18,21 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** The rest after the fencing has run for some time. */
-  public Estimate afterFencingFor(Duration elapsed) {
+  /** The times of a status are whole seconds, and short steps vary with the load. */
+  private static final long TOLERANCE_MILLIS = 2_000;
+
+  /** The rest after the fencing has run for some time; empty if the fencing is overdue. */
+  public Optional<Estimate> afterFencingFor(Duration elapsed) {
     long done = Math.clamp(elapsed.toMillis(), 0, fencingMillis);
-    return new Estimate(millis - done, detectionMillis, fencingMillis - done, unmeasured);
+    return fencingMillis > 0 && isOverdue(elapsed.toMillis(), fencingMillis)
+        ? Optional.empty()
+        : Optional.of(
+            new Estimate(millis - done, detectionMillis, fencingMillis - done, unmeasured));
+  }
+
+  /** Whether a step has run so long that its expected time shows nothing about its end. */
+  static boolean isOverdue(long elapsedMillis, long expectedMillis) {
+    return elapsedMillis > expectedMillis + Math.max(TOLERANCE_MILLIS, expectedMillis / 4);
   }
 
   /** Such as "about 12 s (never measured: the start of db)". */
@@ -40,8 +52,9 @@ public record Estimate(
     if (time.toHours() > 0) {
       return time.toHours() + " h " + time.toMinutesPart() + " min";
     }
-    return seconds < 120
-        ? seconds + " s"
-        : time.toMinutes() + " min " + time.toSecondsPart() + " s";
+    if (seconds < 120) {
+      return seconds + " s";
+    }
+    return time.toMinutes() + " min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + " s");
   }
 }

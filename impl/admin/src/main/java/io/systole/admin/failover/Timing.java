@@ -89,13 +89,26 @@ public final class Timing implements Playthrough.Conditions {
       return fencing(action, node);
     }
     Task task = Task.of(action);
-    Optional<Long> measured =
-        Optional.ofNullable(byNode.get(action.attribute("router_node", node)))
-            .map(own -> own.millis().get(task))
-            .or(() -> Optional.ofNullable(anywhere.get(task)));
+    Optional<Long> measured = measured(task, action.attribute("router_node", node));
     long done = elapsedMillis.getOrDefault(List.of(task.resource(), task.action(), node), 0L);
     return new Playthrough.Took(
         Math.max(0, measured.orElse(OPERATION_MILLIS) - done), measured.isPresent());
+  }
+
+  /** Whether an operation takes clearly longer than expected, so that its end is unknown. */
+  public boolean isOverdue(RunningOperation running) {
+    Task task =
+        new Task(
+            Running.configuredId(running.resource()),
+            running.notification().orElse(running.operation()));
+    return Estimate.isOverdue(
+        running.elapsedSeconds() * 1000, measured(task, running.node()).orElse(OPERATION_MILLIS));
+  }
+
+  private Optional<Long> measured(Task task, String node) {
+    return Optional.ofNullable(byNode.get(node))
+        .map(own -> own.millis().get(task))
+        .or(() -> Optional.ofNullable(anywhere.get(task)));
   }
 
   private Playthrough.Took fencing(Element action, String target) {

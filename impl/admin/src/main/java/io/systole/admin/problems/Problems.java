@@ -94,7 +94,7 @@ public final class Problems {
                   response
                       .left()
                       .filter(time -> !fails || time.fencingMillis() == 0)
-                      .map(time -> rest(time, daemons, now)),
+                      .flatMap(time -> rest(time, daemons, now)),
                   response.advice(),
                   response.remedies()));
       default -> problem;
@@ -118,10 +118,10 @@ public final class Problems {
                 advice.remedies()));
   }
 
-  private static Estimate rest(Estimate whole, DaemonStatus daemons, Instant now) {
+  private static Optional<Estimate> rest(Estimate whole, DaemonStatus daemons, Instant now) {
     return begin(daemons.runningFencings().stream())
         .map(time -> whole.afterFencingFor(Duration.between(time, now)))
-        .orElse(whole);
+        .orElse(Optional.of(whole));
   }
 
   private static Optional<Instant> begin(Stream<FenceHistory.Fencing> fencings) {

@@ -10,6 +10,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.failover.Downtimes;
+import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Timing;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
@@ -54,6 +55,7 @@ final class ServiceProblems {
   private final Supplier<ActionCauses> causes;
   private final Supplier<ImmutableListMultimap<String, Step>> steps;
   private final Supplier<Downtimes> recovery;
+  private final Supplier<Timing> timing;
   private final Remedies remedies;
 
   /** By service, the newest first. */
@@ -74,6 +76,7 @@ final class ServiceProblems {
                         .map(one -> one.outermost().id())
                         .orElse("")));
     recovery = Suppliers.memoize(() -> recovery(cib));
+    timing = Suppliers.memoize(() -> new Timing(cluster));
     remedies = new Remedies(cib, cluster, report);
     failures =
         Multimaps.index(
@@ -228,9 +231,19 @@ final class ServiceProblems {
                 .findFirst()
                 .map(step -> "the cluster is about to " + lowered(step.sentence())))
         .map(reaction ->
-            Response.reacting(
-                reaction, service.works() ? Optional.empty() : recovery.get().untilBack(top, 0)))
+            Response.reacting(reaction, service.works() ? Optional.empty() : timeLeft(top, own)))
         .orElseGet(() -> remedies.of(top));
+  }
+
+  /** A service without an operation of its own may wait for any other. */
+  private Optional<Estimate> timeLeft(Resource top, Progress own) {
+    List<RunningOperation> awaited =
+        own.running().isEmpty() && !own.waiting().isEmpty()
+            ? report.progress().running()
+            : own.running();
+    return awaited.stream().anyMatch(one -> timing.get().isOverdue(one))
+        ? Optional.empty()
+        : recovery.get().untilBack(top, 0);
   }
 
   /** The scheduler plans the running operations anew. */

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.BusyCib;
+import io.systole.admin.failover.Estimate;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.FailingFencing;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.StatusReport;
 import io.systole.testing.cibs.TableCib;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +66,25 @@ final class ProblemsTest {
         text(report.with(daemons(ImmutableList.of(new FailingFencing("n2", 1, "")))).problems());
     assertTrue(failed.matches("(?s).*fence-confirm n2.*unblock.*"), failed);
     assertFalse(failed.contains("Time left"), failed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "3, true", "4, false", "500, false"})
+  void anOverdueStartHasNoTimeLeft(int seconds, boolean known) {
+    Element cib = new BusyCib().resource("db", "n1").runs("db", "start", "n1").build();
+    String text =
+        text(
+            StatusReport.of(cib.with("execution-date", Long.toString(1_000_000 + seconds)))
+                .problems());
+    assertTrue(text.contains("db is starting on n1"), text);
+    assertEquals(known, text.contains("Time left"), text);
+  }
+
+  @Test
+  void anOverdueFencingHasNoTimeLeft() {
+    Estimate whole = new Estimate(30_000, 0, 20_000, ImmutableList.of());
+    assertEquals(10_000, whole.afterFencingFor(Duration.ofSeconds(25)).orElseThrow().millis());
+    assertEquals(Optional.empty(), whole.afterFencingFor(Duration.ofSeconds(26)));
   }
 
   private static Element afterLossOfN2() {
