@@ -13,10 +13,10 @@ import java.util.Optional;
  * How long the last successful operations and fencings of one node took. It is a {@code
  * <durations>} element in the status. Forecasts and reports read it, and no decision does.
  *
- * @param devices when each fence device has last fenced from this node, in seconds since 1970
+ * @param devices the last use of each fence device for a fencing from this node
  */
 public record DurationSection(
-    String node, ImmutableMap<Task, Long> millis, ImmutableMap<String, Long> devices) {
+    String node, ImmutableMap<Task, Long> millis, ImmutableMap<String, Use> devices) {
   private static final String ELEMENT = "durations";
   private static final String ID_PREFIX = "durations-";
 
@@ -48,6 +48,9 @@ public record DurationSection(
     }
   }
 
+  /** A call of a fence device, with its time in seconds since 1970. */
+  public record Use(long seconds, boolean worked) {}
+
   /** The section of a node. It is empty if the node has stored none. */
   public static DurationSection of(Element cib, String node) {
     return all(cib)
@@ -75,8 +78,10 @@ public record DurationSection(
                     .with("action", one.getKey().action)
                     .with("millis", one.getValue().toString())));
     ImmutableSortedMap.copyOf(devices)
-        .forEach((id, seconds) ->
-            section.child(Element.of("worked", "device", id, "at", seconds.toString())));
+        .forEach((id, use) ->
+            section.child(
+                Element.of("used", "device", id, "at", Long.toString(use.seconds))
+                    .with("worked", Boolean.toString(use.worked))));
     return all(cib).containsKey(node)
         ? new CibEdit.Replace("status", section.build())
         : new CibEdit.Create("status", section.build());
@@ -90,10 +95,13 @@ public record DurationSection(
           .filter(took -> took >= 0 && took <= Integer.MAX_VALUE)
           .ifPresent(took -> millis.put(task, took));
     }
-    Map<String, Long> devices = new LinkedHashMap<>();
-    for (Element one : section.children("worked")) {
+    Map<String, Use> devices = new LinkedHashMap<>();
+    for (Element one : section.children("used")) {
       Optional.ofNullable(Longs.tryParse(one.attribute("at", "")))
-          .ifPresent(seconds -> devices.put(one.attribute("device", ""), seconds));
+          .ifPresent(seconds ->
+              devices.put(
+                  one.attribute("device", ""),
+                  new Use(seconds, one.attribute("worked", "").equals("true"))));
     }
     return new DurationSection(
         section.id().replaceFirst("^" + ID_PREFIX, ""),

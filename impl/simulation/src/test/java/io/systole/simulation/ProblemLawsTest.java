@@ -235,6 +235,7 @@ final class ProblemLawsTest {
                         .distinct())
                 .forEach(id -> events.inject(new Event(Event.Type.CLEANUP, id)));
         case "unstandby" -> run(NodeActions.set(remedy.subject(), NodeActions.STANDBY, false));
+        case "ready" -> run(NodeActions.set(remedy.subject(), NodeActions.MAINTENANCE, false));
         case "set-options" ->
             run(
                 new SetOptions(

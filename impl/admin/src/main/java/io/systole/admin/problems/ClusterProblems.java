@@ -123,7 +123,7 @@ final class ClusterProblems {
                     Kind.DEVICE_TEST,
                     WARNING,
                     test.device(),
-                    test.device() + " did not answer the test of " + failure.node())
+                    test.device() + " did not answer " + failure.node())
                 .since(
                     Optional.of(Since.of(Instant.ofEpochSecond(failure.seconds()), cluster.now()))))
         .ifPresent(found::add);

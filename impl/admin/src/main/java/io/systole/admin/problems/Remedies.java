@@ -16,6 +16,7 @@ import io.systole.admin.problems.Problem.Response;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.health.HealthState;
@@ -169,6 +170,15 @@ final class Remedies {
             .map(node ->
                 new Candidate(
                     endOfStandby(node), NodeActions.set(node, NodeActions.STANDBY, false)));
+    Stream<Candidate> readies =
+        cluster.nodes().stream()
+            .filter(node ->
+                node.online() && Values.isTrue(node.attribute(NodeActions.MAINTENANCE).orElse("")))
+            .map(Node::name)
+            .map(node ->
+                new Candidate(
+                    new Remedy("ready", node, "systole node ready " + node),
+                    NodeActions.set(node, NodeActions.MAINTENANCE, false)));
     Stream<Candidate> maintenance =
         Stream.of(
                 new Candidate(
@@ -178,7 +188,7 @@ final class Remedies {
             .filter(_ -> report.cluster().maintenanceMode())
             // A node that was stopped meanwhile may run resources, and would be fenced.
             .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
-    return Stream.of(cleanups, bans, standbys, maintenance).flatMap(all -> all).toList();
+    return Stream.of(cleanups, bans, standbys, readies, maintenance).flatMap(all -> all).toList();
   }
 
   private static Remedy onResource(String action, String id) {

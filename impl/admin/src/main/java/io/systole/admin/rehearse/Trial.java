@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Surroundings;
+import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Playthrough;
@@ -36,6 +37,10 @@ final class Trial implements Playthrough.Conditions {
   private final List<OperationSpec> failing = new ArrayList<>();
   private final Set<String> brokenDevices = new TreeSet<>();
   private final Set<String> unnoticed = new TreeSet<>();
+
+  /** The services on a remote node whose loss is not noticed. */
+  private final Set<String> stranded = new TreeSet<>();
+
   private ClusterState cluster;
   private ClusterState struck;
   private long noticedMillis;
@@ -127,6 +132,7 @@ final class Trial implements Playthrough.Conditions {
     cluster = after.quorate() ? after : Playthrough.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
     stopped.addAll(unnoticed);
+    stopped.addAll(stranded);
     Map<String, Estimate> outages = new TreeMap<>();
     Downtimes times = new Downtimes(cluster, played.steps());
     for (Resource service : cluster.topLevel()) {
@@ -152,6 +158,13 @@ final class Trial implements Playthrough.Conditions {
           .nodes()
           .forEach(host -> failing.add(new OperationSpec(name, "start", 0, host.name(), 1)));
       crash(name, "");
+      if (unnoticed.contains(name)) {
+        ClusterHealth left = new ClusterHealth(cluster, (_, place) -> place == node);
+        node.running().stream()
+            .map(Resource::outermost)
+            .filter(service -> !left.works(service))
+            .forEach(service -> stranded.add(service.id()));
+      }
     } else if (node != null && node.online()) {
       noticedMillis = surroundings.detectionMillis();
       cluster =

@@ -16,7 +16,8 @@ import java.util.Optional;
  *
  * @param device the id of its resource
  * @param success of the last test that the device has answered, or of its last fencing, on any node
- * @param failure of the last test that it did not answer, unless the same node had an answer later
+ * @param failure of the last test or fencing that it did not answer, unless the same node had an
+ *     answer later
  */
 public record FenceDeviceTest(String device, Optional<When> success, Optional<When> failure) {
   private static final String SUCCESS = "fence-test-ok-";
@@ -41,10 +42,13 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
     Map<String, Long> successes = attribute(cluster, SUCCESS + device);
     Map<String, Long> failures = attribute(cluster, FAILURE + device);
     for (DurationSection section : sections.values()) {
-      Long fenced = section.devices().get(device);
-      if (fenced != null) {
-        successes.merge(section.node(), fenced, Math::max);
-        failures.computeIfPresent(section.node(), (_, failed) -> failed > fenced ? failed : null);
+      String node = section.node();
+      DurationSection.Use use = section.devices().get(device);
+      if (use != null && use.worked()) {
+        successes.merge(node, use.seconds(), Math::max);
+        failures.computeIfPresent(node, (_, failed) -> failed > use.seconds() ? failed : null);
+      } else if (use != null && successes.getOrDefault(node, 0L) < use.seconds()) {
+        failures.merge(node, use.seconds(), Math::max);
       }
     }
     return new FenceDeviceTest(device, last(successes), last(failures));

@@ -96,6 +96,7 @@ record ProblemCard(Situation now) {
           case "cleanup" -> Parts.button(Links.onResource("cleanup", name), "Clean up");
           case "clear" -> Parts.button(Links.onResource("clear", name), "Clear bans");
           case "unstandby" -> Parts.button(Links.onNode("unstandby", name), "End standby");
+          case "ready" -> Parts.button(Links.onNode("ready", name), "End maintenance");
           case "set-options" -> Parts.button(Links.clusterMaintenance(false), "End maintenance");
           default -> null;
         });

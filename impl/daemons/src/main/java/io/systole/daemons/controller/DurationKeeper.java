@@ -12,6 +12,7 @@ import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.DurationSection;
 import io.systole.cib.DurationSection.Task;
+import io.systole.cib.DurationSection.Use;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
@@ -31,7 +32,7 @@ import java.util.stream.Collectors;
 
 /**
  * Measures the operations and fencings that this node runs, and stores their durations in the
- * status, with the fence devices that have worked. It writes only after a pause in that work, and
+ * status, with the fence devices that it has used. It writes only after a pause in that work, and
  * only if a value has changed.
  */
 final class DurationKeeper implements AutoCloseable {
@@ -50,7 +51,7 @@ final class DurationKeeper implements AutoCloseable {
   private final Map<Object, Begun> open = new LinkedHashMap<>();
 
   private final Map<Task, Long> measured = new HashMap<>();
-  private final Map<String, Long> devices = new HashMap<>();
+  private final Map<String, Use> devices = new HashMap<>();
   private Optional<Fenced> fenced = Optional.empty();
   private Optional<EventLoop.Timer> write = Optional.empty();
   private Cib cib = Cib.empty();
@@ -110,11 +111,9 @@ final class DurationKeeper implements AutoCloseable {
   /** Takes the fencer's event for the end of a fencing. It names the devices of this node. */
   void fenced(Element result) {
     Long seconds = Longs.tryParse(result.attribute("finished", ""));
-    if (seconds != null && result.has("devices")) {
-      Splitter.on(' ')
-          .split(result.attribute("devices", ""))
-          .forEach(id -> devices.put(id, seconds));
-      postpone();
+    if (seconds != null) {
+      used(result.attribute("devices", ""), new Use(seconds, true));
+      used(result.attribute("failed-devices", ""), new Use(seconds, false));
     }
   }
 
@@ -130,6 +129,13 @@ final class DurationKeeper implements AutoCloseable {
     }
     if (open.size() > MAX_OPEN) {
       open.remove(Iterables.get(open.keySet(), 0));
+    }
+  }
+
+  private void used(String ids, Use use) {
+    for (String id : Splitter.on(' ').omitEmptyStrings().split(ids)) {
+      devices.put(id, use);
+      postpone();
     }
   }
 
@@ -175,8 +181,8 @@ final class DurationKeeper implements AutoCloseable {
     }
   }
 
-  private static <K> ImmutableMap<K, Long> merged(Map<K, Long> old, Map<K, Long> fresh) {
-    return ImmutableMap.<K, Long>builder().putAll(old).putAll(fresh).buildKeepingLast();
+  private static <K, V> ImmutableMap<K, V> merged(Map<K, V> old, Map<K, V> fresh) {
+    return ImmutableMap.<K, V>builder().putAll(old).putAll(fresh).buildKeepingLast();
   }
 
   private long withoutDelay(Fenced one) {

@@ -151,7 +151,7 @@ final class RemoteNodes {
     try {
       HeldNode node = holdAnew(new NodeName(order.resource()), order);
       node.connect(order, () -> own().monitorNow(order.resource()));
-      return node.connection().connected();
+      return timed(node.connection().connected());
     } catch (RoleException e) {
       return done(OcfExitCode.ERROR, String.valueOf(e.getMessage()));
     }
@@ -172,7 +172,7 @@ final class RemoteNodes {
         : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
 
-  /** The wait for a silent node is part of the time in which its failure was not noticed. */
+  /** The wait for a silent node is part of an outage. */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
     Duration before = context.platform().elapsed();
     return answer.thenApply(one ->

@@ -82,14 +82,12 @@ final class DeviceAgents implements AutoCloseable {
   }
 
   /** Runs an agent once. The machine decides on retries. */
-  void run(FencingEffect.RunAgent run, Runnable succeeded) {
+  void run(FencingEffect.RunAgent run, Consumer<Boolean> succeeded) {
     Aim aim = run.aim();
     start(
         call(run.device(), aim, run.terms()),
         result -> {
-          if (result.isOk()) {
-            succeeded.run();
-          }
+          succeeded.accept(result.isOk());
           told.event(new FencingEvent.ClockTold(context.platform().nowMillis()), "clock");
           told.event(
               new FencingEvent.AgentFinished(

@@ -1,9 +1,10 @@
 package io.systole.daemons.fencer;
 
+import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Table;
 import io.systole.cib.EpochCodec;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.BootId;
@@ -57,6 +58,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.logging.Level;
 
 /** A fencer at work. For the role's event loop alone. */
@@ -79,8 +81,8 @@ final class Fencer {
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, Reply> waiting = new HashMap<>();
 
-  /** The devices that have worked on this node, for each fencing that has not ended. */
-  private final SetMultimap<OperationId, String> worked = LinkedHashMultimap.create();
+  /** For each fencing that has not ended, whether the last call of a device here has succeeded. */
+  private final Table<OperationId, String, Boolean> used = HashBasedTable.create();
 
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
@@ -332,10 +334,12 @@ final class Fencer {
     Runnable proof = evidence.agentStarts(run, state().configuration());
     agents.run(
         run,
-        () -> {
-          proof.run();
+        succeeded -> {
+          if (succeeded) {
+            proof.run();
+          }
           if (run.aim().action() != FencingAction.ON) {
-            worked.put(run.call().operation(), run.device().id());
+            used.put(run.call().operation(), run.device().id(), succeeded);
           }
         });
   }
@@ -351,10 +355,12 @@ final class Fencer {
     }
     Element told = FencingRecords.told(record);
     log("ended: " + told);
-    Set<String> devices = worked.removeAll(record.id());
-    if (!devices.isEmpty()) {
-      told = told.with("devices", String.join(" ", devices));
+    Map<String, Boolean> devices = used.row(record.id());
+    for (boolean worked : new TreeSet<>(devices.values())) {
+      Set<String> ids = new TreeSet<>(Maps.filterValues(devices, one -> one == worked).keySet());
+      told = told.with(worked ? "devices" : "failed-devices", String.join(" ", ids));
     }
+    devices.clear();
     subscribers.publish(
         confirmed.equals(Optional.of(record.id())) ? told.with("confirmed", "true") : told);
   }

@@ -206,10 +206,19 @@ public final class ClusterHealth {
     Optional<Resource> container = Optional.ofNullable(node.connection()).map(Resource::container);
     return !node.online()
         || node.unclean()
+        || isReconnecting(node)
         || lost.test(instance, node)
         || container
             .filter(one -> one.status().running().stream().anyMatch(host -> lost.test(one, host)))
             .isPresent();
+  }
+
+  /** The pending start of a connection hides that its node has not answered since a failure. */
+  private boolean isReconnecting(Node node) {
+    Resource connection = node.connection();
+    return connection != null
+        && connection.status().pendingTask().equals("start")
+        && cluster.failedOperations().stream().anyMatch(one -> one.resource() == connection);
   }
 
   /** An instance goes on working during a live migration, a reload and a monitor. */

@@ -8,6 +8,8 @@ import com.google.common.graph.Traverser;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.LocationScores;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
@@ -16,6 +18,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The role and the number of instances that the configuration asks for. Failures change neither.
@@ -76,21 +79,66 @@ final class WantedInstances {
       List<Resource> needed =
           ImmutableList.copyOf(Traverser.forGraph(this::primaries).breadthFirst(clone));
       long allowed =
-          nodes.stream().filter(node -> needed.stream().allMatch(one -> allows(one, node))).count();
+          nodes.stream()
+              .filter(
+                  node -> needed.stream().allMatch(one -> allows(one, node) && !isTaken(one, node)))
+              .limit(needed.stream().mapToLong(this::mostNodes).min().orElseThrow())
+              .count();
       count = Math.min(count, Math.max(allowed * clone.cloneNodeMax(), clone.promotedMax() + 1L));
     }
     return (int) Math.max(1, count);
   }
 
   private List<Resource> primaries(Resource dependent) {
-    return preferences.get().dependsOn(dependent).stream()
-        .filter(one -> one.score() >= Score.INFINITY && one.dependentRole() != Role.PROMOTED)
+    return mandatory(dependent)
+        .filter(one -> one.score() > 0)
         .map(one -> one.primary().outermost())
         .toList();
   }
 
+  /** The colocations that decide where the instances of a resource may run. */
+  private Stream<Colocation> mandatory(Resource dependent) {
+    return preferences.get().dependsOn(dependent).stream()
+        .filter(one -> one.mandatory() && one.dependentRole() != Role.PROMOTED);
+  }
+
+  /** On how many nodes the primaries of a resource can be at most. */
+  private long mostNodes(Resource dependent) {
+    return mandatory(dependent)
+        .filter(one -> one.score() > 0 && one.byName())
+        .mapToLong(one -> {
+          Resource primary = one.primary().outermost();
+          if (primary.isBundle()) {
+            return Long.MAX_VALUE;
+          }
+          if (!primary.isClone()) {
+            return 1;
+          }
+          return one.primaryRole() == Role.PROMOTED ? primary.promotedMax() : primary.cloneMax();
+        })
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Whether the node runs a resource that this one has to avoid. */
+  private boolean isTaken(Resource dependent, Node node) {
+    return mandatory(dependent)
+        .filter(one -> one.score() < 0)
+        .anyMatch(one ->
+            one.primary()
+                .primitives()
+                .filter(part ->
+                    one.primaryRole() != Role.PROMOTED || part.status().role() == Role.PROMOTED)
+                .anyMatch(part -> part.status().running().contains(node)));
+  }
+
   /** A ban by hand is no part of the design, so its instance counts as missing. */
   private boolean allows(Resource service, Node node) {
+    DiscoveryTable discovery = preferences.get().discovery();
+    if (discovery.isExclusive(service)
+        && discovery.mode(service, node) != Preferences.Discovery.EXCLUSIVE) {
+      return false;
+    }
     return locations.get().get(service).stream()
         .filter(one -> one.node() == node && !one.promoted() && !one.id().startsWith("cli-ban-"))
         .map(LocationScores.Entry::score)

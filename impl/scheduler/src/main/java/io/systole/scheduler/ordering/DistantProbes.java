@@ -23,7 +23,8 @@ record DistantProbes(Agenda agenda) {
       if (connection == null || !isConnecting(connection)) {
         continue;
       }
-      boolean empty = node.machine().map(this::isStarting).orElse(node.remoteWasFenced());
+      boolean empty =
+          node.machine().map(this::isStarting).orElseGet(() -> isEmpty(node, connection));
       agenda
           .on(node)
           .filter(Action::isProbe)
@@ -33,6 +34,14 @@ record DistantProbes(Agenda agenda) {
     for (Action then : agenda.all(_ -> !distant.isEmpty())) {
       agenda.free(then, first -> distant.contains(first) && first.node() != then.node());
     }
+  }
+
+  /** The wait for a node that has left in order would have no end if its attempts have none. */
+  private boolean isEmpty(Node remote, Resource connection) {
+    return remote.remoteWasFenced()
+        || (remote.isSilent()
+            && !remote.unclean()
+            && connection.retriesStartForEver(agenda.cluster.options()));
   }
 
   private boolean isConnecting(Resource connection) {

@@ -2,6 +2,7 @@ package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.rules.RuleInput;
@@ -323,6 +324,13 @@ public final class Resource {
   public int migrationThreshold() {
     int threshold = definition.score(ResourceOption.MIGRATION_THRESHOLD);
     return threshold < 0 ? Score.INFINITY : threshold;
+  }
+
+  /** Whether its start has failed, and neither that nor further failures will ban it. */
+  public boolean retriesStartForEver(Options options) {
+    return !options.is(ClusterOption.START_FAILURE_IS_FATAL)
+        && (migrationThreshold() == 0 || migrationThreshold() >= Score.INFINITY)
+        && status.hasFailedToStart();
   }
 
   /** After how many seconds a failure is forgotten; 0 if never. */

@@ -198,6 +198,7 @@ public final class ResourceStatus {
             .anyMatch(one -> one.isLastFailure() && one.task().equals("start"))
         && running.stream()
             .flatMap(node -> lastCall(node).stream())
+            .filter(last -> last.status() != OperationRecord.PENDING)
             .noneMatch(
                 last -> last.rc() == OcfResult.OK && !last.xml().has(HistoryEntry.PROJECTED));
   }

@@ -126,7 +126,8 @@ public record OpenClaims(
                 underWay.subjects().named(claim.resource()).stream())
             .filter(one -> !one.orphan() || (one.top().orphan() && node.claims(one)))
             .findFirst();
-    if (resource.isEmpty()) {
+    // The ledger ignores the claim of an absent node if the resource needs no fencing.
+    if (resource.isEmpty() || (node.isSilent() && !resource.get().needsFencing())) {
       return;
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());

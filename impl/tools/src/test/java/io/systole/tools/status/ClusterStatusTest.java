@@ -127,7 +127,7 @@ final class ClusterStatusTest {
   }
 
   @Test
-  void aFencingEndsOnlyAnEarlierFailedTest() throws XmlException {
+  void aFencingCountsAsATest() throws XmlException {
     String cib =
         """
         <cib><configuration><nodes><node id="1" uname="n1"/></nodes>
@@ -136,7 +136,7 @@ final class ClusterStatusTest {
           <node_state id="1" uname="n1"><transient_attributes id="1"><instance_attributes id="s1">
             <nvpair id="a" name="fence-test-failed-power" value="200"/>
           </instance_attributes></transient_attributes></node_state>
-          <durations id="durations-n1"><worked device="power" at="AT"/></durations>
+          <durations id="durations-n1"><used device="power" at="AT" worked="true"/></durations>
         </status></cib>
         """;
     assertEquals(
@@ -145,6 +145,10 @@ final class ClusterStatusTest {
     assertEquals(
         List.of(new FenceDeviceTest("power", onN1(100), onN1(200))),
         ClusterStatus.of(Xml.parse(cib.replace("AT", "100"))).deviceTests());
+    assertEquals(
+        List.of(new FenceDeviceTest("power", Optional.empty(), onN1(300))),
+        ClusterStatus.of(Xml.parse(cib.replace("AT", "300").replace("true", "false")))
+            .deviceTests());
   }
 
   private static Optional<FenceDeviceTest.When> onN1(long seconds) {
