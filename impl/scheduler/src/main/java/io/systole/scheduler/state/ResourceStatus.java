@@ -198,7 +198,7 @@ public final class ResourceStatus {
             .anyMatch(one -> one.isLastFailure() && one.task().equals("start"))
         && running.stream()
             .flatMap(node -> lastCall(node).stream())
-            .filter(last -> last.status() != OperationRecord.PENDING)
+            .filter(last -> last.status() != OperationRecord.PENDING && !last.task().equals("stop"))
             .noneMatch(
                 last -> last.rc() == OcfResult.OK && !last.xml().has(HistoryEntry.PROJECTED));
   }

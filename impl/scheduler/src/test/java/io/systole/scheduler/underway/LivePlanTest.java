@@ -247,6 +247,18 @@ class LivePlanTest {
                     && one.attribute("operation_key", "").equals("r_start_0")));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 0, ''", "false, 3, *", "true, 0, *"})
+  void noStartWaitsForAttemptsToConnectThatHaveNoEnd(String fatal, int threshold, String star) {
+    cib.option("start-failure-is-fatal", fatal)
+        .resources(Resources.connection("r"), primitive("app"))
+        .set("r", "migration-threshold=" + threshold)
+        .constraints(at("r", "n1"), at("app", "n2"))
+        .connected("n1", "r", "start=1 start=1!");
+    during("r start n1");
+    assertEquals("[app start n2" + star + "]", calls());
+  }
+
   @Test
   void aGuestIsConnectedAgainBeforeItsMachineRestarts() {
     cib.fencing()
