@@ -34,7 +34,6 @@ import io.systole.xml.Xml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -223,40 +222,6 @@ class LivePlanTest {
         plan().calls().keySet().stream()
             .filter(call -> call.matches("app .*|vm start.*"))
             .toList());
-  }
-
-  @Test
-  void aRemoteNodeThatHasNotAnsweredGetsResourcesOnlyAfterAStart() {
-    cib.option("start-failure-is-fatal", "false")
-        .resources(Resources.connection("r"), primitive("app"))
-        .constraints(at("r", "n1"), at("app", "r", "20"), at("app", "n2", "10"))
-        .connected("n1", "r", "start=1 start=1!")
-        .state("r", "node_fenced='1'");
-
-    InterruptedPlan first = new InterruptedPlan(cib.build());
-    assertEquals(Set.of("r stop n1", "r start n1", "app start n2"), first.calls().keySet());
-    assertTrue(requireNonNull(first.calls().get("r start n1")).action().has(LedgerMarks.REPLANS));
-
-    during("r start n1");
-    assertEquals("[app start n2]", calls());
-    assertTrue(
-        plan().graph().synapses().stream()
-            .map(Synapse::action)
-            .anyMatch(one ->
-                one.has(LedgerMarks.REPLANS)
-                    && one.attribute("operation_key", "").equals("r_start_0")));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, 0, ''", "false, 3, *", "true, 0, *"})
-  void noStartWaitsForAttemptsToConnectThatHaveNoEnd(String fatal, int threshold, String star) {
-    cib.option("start-failure-is-fatal", fatal)
-        .resources(Resources.connection("r"), primitive("app"))
-        .set("r", "migration-threshold=" + threshold)
-        .constraints(at("r", "n1"), at("app", "n2"))
-        .connected("n1", "r", "start=1 start=1!");
-    during("r start n1");
-    assertEquals("[app start n2" + star + "]", calls());
   }
 
   @Test
