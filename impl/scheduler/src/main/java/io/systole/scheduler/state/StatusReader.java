@@ -7,7 +7,6 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
-import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -225,17 +224,7 @@ final class StatusReader {
       Resource container = connection.container;
       return up && container != null && container.status.role == Role.STARTED;
     }
-    return (up && !isGivenUp(connection)) || cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
-  }
-
-  /**
-   * Without fencing, the resources of a remote node count as stopped after the last attempt to
-   * connect. If the attempts have no end, the first one decides.
-   */
-  private boolean isGivenUp(Resource connection) {
-    return (cluster.origin == Origin.LIVE || cluster.cib.has(ClusterState.FOR_LIVE_PLAN))
-        && !cluster.options.fencing()
-        && connection.retriesStartForEver(cluster.options);
+    return up || cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
   }
 
   private void read(Node node, Element state) {

@@ -126,8 +126,7 @@ public record OpenClaims(
                 underWay.subjects().named(claim.resource()).stream())
             .filter(one -> !one.orphan() || (one.top().orphan() && node.claims(one)))
             .findFirst();
-    // The ledger ignores the claim of an absent node if the resource needs no fencing.
-    if (resource.isEmpty() || (node.isSilent() && !resource.get().needsFencing())) {
+    if (resource.isEmpty()) {
       return;
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
