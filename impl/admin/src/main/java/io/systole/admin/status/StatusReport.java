@@ -3,7 +3,6 @@ package io.systole.admin.status;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.util.concurrent.Futures;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
@@ -24,8 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 
 /**
  * The status of a cluster with all that restricts it or needs a person.
@@ -71,32 +68,23 @@ public record StatusReport(
   public static StatusReport of(Session session, CibAccess access, Element cib)
       throws AdminException {
     StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
-    Future<StatusReport> report = begin(session, access, summary);
-    Failovers failovers = Failovers.ask(session, access, summary.cluster(), cib);
-    return finish(report, session, summary).withFailovers(failovers.services());
+    return of(session, access, summary)
+        .withFailovers(Failovers.ask(session, access, summary.cluster(), cib).services());
   }
 
   /** The status of the session's CIB without the failovers. */
   public static StatusReport ofProblems(Session session) throws AdminException {
     CibAccess access = session.cib();
-    StatusSummary summary = new StatusSummary(access.query(""), Instant.now().getEpochSecond());
-    return finish(begin(session, access, summary), session, summary);
+    return of(session, access, new StatusSummary(access.query(""), Instant.now().getEpochSecond()));
   }
 
-  /** In a large cluster the report takes as long as the failovers, so it has its own thread. */
-  private static Future<StatusReport> begin(
-      Session session, CibAccess access, StatusSummary summary) throws AdminException {
+  private static StatusReport of(Session session, CibAccess access, StatusSummary summary)
+      throws AdminException {
     List<String> missing = Progress.missingControllers(session);
-    Optional<StatusReport> filtered = new CibQuestion.Status(missing).askIfRestricted(access);
-    FutureTask<StatusReport> report =
-        new FutureTask<>(() -> filtered.orElseGet(() -> of(summary, missing)));
-    Thread.ofPlatform().daemon().name("status").start(report);
-    return report;
-  }
-
-  private static StatusReport finish(
-      Future<StatusReport> begun, Session session, StatusSummary summary) throws AdminException {
-    StatusReport report = Futures.getUnchecked(begun);
+    StatusReport report =
+        new CibQuestion.Status(missing)
+            .askIfRestricted(access)
+            .orElseGet(() -> of(summary, missing));
     return session.redirection().isPresent() ? report : report.live(session, summary.cluster());
   }
 
