@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeMultiset;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.history.Duty;
@@ -30,6 +32,7 @@ final class Grounds {
   private final List<Node> usable;
   private final Set<Resource> unpromotable;
   private final String ofCluster;
+  private final SetMultimap<String, Node> cleared = LinkedHashMultimap.create();
   private final ImmutableListMultimap<Resource, Contribution> scores;
   private final ImmutableListMultimap<Resource, OrderConstraint> orders;
 
@@ -37,6 +40,9 @@ final class Grounds {
     this.preferences = preferences;
     this.usable = cluster.nodes().stream().filter(Grounds::isUsable).toList();
     this.unpromotable = cluster.promotionForbidden();
+    cluster
+        .clearedFailCounts()
+        .forEach(one -> cleared.put(one.resource().nameOnNodes(), one.node()));
     this.ofCluster =
         List.of(
                 cluster.quorate(),
@@ -132,13 +138,18 @@ final class Grounds {
     }
   }
 
-  /** The fencing of a remote node erases its failures. */
-  private static void failures(Resource member, Consumer<Object> fact) {
+  /**
+   * The plan itself erases the failures that it clears, and those of a remote node that it fences.
+   */
+  private void failures(Resource member, Consumer<Object> fact) {
     member
         .status()
         .histories()
         .forEach((node, history) -> {
-          if (isUsable(node) && node.online() && !node.unclean()) {
+          if (isUsable(node)
+              && node.online()
+              && !node.unclean()
+              && !cleared.containsEntry(member.nameOnNodes(), node)) {
             history.entries().stream()
                 .filter(entry -> entry.id().endsWith("_last_failure_0"))
                 .map(HistoryEntry::xml)
