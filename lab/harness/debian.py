@@ -50,6 +50,7 @@ class Node(Machine):
         super().__init__(name, address, network)
         self.tree = tree
         self.switch_seconds = 0.0  # from its power switch's answer to `off` until the effect
+        self.crashed = False  # it runs nothing, and its switch still reports power
 
     def install(self, debian: Path, files: Sequence[Path]) -> None:
         """Makes a disk that begins as a copy of a tree, with files in root's home."""
@@ -93,10 +94,19 @@ class Node(Machine):
         self.power("on")
         self.await_boot()
 
+    def crash(self) -> None:
+        """Ends the machine as a panic of its kernel would."""
+        self.power("off")
+        self.crashed = True
+
+    def power(self, verb: str) -> None:
+        self.crashed = False
+        super().power(verb)
+
     def ipmi(self, verb: str) -> str:
         """Does what ipmitool's `chassis power VERB` asks for, and answers as ipmitool does."""
         if verb == "status":
-            return f"Chassis Power is {'on' if self.is_on() else 'off'}"
+            return f"Chassis Power is {'on' if self.crashed or self.is_on() else 'off'}"
         if verb not in IPMI:
             return f"Invalid chassis power command: {verb}"
         steps, answer = IPMI[verb]

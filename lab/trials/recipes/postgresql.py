@@ -51,7 +51,7 @@ def run(site: RecipeSite) -> None:
         database.check_rows(client)
         lose_replica(site, client)
         database.check_rows(client)
-        lose_power(site, client)
+        crash_node(site, client)
         database.check_rows(client)
         lose_process(site, client)
         database.check_rows(client)
@@ -88,10 +88,13 @@ def lose_replica(site: RecipeSite, client: Client) -> None:
     expect(site.run(started), before, "the primary's process")
 
 
-def lose_power(site: RecipeSite, client: Client) -> None:
-    """The primary is now on the node whose fencing is delayed."""
+def crash_node(site: RecipeSite, client: Client) -> None:
+    """The primary is now on the node whose fencing is delayed.
+
+    The node keeps its power, so the switch takes as long as in the earlier failovers.
+    """
     with site.fencing("node1"), site.forecast(client, "db-address"):
-        site.switch("off", "node1")
+        site.backend.node("node1").crash()
         site.until("crm_mon -1 | grep -w 'Promoted.*node2'", "node2")
     site.backend.node("node1").await_boot()
     with site.fencing():

@@ -59,7 +59,7 @@ class RecipeSite(WebCluster, Steps[Machines]):
         [failover] = [one for one in json.loads(self.run(status))["result"]["failovers"]
                       if one["service"] == service]
         expect(failover["obstacle"], None, f"the obstacle to a failover of {service}")
-        with client.outage(f"{self.page.recipe}, {failover['node']} loses its power"):
+        with client.outage(f"{self.page.recipe}, {failover['node']} is lost"):
             yield failover["node"]
         say(f"FORECAST {self.page.recipe}: {failover['outage']}")
 
