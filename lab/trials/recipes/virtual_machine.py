@@ -111,5 +111,6 @@ def break_migrations(guest: Guest) -> None:
         guest.break_migration("node1", "node2", "off", "node1")
     with guest.step("the source is cut off", "node1", 1, "node2"):
         guest.break_migration("node2", "node1", "cut", "node2")
-    with guest.step("the target loses its power", "node1", 1, "node2"):
+    # The target may have booted and accepted the guest, so it is fenced again after its reboot.
+    with guest.step("the target loses its power", "node1", 1, "node2", "node2"):
         guest.break_migration("node1", "node2", "off", "node2")
