@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import java.util.Set;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
@@ -42,10 +43,15 @@ public final class Actions {
     return of(new ActionsBuilder(cluster, preferences, assignment));
   }
 
-  /** The same actions, with the monitors of the roles in which these primitives are stuck. */
-  public Actions monitoring(Map<Resource, Role> stuckRoles) {
+  /**
+   * The same actions, with the monitors of the roles in which these primitives are stuck.
+   *
+   * @param unstoppable those that stay on their nodes
+   */
+  public Actions monitoring(Map<Resource, Role> stuckRoles, Set<Resource> unstoppable) {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
     actions.stuckRoles.putAll(stuckRoles);
+    actions.unstoppable.addAll(unstoppable);
     return of(actions);
   }
 

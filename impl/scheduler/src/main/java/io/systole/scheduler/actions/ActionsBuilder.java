@@ -1,5 +1,7 @@
 package io.systole.scheduler.actions;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
@@ -36,6 +38,7 @@ final class ActionsBuilder {
 
   /** The roles that primitives keep because their promotion or demotion is blocked. */
   final Map<Resource, Role> stuckRoles = new LinkedHashMap<>();
+  final Set<Resource> unstoppable = new LinkedHashSet<>();
 
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;

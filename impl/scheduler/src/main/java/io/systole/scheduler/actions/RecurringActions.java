@@ -47,6 +47,8 @@ final class RecurringActions {
       Optional<Role> role = Role.parse(operation.xml().attribute("role", ""));
       if (role.filter(Role.STOPPED::equals).isPresent()) {
         addForStopped(resource, node, operation);
+      } else if (actions.unstoppable.contains(resource)) {
+        addInPlace(resource, operation, role);
       } else if (start != null) {
         addForActive(resource, start, operation, role);
       }
@@ -93,8 +95,7 @@ final class RecurringActions {
       // The role of a cloned group also changes for a member that cannot follow.
       next = actions.role(resource);
     }
-    boolean otherRole = role.isPresent() ? role.get() != next : next == Role.PROMOTED;
-    if (otherRole) {
+    if (!isForRole(role, next)) {
       if (optional) {
         cancelForRole(resource, operation, node);
       }
@@ -104,9 +105,7 @@ final class RecurringActions {
     if (!start.runnable || node == null || !actions.conditions.clean(node)) {
       monitor.runnable = false;
     }
-    if (next == Role.PROMOTED) {
-      monitor.addMeta("op_target_rc", Integer.toString(OcfResult.PROMOTED));
-    }
+    expect(monitor, next);
     if (actions.assignment.managed(resource)) {
       order(resource, "start", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       order(resource, "reload-agent", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
@@ -117,6 +116,28 @@ final class RecurringActions {
       } else if (actions.role(resource) == Role.PROMOTED) {
         order(resource, "demote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       }
+    }
+  }
+
+  /** The monitor of an instance that stays as it is waits for no start. */
+  private void addInPlace(Resource resource, Operation operation, Optional<Role> role) {
+    Node node = resource.status().running().getFirst();
+    Role present = actions.role(resource);
+    if (isForRole(role, present) && !running(resource, operation, node)) {
+      Action monitor = actions.action(name(resource, operation), node, false);
+      monitor.runnable = true;
+      expect(monitor, present);
+      order(resource, "reload-agent", monitor, ORDERED);
+    }
+  }
+
+  private static boolean isForRole(Optional<Role> ofOperation, Role role) {
+    return ofOperation.isPresent() ? ofOperation.get() == role : role != Role.PROMOTED;
+  }
+
+  private static void expect(Action monitor, Role role) {
+    if (role == Role.PROMOTED) {
+      monitor.addMeta("op_target_rc", Integer.toString(OcfResult.PROMOTED));
     }
   }
 

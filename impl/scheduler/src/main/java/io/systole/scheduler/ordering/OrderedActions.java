@@ -59,8 +59,9 @@ public final class OrderedActions {
   public static OrderedActions beside(OpenClaims claims, Actions actions) {
     OrderedActions ordered = live(claims, actions);
     Map<Resource, Role> stuck = StuckRoles.in(ordered);
-    if (!stuck.isEmpty()) {
-      ordered = live(claims, actions.monitoring(stuck));
+    Set<Resource> unstoppable = StuckRoles.unstoppable(ordered);
+    if (!stuck.isEmpty() || !unstoppable.isEmpty()) {
+      ordered = live(claims, actions.monitoring(stuck, unstoppable));
     }
     Agenda agenda = new Agenda(ordered, ordered.graph, claims.underWay());
     ClaimLinks links = new ClaimLinks(agenda, claims);

@@ -1,5 +1,9 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.scheduler.state.Node;
+import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -7,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Finds the instances whose promotion or demotion is blocked. In Pacemaker's graph such an instance
- * has only the monitors of the role that it cannot reach, and so none.
+ * Finds the instances whose promotion, demotion or stop is blocked. In Pacemaker's graph such an
+ * instance has only the monitors of the state that it cannot reach, and so gets none.
  */
 final class StuckRoles {
   private StuckRoles() {}
@@ -36,5 +40,27 @@ final class StuckRoles {
             roles.get(one) == ordered.actions().nextRole(one)
                 || (ordered.isPlanned(one, "stop") && !ordered.isPlanned(one, "start")));
     return roles;
+  }
+
+  /** The healthy instances that go on running as they are, because their stop is blocked. */
+  static Set<Resource> unstoppable(OrderedActions ordered) {
+    Set<Resource> found = new LinkedHashSet<>();
+    for (Action action : ordered.actions().table().all()) {
+      Resource resource = action.resource();
+      Node node = action.node();
+      if (action.is("stop")
+          && !ordered.optional(action)
+          && !ordered.runnable(action)
+          && resource != null
+          && node != null
+          && !resource.operations().isEmpty()
+          && !resource.status().failed()
+          && resource.status().running().equals(List.of(node))
+          && ordered.actions().conditions().clean(node)
+          && !ordered.isPlanned(resource, "demote")) {
+        found.add(resource);
+      }
+    }
+    return found;
   }
 }
