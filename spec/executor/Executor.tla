@@ -15,6 +15,7 @@ EXTENDS Integers, Sequences, FiniteSets, Steps
 
 CONSTANTS
   Epochs, MostOrders,
+  Tries,      \* max-fail-restart of start and stop
   Troubled    \* TRUE: full disks, lost journals and the administrator. FALSE: clean-ups, joins and orderly stops
 
 VARIABLES
@@ -76,6 +77,15 @@ Ended(stopped) ==
   /\ LET step == N!Ended(The(executor), stopped)
      IN Take(step, step.to # N!Lasting(The(executor)), None)
   /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
+
+(* The agent has failed in a way that may pass, and its processes have ended. *)
+Stumbled ==
+  /\ Tries > 0
+  /\ agent \in {Some("start"), Some("stop")}
+  /\ Take(N!Stumbled(The(executor), Tries), TRUE, None)
+  /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
+
+AgentEnds == Stumbled \/ \E stopped \in BOOLEAN : Ended(stopped)
 
 (* The unit tests have a clean-up during a reprobe. *)
 CleanedUp ==
@@ -187,6 +197,7 @@ Next ==
   \/ EpochSeen
   \/ \E e \in 1..Epochs, op \in Operations, o \in {"Taken", "STALE_EPOCH"} : Ordered(e, op, o)
   \/ \E stopped \in BOOLEAN : Ended(stopped)
+  \/ Stumbled
   \/ CleanedUp
   \/ Joined
   \/ Restarted
@@ -217,7 +228,7 @@ EachAgentIsKnown ==
                       /\ IsSome(agent) => IsSome(The(executor).running)
 
 NoAgentIsReplaced ==
-  [][(IsSome(agent) /\ IsSome(executor') /\ agent' # agent) => \E stopped \in BOOLEAN : Ended(stopped)]_vars
+  [][(IsSome(agent) /\ IsSome(executor') /\ agent' # agent) => AgentEnds]_vars
 
 (* Only an order that waits can begin. Neither a new connection nor a new epoch leaves one. *)
 NoOlderOrderBegins ==
@@ -226,8 +237,15 @@ NoOlderOrderBegins ==
 (* The DC does not know the call of an earlier connection, so it could not withdraw a change that waits for it. *)
 NoChangeWaitsUnseen ==
   [][(/\ IsSome(executor) /\ IsSome(executor') /\ agent \in {Some("start"), Some("stop")}
-      /\ ~The(The(executor).running).wanted /\ \E stopped \in BOOLEAN : Ended(stopped))
+      /\ ~The(The(executor).running).wanted /\ AgentEnds)
        => agent' \in {None, Some("monitor")}]_vars
+
+(* A call has its further tries, and no more. A failure with a try left is in no history. *)
+TriesAreBounded ==
+  [][Stumbled => LET call == The(The(executor).running)
+                 IN IF call.wanted /\ call.failures < Tries
+                    THEN agent' = agent /\ [The(executor') EXCEPT !.running = None] = [The(executor) EXCEPT !.running = None]
+                    ELSE ~call.wanted \/ The(executor').failed]_vars
 
 (* The next executor finds the results of this one, or none. *)
 JournalIsCurrent == IsSome(executor) => journal \in {N!Started, N!Lasting(The(executor))}

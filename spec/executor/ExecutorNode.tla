@@ -4,8 +4,8 @@
 (* "start", "stop" and "monitor" (a probe). A state is a record of         *)
 (*   epoch    the greatest that it has seen                                *)
 (*   waiting  the operations that were ordered and have not begun          *)
-(*   running  None, or the operation that runs, with its order's epoch and *)
-(*            whether its result is wanted                                 *)
+(*   running  None, or the operation that runs, with its order's epoch,    *)
+(*            whether its result is wanted, and its tolerated failures     *)
 (*   last     what its history shows: "unknown", "stopped" or "held"       *)
 (*   failed   whether its history has a failure                            *)
 (*   claim    whether the resource may be active on this node              *)
@@ -29,7 +29,8 @@ GoOn(s) ==
   IF s.running = None /\ s.waiting # <<>>
   THEN Taken([s EXCEPT !.waiting = Tail(@),
                        !.claim = @ \/ Head(s.waiting) = "start",
-                       !.running = Some([op |-> Head(s.waiting), epoch |-> s.epoch, wanted |-> TRUE])],
+                       !.running = Some([op |-> Head(s.waiting), epoch |-> s.epoch,
+                                         wanted |-> TRUE, failures |-> 0])],
              <<Head(s.waiting)>>)
   ELSE Taken(s, <<>>)
 
@@ -54,6 +55,13 @@ Ended(s, stopped) ==
           THEN [idle EXCEPT !.last = IF stopped THEN "stopped" ELSE "held", !.failed = @ \/ ~stopped]
           ELSE IF call.op \in {"monitor", "reprobe"} THEN idle
           ELSE [idle EXCEPT !.waiting = SelectSeq(@, LAMBDA op : op = "monitor")])
+
+(* A failure that may pass, of an order with `tries` further tries. The call goes on, with its claim. *)
+Stumbled(s, tries) ==
+  LET call == The(s.running)
+  IN IF call.wanted /\ call.op \in {"start", "stop"} /\ call.failures < tries
+     THEN Taken([s EXCEPT !.running = Some([call EXCEPT !.failures = @ + 1])], <<call.op>>)
+     ELSE Ended(s, FALSE)
 
 (* A refresh or clean-up forgets the history, and not the claim. *)
 CleanedUp(s) == Taken([s EXCEPT !.last = "unknown", !.failed = FALSE], <<>>)

@@ -6,7 +6,9 @@
 (***************************************************************************)
 EXTENDS Integers, Sequences, Steps
 
-CONSTANT MostWaiting
+CONSTANTS
+  MostWaiting,
+  Tolerance   \* max-fail-ignore
 
 VARIABLES
   executor,
@@ -78,6 +80,12 @@ Ended ==
   /\ Take(N!Ended(executor, saw), timer, FALSE)
   /\ UNCHANGED report
 
+(* A timeout or a generic error, whether the service runs or not. *)
+Stumbled ==
+  /\ N!Runs(executor)
+  /\ Take(N!Stumbled(executor, Tolerance), timer, FALSE)
+  /\ UNCHANGED report
+
 Crash ==
   /\ alive
   /\ alive' = FALSE
@@ -104,6 +112,7 @@ Next ==
   \/ TimerFired
   \/ \E o \in {"Taken", "NOT_WATCHED"} : Hinted(o)
   \/ Ended
+  \/ Stumbled
   \/ Crash
   \/ Recover
   \/ FalseAlarm
@@ -125,6 +134,18 @@ MonitoredAsOrdered == (executor.monitor # "none") = (timer \/ Active)
 
 HintCostsOneRun == (N!Waits(executor) \/ executor.hint = "missed") => cause
 
-OnlyResultsCount == [][(executor'.monitor = "failed" /\ executor.monitor # "failed") => (N!Runs(executor) /\ ~saw)]_vars
+Fails == executor'.monitor = "failed" /\ executor.monitor # "failed"
+
+OnlyResultsCount == [][Fails => (N!Runs(executor) /\ (~saw \/ Stumbled))]_vars
+
+(* A service that has run well is recovered only if it is found stopped, on evidence, or after too many failures. *)
+HiccupCostsNothing ==
+  [][(Fails /\ executor.monitor = "good") => (~saw \/ executor.hint # "none" \/ executor.failures = Tolerance)]_vars
+
+ToleranceEnds == executor.failures <= Tolerance
+
+(* Only a monitor that has found the service ends a failure. *)
+NoFalseRecovery ==
+  [][(executor.blamed /\ executor.monitor # "good" /\ executor'.monitor = "good") => (saw /\ executor'.failures = 0)]_vars
 
 =============================================================================

@@ -8,11 +8,15 @@
 (*   running  None, an operation, or "killed" for a cancelled monitor      *)
 (*   hint     "none"; "due" if the next result will answer it; "missed" if *)
 (*            the running monitor has begun before it                      *)
+(*   failures how many in a row were tolerated                             *)
+(*   blamed   whether a monitor has failed since the last stop             *)
 (* "notify" stands for each operation that leaves the monitor alone.       *)
 (***************************************************************************)
-EXTENDS Sequences, Steps
+EXTENDS Integers, Sequences, Steps
 
-Started == [wanted |-> FALSE, monitor |-> "none", waiting |-> <<>>, running |-> None, hint |-> "none"]
+Started ==
+  [wanted |-> FALSE, monitor |-> "none", waiting |-> <<>>, running |-> None, hint |-> "none",
+   failures |-> 0, blamed |-> FALSE]
 
 IsWatched(s) == s.wanted /\ s.monitor = "good"
 
@@ -35,6 +39,7 @@ GoOn(before, s, does) ==
 
 Cease(s) ==
   [s EXCEPT !.monitor = "none",
+            !.failures = 0,
             !.waiting = SelectSeq(@, LAMBDA op : op # "monitor"),
             !.running = IF Runs(s) THEN Some("killed") ELSE @]
 
@@ -62,10 +67,20 @@ Hinted(s) ==
 (* A monitor that may have looked before the hint is repeated at once. *)
 Ended(s, good) ==
   LET idle == [s EXCEPT !.running = None]
-      told == [idle EXCEPT !.monitor = IF good THEN "good" ELSE "failed", !.hint = "none"]
-  IN CASE ~Runs(s) -> GoOn(s, idle, <<>>)
+      told == [idle EXCEPT !.monitor = IF good THEN "good" ELSE "failed", !.hint = "none",
+                           !.failures = 0, !.blamed = @ \/ ~good]
+  IN CASE ~Runs(s) -> GoOn(s, [idle EXCEPT !.blamed = @ /\ s.running # Some("stop")], <<>>)
        [] Runs(s) /\ good /\ s.hint = "missed" ->
             GoOn(s, Queue([told EXCEPT !.hint = "due"], "monitor"), <<>>)
        [] OTHER -> GoOn(s, told, <<"SetTimer">>)
+
+(* The running monitor has failed in a way that may pass. A first run that is tolerated counts as good, *)
+(* so it must not follow a failure that still awaits its recovery.                                      *)
+Stumbled(s, tolerance) ==
+  IF /\ s.failures < tolerance
+     /\ s.hint = "none"
+     /\ s.monitor = "good" \/ (s.monitor = "new" /\ ~s.blamed)
+  THEN GoOn(s, [s EXCEPT !.running = None, !.monitor = "good", !.failures = @ + 1], <<"SetTimer">>)
+  ELSE Ended(s, FALSE)
 
 =============================================================================

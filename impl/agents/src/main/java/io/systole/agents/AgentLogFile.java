@@ -87,7 +87,7 @@ public final class AgentLogFile {
             && !action.equals("meta-data")
             && !file.toString().endsWith(PREVIEW + ".log")
             && result.exitCode() != OcfExitCode.NOT_RUNNING.code();
-    Output logged = take(active);
+    Output logged = take(active, Command.KEPT_OUTPUT_BYTES);
     if (logged.text().isEmpty()) {
       return result;
     }
@@ -97,20 +97,16 @@ public final class AgentLogFile {
         last.startsWith("ERROR") || last.startsWith("CRIT")
             ? ended(errors) + logged.text()
             : ended(logged.text()) + errors;
-    return new CommandResult(
-        result.ending(),
-        result.exitCode(),
-        result.output(),
-        new Output(text, logged.dropped() + result.errors().dropped()),
-        result.took());
+    return result.with(
+        result.output(), new Output(text, logged.dropped() + result.errors().dropped()));
   }
 
   /** The file of an active resource stays, since a child may hold it open. */
-  private Output take(boolean active) {
+  Output take(boolean active, int keptBytes) {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       long size = channel.size();
-      ByteBuffer tail = ByteBuffer.allocate((int) Math.min(size, Command.KEPT_OUTPUT_BYTES));
+      ByteBuffer tail = ByteBuffer.allocate((int) Math.min(size, keptBytes));
       long dropped = size - tail.capacity();
       int _ = channel.read(tail, dropped);
       channel.truncate(0);

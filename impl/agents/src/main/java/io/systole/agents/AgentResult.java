@@ -14,6 +14,7 @@ import java.util.Arrays;
  * @param output the agent's standard output
  * @param errors the agent's standard error
  * @param took how long it ran
+ * @param report after a timeout, lines with its processes and the node's pressure; else empty
  */
 public record AgentResult(
     OperationStatus status,
@@ -21,7 +22,18 @@ public record AgentResult(
     String reason,
     Output output,
     Output errors,
-    Duration took) {
+    Duration took,
+    String report) {
+
+  public AgentResult(
+      OperationStatus status,
+      int exitCode,
+      String reason,
+      Output output,
+      Output errors,
+      Duration took) {
+    this(status, exitCode, reason, output, errors, took, "");
+  }
 
   /** A result of an agent that never ran. */
   public static AgentResult notRun(OperationStatus status, OcfExitCode exitCode, String reason) {
@@ -36,7 +48,27 @@ public record AgentResult(
 
   /** The same result with another reason. */
   public AgentResult withReason(String newReason) {
-    return new AgentResult(status, exitCode, newReason, output, errors, took);
+    return new AgentResult(status, exitCode, newReason, output, errors, took, report);
+  }
+
+  /** The same result with another status. */
+  public AgentResult withStatus(OperationStatus newStatus) {
+    return new AgentResult(newStatus, exitCode, reason, output, errors, took, report);
+  }
+
+  /** The same result without its standard output. */
+  public AgentResult withoutOutput() {
+    return new AgentResult(status, exitCode, reason, Output.NONE, errors, took, report);
+  }
+
+  /** The same result, with its report at the end of its standard error. */
+  public AgentResult withReportInErrors() {
+    if (report.isEmpty()) {
+      return this;
+    }
+    String text = errors.text().isBlank() ? report : errors.text().stripTrailing() + "\n" + report;
+    return new AgentResult(
+        status, exitCode, reason, output, new Output(text, errors.dropped()), took);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.systole.agents;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import com.google.common.collect.ImmutableList;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -34,7 +36,32 @@ final class AgentResults {
 
   private AgentResults() {}
 
+  /** A failure whose processes go on is a hard one, so that no second try runs beside them. */
   static AgentResult of(CommandResult command, String what) {
+    AgentResult plain = ended(command, what);
+    CommandResult.Aftermath aftermath = command.aftermath();
+    if (aftermath.equals(CommandResult.Aftermath.NONE)) {
+      return plain;
+    }
+    boolean lingers = !aftermath.survivors().isEmpty();
+    String reason =
+        Stream.of(
+                plain.reason(),
+                aftermath.cause(),
+                lingers ? "it has left " + aftermath.survivors() + ", which SIGKILL does not end" : "")
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("; "));
+    return new AgentResult(
+        lingers ? OperationStatus.ERROR_HARD : plain.status(),
+        plain.exitCode(),
+        shortened(reason),
+        plain.output(),
+        plain.errors(),
+        plain.took(),
+        aftermath.report());
+  }
+
+  private static AgentResult ended(CommandResult command, String what) {
     return switch (command.ending()) {
       case EXITED -> exited(command, what);
       case TIMED_OUT ->

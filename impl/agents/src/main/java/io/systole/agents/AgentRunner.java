@@ -172,22 +172,29 @@ public final class AgentRunner {
             .logs()
             .filter(_ -> !settings.environment().containsKey(AgentLogFile.VARIABLE))
             .flatMap(folder -> AgentLogFile.of(folder, call));
+    Optional<ShellTrace> trace = ShellTrace.of(call, program, settings.logs());
+    ImmutableList<String> argv =
+        trace
+            .map(one -> one.argv(call.action()))
+            .orElseGet(() -> ImmutableList.of(program.toString(), call.action()));
     CommandRun run =
-        commands.start(launches.of(call, program, () -> launch(call, found.get(), log)));
+        commands.start(launches.of(call, program, () -> launch(call, argv, found.get(), log)));
     String what = call.action() + " of " + call.resource() + " (" + agent + ")";
     return new AgentRun(
         run.result()
             .thenApply(
                 result -> log.map(file -> file.movedInto(result, call.action())).orElse(result))
+            .thenApply(result -> trace.map(one -> one.movedInto(result)).orElse(result))
             .thenApply(result -> AgentResults.of(result, what)),
         run::cancel,
         Optional.of(run.pauses()));
   }
 
-  private CommandRunner.Launch launch(AgentCall call, Found found, Optional<AgentLogFile> log) {
+  private CommandRunner.Launch launch(
+      AgentCall call, ImmutableList<String> argv, Found found, Optional<AgentLogFile> log) {
     return new CommandRunner.Launch(
         new Command(
-            ImmutableList.of(found.program().toString(), call.action()),
+            argv,
             environment(call, found.root(), log),
             "",
             call.limits()));

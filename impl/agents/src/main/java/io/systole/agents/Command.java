@@ -1,5 +1,7 @@
 package io.systole.agents;
 
+import com.google.common.collect.Sets;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +39,11 @@ public record Command(
    * @param timeout after which the whole process group is killed
    * @param keptBytes of each of its output streams
    */
-  public record Limits(Duration timeout, int keptBytes) {
+  public record Limits(Duration timeout, int keptBytes, ImmutableSet<Care> care) {
+
+    public Limits(Duration timeout, int keptBytes) {
+      this(timeout, keptBytes, ImmutableSet.of());
+    }
 
     public Limits {
       if (timeout.isNegative() || timeout.isZero()) {
@@ -48,6 +54,22 @@ public record Command(
     public static Limits of(Duration timeout) {
       return new Limits(timeout, KEPT_OUTPUT_BYTES);
     }
+
+    public Limits with(Care more) {
+      return new Limits(timeout, keptBytes, Sets.immutableEnumSet(more, care.toArray(Care[]::new)));
+    }
+  }
+
+  /** Work that a run costs only on request. */
+  public enum Care {
+    /** At its timeout, its processes are described before they are killed. */
+    EXPLAIN,
+
+    /** After a failure, all its processes are killed and awaited. */
+    SWEEP,
+
+    /** An OCF agent in shell has its trace in place of its standard output. */
+    TRACE
   }
 
   public Command {

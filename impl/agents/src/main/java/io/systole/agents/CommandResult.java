@@ -13,7 +13,31 @@ import java.time.Duration;
  * @param took from start to end
  */
 public record CommandResult(
-    Ending ending, int exitCode, Output output, Output errors, Duration took) {
+    Ending ending,
+    int exitCode,
+    Output output,
+    Output errors,
+    Duration took,
+    Aftermath aftermath) {
+
+  public CommandResult(Ending ending, int exitCode, Output output, Output errors, Duration took) {
+    this(ending, exitCode, output, errors, took, Aftermath.NONE);
+  }
+
+  CommandResult with(Output newOutput, Output newErrors) {
+    return new CommandResult(ending, exitCode, newOutput, newErrors, took, aftermath);
+  }
+
+  /**
+   * The findings of {@link Command.Care}. Each text may be empty.
+   *
+   * @param cause of a timeout, such as "psql waited 58 s for the disk"
+   * @param report lines with the processes and the pressure at the timeout
+   * @param survivors the processes that a sweep has not ended
+   */
+  public record Aftermath(String cause, String report, String survivors) {
+    static final Aftermath NONE = new Aftermath("", "", "");
+  }
 
   /** Why a command ended. */
   public enum Ending {

@@ -134,7 +134,7 @@ public final class CommandRunner {
       give(process, command.input());
       int kept = command.limits().keptBytes();
       return new Watch(process, started, new Tail(output, kept), new Tail(errors, kept))
-          .until(command.limits().timeout(), run);
+          .until(command, run);
     } finally {
       if (process.isAlive()) {
         groups.kill(process);
@@ -209,7 +209,9 @@ public final class CommandRunner {
       this.errors = errors;
     }
 
-    CommandResult until(Duration timeout, CommandRun run) throws IOException, InterruptedException {
+    CommandResult until(Command command, CommandRun run) throws IOException, InterruptedException {
+      Duration timeout = command.limits().timeout();
+      Aftercare care = new Aftercare(command, process.pid(), groups);
       // A configured timeout may be longer than a long has nanoseconds.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
       long look = Math.min(FIRST_LOOK_NANOS, deadline - started);
@@ -221,6 +223,7 @@ public final class CommandRunner {
         long left = deadline + paused - nanos.getAsLong();
         if (!timedOut && left <= 0) {
           timedOut = true;
+          care.beforeKill();
           groups.kill(process);
         } else if (left < -KILL_GRACE.toNanos()) {
           break;
@@ -228,7 +231,7 @@ public final class CommandRunner {
         look = left > 0 ? Math.min(look, Math.max(left, SHORTEST_LOOK_NANOS)) : look;
       }
       drain();
-      return ended(timedOut, run);
+      return care.after(ended(timedOut, run));
     }
 
     private boolean drain() throws IOException {

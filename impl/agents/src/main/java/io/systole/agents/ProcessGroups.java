@@ -1,5 +1,7 @@
 package io.systole.agents;
 
+import java.util.Collection;
+import java.util.List;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -26,12 +28,13 @@ public final class ProcessGroups {
   private static final Path PROC = Path.of("/proc");
 
   /** Longer than the kernel needs to end a process that is not stuck in it. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** A process that is just being started shows no environment for a moment. */
   private static final int CLEAN_LOOKS = 2;
 
   private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final int MAX_DOUBLINGS = 7;
 
   /** Kills the group that {@code leader} leads, and {@code leader} if it does not lead one yet. */
   void kill(Process leader) {
@@ -96,29 +99,49 @@ public final class ProcessGroups {
       return 0;
     }
     Set<ProcessHandle> killed = new HashSet<>();
+    List<Long> survivors = killAll(() -> marked(name, values), killed);
+    if (!survivors.isEmpty()) {
+      throw new IOException(
+          "processes with "
+              + name
+              + " of "
+              + values
+              + " in their environment outlive SIGKILL: "
+              + survivors);
+    }
+    return killed.size();
+  }
+
+  /** Finds living processes. */
+  @FunctionalInterface
+  interface Search {
+    Collection<ProcessHandle> find() throws IOException;
+  }
+
+  /**
+   * Kills processes until a search finds no more. Returns the ids of those that do not end in time.
+   *
+   * @param killed has those that are known already, and receives the others
+   */
+  List<Long> killAll(Search search, Set<ProcessHandle> killed) throws IOException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     int cleanLooks = 0;
+    int looks = 0;
     while (cleanLooks < CLEAN_LOOKS) {
-      boolean more = killed.addAll(marked(name, values));
+      boolean more = killed.addAll(search.find());
       if (!more && killed.stream().allMatch(ProcessGroups::isGone)) {
         cleanLooks++;
         continue;
       }
       cleanLooks = 0;
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException(
-            "processes with "
-                + name
-                + " of "
-                + values
-                + " in their environment outlive SIGKILL: "
-                + killed.stream().filter(p -> !isGone(p)).map(ProcessHandle::pid).toList());
+        return killed.stream().filter(p -> !isGone(p)).map(ProcessHandle::pid).toList();
       }
       killed.forEach(ProcessHandle::destroyForcibly);
       // Poll, because the kernel reports only the end of child processes.
-      LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
+      LockSupport.parkNanos(BETWEEN_LOOKS_NANOS << Math.min(looks++, MAX_DOUBLINGS));
     }
-    return killed.size();
+    return List.of();
   }
 
   /**

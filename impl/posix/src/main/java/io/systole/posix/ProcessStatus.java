@@ -15,17 +15,24 @@ import java.util.Optional;
  * The fields of proc_pid_stat(5) that Systole uses.
  *
  * @param name at most 15 characters, which the process may choose
- * @param dead whether the first thread has ended; others may still run
+ * @param state of the first thread, such as {@code S} or {@code D}
  * @param startTicks in clock ticks since the machine started
  */
 public record ProcessStatus(
-    String name, long parent, boolean dead, Duration processorTime, int threads, long startTicks) {
+    String name,
+    long parent,
+    long session,
+    char state,
+    Duration processorTime,
+    int threads,
+    long startTicks) {
   private static final Path PROC = Path.of("/proc");
   private static final int MAX_BYTES = 4096;
   private static final int MILLIS_PER_TICK = 10;
 
   // Counted from the first field after the name.
   private static final int PARENT = 1;
+  private static final int SESSION = 3;
   private static final int USER_TIME = 11;
   private static final int KERNEL_TIME = 12;
   private static final int THREADS = 17;
@@ -56,13 +63,24 @@ public record ProcessStatus(
     return Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
   }
 
+  /** Whether the first thread has ended. Others may still run. */
+  public boolean dead() {
+    return state == 'Z' || state == 'X';
+  }
+
+  /** Its age at a time from {@link #nowTicks}. */
+  public Duration age(long nowTicks) {
+    return Duration.ofMillis(Math.max(0, nowTicks - startTicks) * MILLIS_PER_TICK);
+  }
+
   private static ProcessStatus parse(String line) {
     List<String> fields = fields(line);
     long ticks = Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME));
     return new ProcessStatus(
         line.substring(line.indexOf('(') + 1, line.lastIndexOf(')')),
         Long.parseLong(fields.get(PARENT)),
-        fields.getFirst().equals("Z") || fields.getFirst().equals("X"),
+        Long.parseLong(fields.get(SESSION)),
+        fields.getFirst().charAt(0),
         Duration.ofMillis(ticks * MILLIS_PER_TICK),
         Integer.parseInt(fields.get(THREADS)),
         Long.parseLong(fields.get(START)));

@@ -38,7 +38,9 @@ enum Dimension {
   /** The cause of the work in a scenario. */
   WORK(550),
   /** The value of {@code start-failure-is-fatal}. */
-  FAILED_START(600);
+  FAILED_START(600),
+  /** Its {@code max-fail-ignore}, {@code max-fail-restart} and {@code fail-escalation}. */
+  TOLERANCE(600);
 
   private final int usualPerMille;
 

@@ -105,7 +105,11 @@ enum Feature {
   MACHINE_MOVE(Dimension.WORK),
 
   RETRIED_STARTS(Dimension.FAILED_START),
-  FATAL_STARTS(Dimension.FAILED_START);
+  FATAL_STARTS(Dimension.FAILED_START),
+  STRICT(Dimension.TOLERANCE),
+  TOLERANT(Dimension.TOLERANCE),
+  /** Tolerant, and the second failure of a monitor on a node bans it there. */
+  ESCALATES(Dimension.TOLERANCE);
 
   static final ImmutableList<Feature> ALL = ImmutableList.copyOf(values());
 
@@ -176,6 +180,7 @@ enum Feature {
     return switch (this) {
       case UNIQUE, ORDERED, NOTIFIES -> List.of(CLONE, PROMOTABLE);
       case ON_FAIL_DEMOTE -> List.of(PROMOTABLE);
+      case TOLERANT, ESCALATES -> List.of(ON_FAIL_RESTART);
       case MIGRATES -> List.of(SINGLE);
       case LIVE_MACHINE, MACHINE_MOVE -> List.of(FROM_GUEST);
       case ON_FAIL_RESTART_CONTAINER -> List.of(FROM_GUEST, FROM_BUNDLE);

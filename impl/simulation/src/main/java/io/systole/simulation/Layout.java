@@ -269,7 +269,9 @@ record Layout(ImmutableSet<Feature> features, List<String> nodes, List<Service> 
                 Feature.ON_FAIL_BLOCK,
                 Feature.ON_FAIL_STOP,
                 Feature.ON_FAIL_MIGRATE,
-                Feature.ON_FAIL_STANDBY),
+                Feature.ON_FAIL_STANDBY,
+                Feature.TOLERANT,
+                Feature.ESCALATES),
             Trait.AWAITS_CLEANUP);
   }
 

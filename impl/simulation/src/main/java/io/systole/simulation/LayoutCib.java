@@ -223,11 +223,32 @@ record LayoutCib(Layout layout) {
       all.replaceAll(
           op -> op.has("role") || !onFail.equals("demote") ? op.with("on-fail", onFail) : op);
     }
+    boolean tolerant = has(service, Feature.TOLERANT) || has(service, Feature.ESCALATES);
+    if (service.is(Trait.DELAYED) || tolerant) {
+      all.add(once(id, "start"));
+    }
     if (service.is(Trait.DELAYED)) {
-      all.add(Element.of("op", "id", id + "-start", "name", "start", "interval", "0"));
       all.replaceAll(op -> op.with("start-delay", Service.DELAY_MILLIS + "ms"));
     }
+    if (tolerant) {
+      Stream.of("stop", "promote", "demote").forEach(task -> all.add(once(id, task)));
+      all.replaceAll(op -> tolerating(op, has(service, Feature.ESCALATES)));
+    }
     return Element.of("operations").withChildren(all);
+  }
+
+  private static Element once(String id, String task) {
+    return Element.of("op", "id", id + "-" + task, "name", task, "interval", "0");
+  }
+
+  private static Element tolerating(Element op, boolean escalates) {
+    if (!op.attribute("name", "").equals("monitor")) {
+      return op.with("max-fail-restart", "2");
+    }
+    Element ignoring = op.with("max-fail-ignore", "2");
+    return escalates
+        ? ignoring.with("max-fail-restart", "1").with("fail-escalation", "ban")
+        : ignoring;
   }
 
   private boolean has(Service service, Feature feature) {

@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import io.systole.agents.AgentResult;
+import java.util.HashMap;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import io.systole.agents.AgentCall;
@@ -36,6 +38,12 @@ final class RecordedAgents implements AgentScript {
       return new Pace(takes, works, draws.pick(List.of(1, draws.below(AT_THE_END), AT_THE_END)));
     }
   }
+
+  private static final String IGNORED = "CRM_meta_max_fail_ignore";
+  private static final int TIMEOUTS_PER_MILLE = 400;
+
+  /** By node and resource, the timeouts in a row since a monitor has succeeded. */
+  private final Map<List<String>, Integer> timeouts = new HashMap<>();
 
   private final Recorder recorder;
   private final Supplier<Cluster> cluster;
@@ -75,6 +83,7 @@ final class RecordedAgents implements AgentScript {
     failedAnyCall |= !pace.works();
     Duration takes = within(order.limits().timeout(), pace.takes());
     actions.claim(order);
+    boolean stumbles = stumbles(call);
     // A machine that has moved stays there, also if the agent fails afterwards.
     Supplier<OcfExitCode> effect =
         Suppliers.memoize(() -> act(actions, order, pace.works() || call.is("migrate_to")));
@@ -93,7 +102,7 @@ final class RecordedAgents implements AgentScript {
           OcfExitCode done = effect.get();
           OcfExitCode code = pace.works() ? done : OcfExitCode.ERROR;
           recorder.end(number, result(code));
-          return SimulatedAgents.result(OperationStatus.DONE, code, takes);
+          return ended(call, code, stumbles, takes);
         },
         () -> recorder.end(number, Call.Result.INTERRUPTED));
   }
@@ -117,6 +126,37 @@ final class RecordedAgents implements AgentScript {
         .engine(by, "agents")
         .after(takes, () -> recorder.end(number, Call.Result.OK));
     return Optional.of(takes);
+  }
+
+  /** Whether a monitor that has found its resource before is to time out, within its tolerance. */
+  private boolean stumbles(Call call) {
+    List<String> place = List.of(call.node(), call.resource());
+    if (!call.is("monitor")) {
+      timeouts.remove(place);
+      return false;
+    }
+    int tolerated = Integer.parseInt(call.parameters().getOrDefault(IGNORED, "0"));
+    boolean stumbles =
+        timeouts.getOrDefault(place, tolerated) < tolerated
+            && cluster.get().draws(RandomStream.AGENTS).chance(TIMEOUTS_PER_MILLE);
+    timeouts.computeIfPresent(place, (_, count) -> stumbles ? count + 1 : count);
+    return stumbles;
+  }
+
+  /** The chronicle has such a timeout as a success, so a recovery after it lacks a reason. */
+  private AgentResult ended(Call call, OcfExitCode code, boolean stumbles, Duration takes) {
+    List<String> place = List.of(call.node(), call.resource());
+    boolean found = call.is("monitor") && (code == OcfExitCode.OK || code == OcfExitCode.PROMOTED);
+    if (found && stumbles) {
+      recorder.note(call + " times out");
+      return SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes);
+    }
+    if (found) {
+      timeouts.put(place, 0);
+    } else {
+      timeouts.remove(place);
+    }
+    return SimulatedAgents.result(OperationStatus.DONE, code, takes);
   }
 
   private OcfExitCode act(ResourceActions actions, AgentCall order, boolean works) {

@@ -46,6 +46,18 @@ public final class SimulatedCib {
       <rsc_location id="database-on-r2" rsc="database" node="r2" score="100"/>
       """;
 
+  private static final String TOLERANCE =
+      """
+      <op_defaults>
+      <meta_attributes id="monitors"><nvpair id="ignored" name="max-fail-ignore" value="1"/>
+      </meta_attributes>
+      <meta_attributes id="stops">
+      <rule id="is-stop"><op_expression id="stop" name="stop"/></rule>
+      <nvpair id="tries" name="max-fail-restart" value="1"/>
+      </meta_attributes>
+      </op_defaults>
+      """;
+
   private SimulatedCib() {}
 
   static ImmutableList<NodeName> remoteNodes(Theme theme) {
@@ -82,7 +94,7 @@ public final class SimulatedCib {
         : RUN_ONCE;
   }
 
-  static Cib of(List<NodeName> nodes, Theme theme) {
+  static Cib of(List<NodeName> nodes, Theme theme, boolean tolerant) {
     boolean rich = theme.isRich();
     StringBuilder text = new StringBuilder(2000);
     text.append(
@@ -120,6 +132,7 @@ public final class SimulatedCib {
     }
     text.append(rich ? richResources(nodes) : "").append("</resources><constraints>");
     text.append(theme == Theme.REMOTE_NODES ? PREFERENCES : "").append("</constraints>");
+    text.append(tolerant ? TOLERANCE : "");
     if (theme != Theme.STORM) {
       // Resources stay in place when a node returns, and leave a node where they keep failing.
       String defaults =

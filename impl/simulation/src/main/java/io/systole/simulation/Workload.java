@@ -16,15 +16,21 @@ record Workload(
     List<Limit> limits,
     List<NodeName> remoteNodes,
     AgentScript script) {
+  private static final int TOLERANCE_STREAM = 382;
 
   /** The fixed configuration of a theme, with quick agents. */
   static Workload of(SimulationOptions options) {
     Theme theme = options.theme();
     return new Workload(
-        options.sabotage().configured(SimulatedCib.of(options.names(), theme)),
+        options.sabotage().configured(SimulatedCib.of(options.names(), theme, isTolerant(options))),
         SimulatedCib.runOnce(theme),
         List.of(),
         SimulatedCib.remoteNodes(theme),
         AgentScript.QUICK);
+  }
+
+  /** The draw has its own stream, so that it changes no fault of a seed. */
+  private static boolean isTolerant(SimulationOptions options) {
+    return new Draws(options.seed()).fork(TOLERANCE_STREAM).chance(300);
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import io.systole.tools.resource.FailureCommands;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -95,6 +96,7 @@ final class CommandTable {
             .addAll(NodeCommands.all())
             .addAll(CibCommands.all())
             .addAll(ResourceCommands.all())
+            .addAll(FailureCommands.all())
             .addAll(AgentCommands.all())
             .addAll(FenceCommands.all())
             .addAll(AlertCommands.all())

@@ -41,11 +41,13 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
   private final ExecutorMachine machine = new ExecutorMachine();
   private final int epochs;
   private final int mostOrders;
+  private final int tries;
   private final boolean troubled;
 
   public ExecutorComposition(Bounds bounds) {
     epochs = bounds.number("Epochs");
     mostOrders = bounds.number("MostOrders");
+    tries = bounds.number("Tries");
     troubled = bounds.constants().getOrDefault("Troubled", "").equals("TRUE");
   }
 
@@ -115,7 +117,11 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
     }
     ExecutorWorld.running(state)
         .ifPresent(call -> {
-          moves.may("Ended", arguments("stopped", Tla.of(false)), ended(world, call, FAILED));
+          int forGood = tries > 0 ? OcfResult.NOT_CONFIGURED : FAILED;
+          moves.may("Ended", arguments("stopped", Tla.of(false)), ended(world, call, forGood));
+          if (tries > 0 && !call.operation().isProbe()) {
+            moves.may("Stumbled", arguments(), ended(world, call, FAILED));
+          }
           if (!world.active && !call.operation().isStart()) {
             int code = call.operation().isStop() ? 0 : OcfResult.NOT_RUNNING;
             moves.may("Ended", arguments("stopped", Tla.of(true)), ended(world, call, code));
@@ -165,7 +171,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
             && ExecutorWorld.waiting(state).stream().noneMatch(call -> call.order().activates());
   }
 
-  private static ExecutorEvent ordered(ExecutorState state, Order order) {
+  private ExecutorEvent ordered(ExecutorState state, Order order) {
     return new ExecutorEvent.Ordered(
         new Epoch(order.epoch(), ExecutorWorld.NODE),
         new OperationOrder(
@@ -177,7 +183,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
             ExecutorWorld.RESOURCE,
             new AgentName("ocf", "systole", "Dummy"),
             OperationKey.once(order.operation()),
-            ImmutableSortedMap.of()),
+            ImmutableSortedMap.of("CRM_meta_max_fail_restart", Integer.toString(tries))),
         0);
   }
 

@@ -143,6 +143,8 @@ public final class ExecutorWorld {
         "epoch",
         Tla.of(call.epoch().number()),
         "wanted",
-        Tla.of(wanted));
+        Tla.of(wanted),
+        "failures",
+        Tla.of(call.failures()));
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.refinement.monitors;
 
+import io.systole.cib.history.OperationRecord;
 import static io.systole.refinement.graph.Composition.arguments;
 import static io.systole.refinement.monitors.MonitorsWorld.EPOCH;
 import static io.systole.refinement.monitors.MonitorsWorld.MONITOR;
@@ -31,9 +32,11 @@ import java.util.Optional;
 public final class MonitorsComposition implements Composition<MonitorsWorld> {
   private final ExecutorMachine machine = new ExecutorMachine();
   private final int mostWaiting;
+  private final int tolerance;
 
   public MonitorsComposition(Bounds bounds) {
     mostWaiting = bounds.number("MostWaiting");
+    tolerance = bounds.number("Tolerance");
   }
 
   @Override
@@ -115,10 +118,17 @@ public final class MonitorsComposition implements Composition<MonitorsWorld> {
           int code = call.operation().isRecurring() && !world.saw ? OcfResult.NOT_RUNNING : 0;
           var end = new ExecutorEvent.Ended(call.id(), new Outcome(code, Outcome.DONE, ""), 0, 0);
           moves.may("Ended", arguments(), after(world, end));
+          if (world.runningOperation().equals(Optional.of("monitor"))) {
+            Outcome timeout = new Outcome(OcfResult.ERROR, OperationRecord.TIMEOUT, "");
+            moves.may(
+                "Stumbled",
+                arguments(),
+                after(world, new ExecutorEvent.Ended(call.id(), timeout, 0, 0)));
+          }
         });
   }
 
-  private static ExecutorEvent order(MonitorsWorld world, OperationKey operation) {
+  private ExecutorEvent order(MonitorsWorld world, OperationKey operation) {
     return new ExecutorEvent.Ordered(
         EPOCH,
         new OperationOrder(
@@ -126,7 +136,7 @@ public final class MonitorsComposition implements Composition<MonitorsWorld> {
             RESOURCE,
             new AgentName("ocf", "systole", "Dummy"),
             operation,
-            ImmutableSortedMap.of()),
+            ImmutableSortedMap.of("CRM_meta_max_fail_ignore", Integer.toString(tolerance))),
         0);
   }
 

@@ -1,5 +1,6 @@
 package io.systole.refinement.monitors;
 
+import io.systole.protocol.executor.Recurrence;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -81,10 +82,13 @@ public final class MonitorsWorld {
   }
 
   String monitor() {
-    return resource()
-        .map(known -> known.recurring().get(MONITOR))
+    return recurrence()
         .map(one -> one.told().map(told -> told.rcCode() == 0 ? "good" : "failed").orElse("new"))
         .orElse("none");
+  }
+
+  private Optional<Recurrence> recurrence() {
+    return resource().map(known -> known.recurring().get(MONITOR));
   }
 
   private Optional<ManagedResource> resource() {
@@ -103,7 +107,10 @@ public final class MonitorsWorld {
             "waiting",
                 Tla.tuple(waiting().stream().map(c -> Tla.of(c.operation().name())).toList()),
             "running", Tla.tuple(runningOperation().stream().map(Tla::of).toList()),
-            "hint", Tla.of(hint));
+            "hint", Tla.of(hint),
+            "failures", Tla.of(recurrence().map(one -> one.call().failures()).orElse(0L)),
+            "blamed",
+                Tla.of(resource().filter(one -> one.history().endsWithFailure()).isPresent()));
     return ImmutableMap.of(
         "executor", state,
         "timer", Tla.of(timer.isPresent()),

@@ -1,5 +1,7 @@
 package io.systole.admin.actions;
 
+import io.systole.cib.CibEditCodec;
+import io.systole.admin.status.Hiccups;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
@@ -197,6 +199,17 @@ public final class Cleanup {
       for (String name : failureAttributes(node).keySet()) {
         access.setTransient(node.name(), name, Optional.empty());
       }
+    }
+    Element[] hiccups =
+        Hiccups.of(cluster).stream()
+            .filter(one -> ids.contains(HistoryChanges.id(one.resource())))
+            .map(Hiccups.OfResource::hiccup)
+            .filter(one -> nodes.contains(cluster.node(one.node())))
+            .filter(one -> operation.map(one.operation()::equals).orElse(true))
+            .map(one -> CibEditCodec.write(one.removed()))
+            .toArray(Element[]::new);
+    if (hiccups.length > 0) {
+      access.edit(hiccups);
     }
     return extent(nodes);
   }

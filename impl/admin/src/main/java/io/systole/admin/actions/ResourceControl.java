@@ -65,7 +65,7 @@ public final class ResourceControl {
                   .filter(length -> length.toSeconds() > 0 && length.compareTo(LONGEST) <= 0)
                   .orElseThrow(() ->
                       AdminException.usage(
-                          "'" + text.get() + "' is no time for a move or ban",
+                          "'" + text.get() + "' is no time for a move, ban or pause",
                           "Give 1 s to 366 days, as in 90s, 30min, 1h or 2d."))));
     }
 

@@ -1,5 +1,6 @@
 package io.systole.admin.catalog;
 
+import io.systole.admin.actions.FailureControl;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.Cleanup;
@@ -41,6 +42,9 @@ public final class ControlActions {
           Shape.OPTIONAL,
           "TIME",
           "The constraint ends after this time, such as 30min, 1h or 2d.");
+  private static final ActionField PAUSE =
+      ActionField.option(
+          "for", Shape.REQUIRED, "TIME", "The pause ends after this time, such as 30min or 2h.");
   public static final ActionField FORCE =
       ActionField.flag("force", "Drain it also if services stop or the quorum is lost.");
   public static final ActionField FENCE_ACTION =
@@ -96,6 +100,30 @@ public final class ControlActions {
   public static final ActionDescription<Action<String>> UNMANAGE =
       meta("unmanage", "is-managed", "false", "Leave a resource as it is; its monitors go on");
 
+  public static final ActionDescription<Action<String>> PAUSE_MONITOR =
+      new ActionDescription<>(
+          "pause-monitor",
+          "resource pause-monitor",
+          "Pause the monitors of a resource for some time",
+          List.of(RESOURCE, PAUSE),
+          values ->
+              FailureControl.pauseMonitors(
+                  values.one(RESOURCE),
+                  ResourceControl.Term.parse(Instant.now(), Optional.of(values.one(PAUSE)))));
+  public static final ActionDescription<Action<String>> RESUME_MONITOR =
+      new ActionDescription<>(
+          "resume-monitor",
+          "resource resume-monitor",
+          "End the pause of a resource's monitors",
+          List.of(RESOURCE),
+          values -> FailureControl.resumeMonitors(values.one(RESOURCE)));
+  public static final ActionDescription<Action<List<String>>> RELEASE =
+      new ActionDescription<>(
+          "release",
+          "resource release",
+          "Let a failed primary start on its node again",
+          List.of(RESOURCE, ONLY_ON),
+          values -> FailureControl.release(values.one(RESOURCE), values.optional(ONLY_ON)));
   public static final ActionDescription<Restart> RESTART =
       new ActionDescription<>(
           "restart",

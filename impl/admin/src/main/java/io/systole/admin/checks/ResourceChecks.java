@@ -42,6 +42,7 @@ record ResourceChecks(ClusterState cluster, Findings out) {
       failures(resource);
     }
     maintenance();
+    new TimeoutChecks(cluster).check(out);
     for (ClusterOption option : ClusterOption.values()) {
       if (!option.facts().obeyed() && cluster.options().values().written(option).isPresent()) {
         out.add(

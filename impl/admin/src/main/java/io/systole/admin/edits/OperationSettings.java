@@ -1,5 +1,10 @@
 package io.systole.admin.edits;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import com.google.common.collect.Sets;
+import java.util.Set;
+import io.systole.cib.options.OperationOption;
+import io.systole.cib.options.FailurePolicy;
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
@@ -41,6 +46,12 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
           "interval-origin",
           "record-pending",
           "description");
+
+  /** These are written as meta-attributes, so that Pacemaker's schema accepts the CIB. */
+  private static final ImmutableSet<String> META =
+      FailurePolicy.OPTIONS.stream().map(OperationOption::word).collect(toImmutableSet());
+
+  private static final Set<String> SETTINGS = Sets.union(ATTRIBUTES, META);
   private static final ImmutableSet<String> OF_ALL_AGENTS =
       ImmutableSet.of("start", "stop", "monitor");
   private static final String OPERATIONS = "operations";
@@ -62,6 +73,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
         op.attribute("name", ""),
         ImmutableMap.<String, String>builder()
             .putAll(new TreeMap<>(Maps.filterKeys(op.attributes(), ATTRIBUTES::contains)))
+            .putAll(Maps.filterKeys(Pairs.of(op, SetKind.OPTIONS), META::contains))
             .putAll(
                 Maps.filterKeys(Pairs.of(op, SetKind.PARAMETERS), OperationSettings::isParameter))
             .buildOrThrow());
@@ -89,8 +101,8 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     }
     Map<String, String> own = Maps.filterKeys(values, key -> !isParameter(key));
     for (String key : own.keySet()) {
-      if (!ATTRIBUTES.contains(key)) {
-        throw AdminException.noSuch("setting of operations", key, ATTRIBUTES);
+      if (!SETTINGS.contains(key)) {
+        throw AdminException.noSuch("setting of operations", key, SETTINGS);
       }
     }
     OptionRules.requirePlausible(OptionScope.OPERATION, own);
@@ -180,10 +192,13 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     Element result =
         new SettingWriter(draft, op, SetKind.PARAMETERS)
             .write(Maps.filterKeys(values, OperationSettings::isParameter));
+    result =
+        new SettingWriter(draft, result, SetKind.OPTIONS)
+            .write(Maps.filterKeys(values, META::contains));
     for (Map.Entry<String, String> pair :
         Maps.filterKeys(values, key -> !isParameter(key)).entrySet()) {
       result =
-          pair.getValue().isEmpty()
+          pair.getValue().isEmpty() || META.contains(pair.getKey())
               ? result.without(pair.getKey())
               : result.with(pair.getKey(), pair.getValue());
     }

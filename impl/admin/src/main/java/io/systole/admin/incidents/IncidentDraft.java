@@ -123,6 +123,8 @@ final class IncidentDraft {
     return switch (events.getFirst().facts()) {
       case ClusterEvent.OperationEnded failure ->
           EventTexts.brief(failure) + " (" + EventTexts.result(failure.result()) + ")";
+      case ClusterEvent.FailureTolerated one ->
+          EventTexts.brief(one) + " (" + EventTexts.result(one.failure().result()) + ")";
       case ClusterEvent.NodeLeft left ->
           fencingBefore(left)
               .map(IncidentDraft::requested)

@@ -51,6 +51,9 @@ final class IncidentFinder {
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
 
+  /** By operation and node, the incident of its last tolerated failure. */
+  private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
+
   private final PlannedStops plannedStops;
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
@@ -130,6 +133,7 @@ final class IncidentFinder {
           when operation.result().failed() && !operation.operation().equals("notify") ->
           failed(event, operation);
       case OperationEnded operation -> ended(event, operation);
+      case ClusterEvent.FailureTolerated one -> tolerated(event, one);
       case ClusterEvent.Decided decided ->
           ofService(decided.service())
               .or(() -> ofCause(event))
@@ -265,6 +269,21 @@ final class IncidentFinder {
     }
   }
 
+  /** The tolerated failures in a row are one incident, unless they belong to an outage. */
+  private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
+    OperationEnded operation = tolerated.failure();
+    List<Object> call =
+        List.of(
+            operation.resource(), operation.node(), operation.operation(), operation.intervalMillis());
+    IncidentDraft draft =
+        ofService(operation.service())
+            .or(() -> Optional.ofNullable(streaks.get(call)).filter(_ -> tolerated.failures() > 1))
+            .orElseGet(this::begin);
+    streaks.put(call, draft);
+    join(draft, event);
+    phase(draft, event, operation);
+  }
+
   private void failed(Event event, OperationEnded operation) {
     Optional<IncidentDraft> known = ofService(operation.service()).or(() -> ofCause(event));
     if (known.isEmpty() && operation.isProbe()) {
@@ -385,7 +404,7 @@ final class IncidentFinder {
             operation.isProbe() ? "probe" : operation.operation(),
             Optional.of(operation.resource()),
             operation.node(),
-            beginOf(event),
+            event.time().minusMillis(result.tookMillis()),
             result.tookMillis(),
             Optional.of(result).filter(ClusterEvent.Result::failed).map(EventTexts::result),
             Optional.of(operation.call().round()).filter(round -> !round.isEmpty())));

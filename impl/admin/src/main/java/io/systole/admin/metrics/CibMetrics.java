@@ -1,5 +1,7 @@
 package io.systole.admin.metrics;
 
+import io.systole.cib.Hiccup;
+import io.systole.admin.status.Hiccups;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -54,6 +56,7 @@ record CibMetrics(ClusterState cluster, Exposition out) {
     new ClusterHealth(cluster).primitives().forEach(this::health);
     cluster.nodes().forEach(this::attributes);
     cluster.resources().forEach(this::failures);
+    Hiccups.of(cluster).forEach(one -> hiccup(one.hiccup()));
     CibFragments.locations(cluster.cib()).forEach(this::location);
     out.flag(PREFIX + "stonith_enabled", cluster.options().fencing());
     out.flag(
@@ -109,6 +112,18 @@ record CibMetrics(ClusterState cluster, Exposition out) {
           "status",
           status.replace("is_", ""));
     }
+  }
+
+  private void hiccup(Hiccup hiccup) {
+    String[] labels = {
+      "resource", hiccup.resource(),
+      "node", hiccup.node(),
+      "operation", hiccup.operation(),
+      "interval", Long.toString(hiccup.intervalMillis())
+    };
+    hiccup
+        .failures()
+        .ifPresent(all -> out.add("systole_tolerated_failures_total", (double) all.total(), labels));
   }
 
   private void attributes(Node node) {

@@ -56,9 +56,12 @@ public record Problem(
     NO_TICKET,
     DEGRADED,
     FAILURE,
+    HELD_PRIMARY,
+    TOLERATED,
     NO_FAILOVER,
     MAINTENANCE,
     UNMANAGED,
+    PAUSED,
     LEAVING,
     ON_TRIAL;
 

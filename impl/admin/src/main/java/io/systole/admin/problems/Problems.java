@@ -1,5 +1,6 @@
 package io.systole.admin.problems;
 
+import com.google.common.collect.Streams;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -36,9 +37,10 @@ public final class Problems {
    */
   public static ImmutableList<Problem> of(Element cib, ClusterState present, StatusReport report) {
     return sorted(
-        Stream.concat(
+        Streams.concat(
             new ClusterProblems(present, report).all(),
-            new ServiceProblems(cib, present, report).all()));
+            new ServiceProblems(cib, present, report).all(),
+            new ToleranceProblems(present).all()));
   }
 
   /** Adds what only the daemons know: how far the fencings are, and whether they fail. */

@@ -1,5 +1,7 @@
 package io.systole.admin.problems;
 
+import io.systole.admin.actions.FailureControl;
+import io.systole.cib.resources.PrimaryHold;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
@@ -188,10 +190,19 @@ final class Remedies {
             .filter(_ -> report.cluster().maintenanceMode())
             // A node that was stopped meanwhile may run resources, and would be fenced.
             .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
-    return Stream.of(cleanups, bans, standbys, readies, maintenance).flatMap(all -> all).toList();
+    Stream<Candidate> holds =
+        report.bans().stream()
+            .filter(ban -> PrimaryHold.isId(ban.constraint()))
+            .map(ban -> ban.resource())
+            .distinct()
+            .map(id ->
+                new Candidate(onResource("release", id), FailureControl.release(id, Optional.empty())));
+    return Stream.of(cleanups, bans, standbys, readies, maintenance, holds)
+        .flatMap(all -> all)
+        .toList();
   }
 
-  private static Remedy onResource(String action, String id) {
+  static Remedy onResource(String action, String id) {
     return new Remedy(action, id, "systole resource " + action + " " + id);
   }
 }

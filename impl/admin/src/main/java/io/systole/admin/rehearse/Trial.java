@@ -1,5 +1,9 @@
 package io.systole.admin.rehearse;
 
+import io.systole.cib.DurationSection.Task;
+import io.systole.admin.status.Running;
+import io.systole.scheduler.state.OperationMeta;
+import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -85,7 +89,20 @@ final class Trial implements Playthrough.Conditions {
 
   @Override
   public Playthrough.Took took(Element action) {
-    return stage.timing().took(action);
+    Playthrough.Took once = stage.timing().took(action);
+    String task = action.attribute("operation", "");
+    boolean fails =
+        failing.stream()
+            .anyMatch(one ->
+                one.task().equals(task)
+                    && one.node().equals(action.attribute("on_node", ""))
+                    && Running.configuredId(one.resource()).equals(Task.of(action).resource()));
+    if (!fails) {
+      return once;
+    }
+    FailurePolicy policy =
+        FailurePolicy.ofOrder(task, 0, action.child("attributes").orElse(action).attributes());
+    return new Playthrough.Took(once.millis() + policy.addedMillis(once.millis()), once.measured());
   }
 
   @Override
@@ -214,7 +231,11 @@ final class Trial implements Playthrough.Conditions {
     }
     String name = victim.anonymousInstance() ? id : victim.id();
     String node = victim.status().running().getFirst().name();
-    noticedMillis = interval.getAsLong();
+    noticedMillis =
+        interval.getAsLong()
+            + new OperationMeta(cluster)
+                .policy(victim, "monitor", interval.getAsLong())
+                .addedMillis(stage.timing().ofMonitor(id, node));
     if (!task.isEmpty()) {
       failing.add(new OperationSpec(name, task, 0, node, 1));
     }
@@ -226,7 +247,7 @@ final class Trial implements Playthrough.Conditions {
                 "",
                 ImmutableList.of(),
                 ImmutableList.of(),
-                ImmutableList.of(name + "_monitor_" + noticedMillis + "@" + node + "=1")));
+                ImmutableList.of(name + "_monitor_" + interval.getAsLong() + "@" + node + "=1")));
   }
 
   private ClusterState voted(ClusterState now) {

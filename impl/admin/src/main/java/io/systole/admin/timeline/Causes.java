@@ -111,6 +111,7 @@ final class Causes {
       case ClusterEvent.HealthChanged _ -> news.put(Topic.HEALTH, entry.node(), entry);
       case ClusterEvent.RevertDecided _,
           ClusterEvent.NodeFoundOff _,
+          ClusterEvent.FailureTolerated _,
           ClusterEvent.ProblemLogged _,
           ClusterEvent.EventsDropped _ -> {}
     }

@@ -1,5 +1,7 @@
 package io.systole.admin.timeline;
 
+import com.google.common.primitives.Ints;
+import io.systole.cib.values.Score;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Strings;
@@ -39,6 +41,7 @@ public final class EventTexts {
           fencing.succeeded()
               ? fencing.target() + " was fenced"
               : "the fencing of " + fencing.target() + " failed";
+      case ClusterEvent.FailureTolerated one -> brief(one.failure()) + ", and was tried again";
       case ClusterEvent.OperationEnded one ->
           lenientFormat(
               "the %s of %s %s on %s",
@@ -83,6 +86,7 @@ public final class EventTexts {
         switch (event) {
           case ClusterEvent.NodeLeft left -> !left.expected();
           case ClusterEvent.OperationEnded operation -> operation.result().failed();
+          case ClusterEvent.FailureTolerated _ -> true;
           case ClusterEvent.FencingEnded fencing -> !fencing.succeeded();
           case ClusterEvent.HealthChanged health -> !health.color().equals("green");
           case ClusterEvent.RevertDecided revert -> !revert.down().isEmpty();
@@ -121,6 +125,10 @@ public final class EventTexts {
       case ClusterEvent.NodeLeft left -> brief(left) + interrupted(left.interrupted());
       case ClusterEvent.Decided decided -> "plans: " + StepTexts.plain(decided.text());
       case ClusterEvent.OperationEnded operation -> operation(operation);
+      case ClusterEvent.FailureTolerated one ->
+          lenientFormat(
+              "%s; tolerated, %s of %s",
+              operation(one.failure()), one.failures(), Score.text(Ints.saturatedCast(one.limit())));
       case ClusterEvent.FailureCleared cleared ->
           "the failure of " + cleared.resource() + " on " + cleared.node() + " was cleared";
       case ClusterEvent.FencingRequested request ->
@@ -142,6 +150,7 @@ public final class EventTexts {
   private static String source(Timeline.Event event) {
     return switch (event.facts()) {
       case ClusterEvent.OperationEnded operation -> "executor@" + operation.node();
+      case ClusterEvent.FailureTolerated one -> "executor@" + one.failure().node();
       case ClusterEvent.ConfigurationChanged change when !change.origin().isEmpty() ->
           event.role() + "@" + change.origin();
       default -> event.role() + "@" + event.node();
@@ -156,6 +165,8 @@ public final class EventTexts {
       if (change.omitted() > 0) {
         lines.add("and " + change.omitted() + " more lines; see: systole cib log");
       }
+    } else if (event instanceof ClusterEvent.FailureTolerated one) {
+      lines.addAll(details(one.failure()));
     } else if (event instanceof ClusterEvent.OperationEnded operation
         && !operation.result().output().equals(operation.result().reason())) {
       operation.result().output().lines().forEach(line -> lines.add("| " + line));

@@ -139,7 +139,7 @@ final class ProcessWatcher {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
           // Its process may have ended after the last monitor had looked.
-          one.getValue().ended("no process was found");
+          one.getValue().foundNothing();
         }
       }
     } catch (IOException e) {

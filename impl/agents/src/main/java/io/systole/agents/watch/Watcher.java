@@ -16,6 +16,11 @@ public interface Watcher {
 
     /** A process or the unit has ended. The text says which. */
     void ended(String evidence);
+
+    /** A new watch has found no process. The resource may have none, or it has just ended. */
+    default void foundNothing() {
+      ended("no process was found");
+    }
   }
 
   /** Begins to watch a resource that runs, in place of any earlier watch on it. */

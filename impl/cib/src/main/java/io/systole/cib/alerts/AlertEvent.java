@@ -1,5 +1,6 @@
 package io.systole.cib.alerts;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.ImmutableSortedMap;
 
 /**
@@ -47,6 +48,14 @@ public sealed interface AlertEvent {
       implements AlertEvent {}
 
   /**
+   * An operation has failed, and is tried again.
+   *
+   * @param failures how many in a row there are
+   * @param limit how many in a row are tolerated
+   */
+  record FailureTolerated(OperationEnded failure, long failures, long limit) implements AlertEvent {}
+
+  /**
    * A transient attribute has a new value in the CIB.
    *
    * @param id the CIB's id of the node
@@ -60,7 +69,7 @@ public sealed interface AlertEvent {
     return switch (this) {
       case NodeChanged _ -> "node";
       case FencingEnded _ -> "fencing";
-      case OperationEnded _ -> "resource";
+      case OperationEnded _, FailureTolerated _ -> "resource";
       case AttributeWritten _ -> "attribute";
     };
   }
@@ -89,6 +98,9 @@ public sealed interface AlertEvent {
               .put("CRM_alert_rc", Integer.toString(ended.rc()))
               .put("CRM_alert_exec_time", Long.toString(ended.tookMillis()))
               .put("CRM_alert_desc", ResultTexts.of(ended.status(), ended.rc()));
+      case FailureTolerated(OperationEnded failure, long failures, long limit) ->
+          all.putAll(Maps.filterKeys(failure.variables(), name -> !name.equals("CRM_alert_kind")))
+              .put("CRM_alert_tolerated", failures + "/" + limit);
       case AttributeWritten attribute ->
           all.put("CRM_alert_node", attribute.node())
               .put("CRM_alert_nodeid", attribute.id())

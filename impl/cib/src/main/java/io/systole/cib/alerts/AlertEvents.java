@@ -157,6 +157,19 @@ public final class AlertEvents {
         new AlertEvent.AttributeWritten(node, id(cib, node), "test", "test"));
   }
 
+  /** The event for an executor's {@code <hiccup>}, if that reports a failure. */
+  public static Optional<AlertEvent.FailureTolerated> tolerated(Element hiccup, String node) {
+    return hiccup
+        .child("executed")
+        .filter(_ -> hiccup.has("failures"))
+        .flatMap(executed -> operation(executed, node))
+        .map(ended ->
+            new AlertEvent.FailureTolerated(
+                (AlertEvent.OperationEnded) ended,
+                number(hiccup, "failures"),
+                number(hiccup, "limit")));
+  }
+
   private static Map<String, String> changes(
       Map<String, String> before, Map<String, String> after) {
     TreeMap<String, String> changes = new TreeMap<>();

@@ -151,7 +151,7 @@ public final class Alerts {
     return switch (event) {
       case AlertEvent.NodeChanged _ -> "select_nodes";
       case AlertEvent.FencingEnded _ -> "select_fencing";
-      case AlertEvent.OperationEnded _ -> "select_resources";
+      case AlertEvent.OperationEnded _, AlertEvent.FailureTolerated _ -> "select_resources";
       case AlertEvent.AttributeWritten _ -> SELECT_ATTRIBUTES;
     };
   }

@@ -67,6 +67,7 @@ public final class ConfigurationLinter {
     FenceDeviceChecks devices = new FenceDeviceChecks(cib, findings);
     ResourceClasses classes = new ResourceClasses(findings);
     Definitions definitions = new Definitions(cib, findings);
+    FailureOptions failures = new FailureOptions(cib, findings);
     Place.walk(
         cib,
         place -> {
@@ -77,6 +78,7 @@ public final class ConfigurationLinter {
             devices.check(place);
             classes.check(place);
             definitions.check(place);
+            failures.check(place);
           }
         });
     UnpromotableClone.all(cib).forEach(clone -> findings.add(clone.finding()));

@@ -1,5 +1,6 @@
 package io.systole.cib.graph;
 
+import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -126,7 +127,7 @@ public final class GraphReader {
         action.attribute("operation_key", ""),
         node,
         node(action, "router_node"),
-        Duration.ofMillis(Math.max(0, number(meta, "CRM_meta_timeout", 0)))
+        withTries(action.attribute("operation", ""), meta)
             .plusMillis(Math.max(0, number(meta, "CRM_meta_start_delay", 0))),
         number(meta, "CRM_meta_op_target_rc", 0),
         Values.strictFlag(meta.attribute("CRM_meta_op_no_wait", "false")).orElse(false),
@@ -172,5 +173,13 @@ public final class GraphReader {
       }
     }
     return DEFAULT_DELAY;
+  }
+
+  /** The timeout of all tries together. A recurring operation reports its first one. */
+  private static Duration withTries(String operation, Element meta) throws GraphException {
+    long timeout = Math.max(0, number(meta, "CRM_meta_timeout", 0));
+    FailurePolicy policy = FailurePolicy.ofOrder(operation, 0, meta.attributes());
+    return Duration.ofMillis(timeout)
+        .plusMillis(meta.has("CRM_meta_interval") ? 0 : policy.addedMillis(timeout));
   }
 }

@@ -11,7 +11,7 @@ import io.systole.kernel.NodeName;
  * @param lastCall of a stop or demotion: the transition key of the instance's last call when it was
  *     planned. That call may still run
  * @param grounds the digest of the facts that the recovery was planned for; empty for a
- *     notification, a fencing, a clean-up or the review of a whole plan, which are owed whatever
+ *     notification, a fencing, a clean-up, a hold or the review of a whole plan, which are owed whatever
  *     happens
  */
 public record Duty(String resource, NodeName node, Task task, String lastCall, String grounds) {
@@ -32,6 +32,10 @@ public record Duty(String resource, NodeName node, Task task, String lastCall, S
     FENCE,
     /** The fail count is cleared once the resource has stopped. */
     CLEAR,
+    /** A promoted instance with {@code hold-failed-primary} owes an orderly demotion. */
+    RESIGN,
+    /** That instance has failed, and the configuration lacks its hold. */
+    HOLD,
     /** After all steps, a fresh plan has to check the result. */
     REVIEW;
 

@@ -65,6 +65,12 @@ public record OperationRecord(Element element) {
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 
+  /**
+   * The attribute of a recurring call's entry with the number of failures that the call tolerates.
+   * An executor that tolerates none in any case does not write it.
+   */
+  public static final String TOLERATED = "max-fail-ignore";
+
   private static final String STATUS = "op-status";
   private static final String RC = "rc-code";
   private static final String KEY = "transition-key";

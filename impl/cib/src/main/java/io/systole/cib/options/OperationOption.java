@@ -1,5 +1,6 @@
 package io.systole.cib.options;
 
+import static io.systole.cib.options.FactsDraft.score;
 import static io.systole.cib.options.FactsDraft.choice;
 import static io.systole.cib.options.FactsDraft.date;
 import static io.systole.cib.options.FactsDraft.flag;
@@ -34,7 +35,29 @@ public enum OperationOption implements CibOption {
                   + " monitor of the promoted role; for a connection that is lost: fence its remote"
                   + " node; for others: restart")
           .means("The reaction to a failure of the operation.")),
-  ENABLED(flag("enabled", true).means("Whether the operation is enabled.")),
+  MAX_FAIL_IGNORE(
+      score("max-fail-ignore", "0")
+          .atLeast(0)
+          .since("Systole 1.0")
+          .means("Of a monitor: how many failures in a row are reported, and cause no recovery.")),
+  MAX_FAIL_RESTART(
+      score("max-fail-restart", "0")
+          .atLeast(0)
+          .otherwise("no limit for a monitor without fail-escalation, otherwise 0")
+          .since("Systole 1.0")
+          .means(
+              "How many failures are met by another try: a restart after a monitor, and the same"
+                  + " call again for a start, stop, promotion or demotion.")),
+  FAIL_ESCALATION(
+      choice("fail-escalation", "", "ban", "stop", "block", "standby", "demote", "fence")
+          .otherwise("on-fail; if that is missing or restart, ban for all operations but stop")
+          .since("Systole 1.0")
+          .means("The reaction to a failure when max-fail-restart is used up.")),
+  ENABLED(
+      flag("enabled", true)
+          .means(
+              "Whether the operation is enabled. In a meta-attribute, false pauses a recurring"
+                  + " operation.")),
   ROLE(
       choice("role", "", "stopped", "started", "unpromoted", "slave", "promoted", "master")
           .otherwise("any role but Stopped")

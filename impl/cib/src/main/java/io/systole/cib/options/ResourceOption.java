@@ -1,5 +1,6 @@
 package io.systole.cib.options;
 
+import static io.systole.cib.options.FactsDraft.date;
 import static io.systole.cib.options.FactsDraft.choice;
 import static io.systole.cib.options.FactsDraft.flag;
 import static io.systole.cib.options.FactsDraft.number;
@@ -51,6 +52,16 @@ public enum ResourceOption implements CibOption {
           .means(
               "Whether the resource's monitor runs at once when its process or unit ends."
                   + " systole cluster setup makes true the default of a new cluster.")),
+  MONITORS_PAUSED_UNTIL(
+      date("monitors-paused-until")
+          .since("Systole 1.0")
+          .means("The time until which the resource's recurring operations do not run.")),
+  HOLD_FAILED_PRIMARY(
+      flag("hold-failed-primary", false)
+          .since("Systole 1.0")
+          .means(
+              "Of a promotable clone: whether an instance that has failed in the promoted role"
+                  + " stays stopped on its node until an administrator releases it.")),
   RUNBOOK(
       text("runbook", "")
           .since("Systole 1.0")

@@ -12,7 +12,7 @@ import java.util.List;
  * @param command the words of the command that prints the same result
  * @param parameters of the query; all are optional
  */
-record Question(String path, String command, List<String> parameters, Asker asker) {
+record Question(String path, String command, List<String> parameters, Asker asker, boolean waits) {
 
   /** Computes the result. */
   @FunctionalInterface
@@ -21,7 +21,12 @@ record Question(String path, String command, List<String> parameters, Asker aske
   }
 
   static Question of(String path, String command, Asker asker, String... parameters) {
-    return new Question(path, command, List.of(parameters), asker);
+    return new Question(path, command, List.of(parameters), asker, false);
+  }
+
+  /** The same question, which waits for the cluster and limits itself. */
+  Question waiting() {
+    return new Question(path, command, parameters, asker, true);
   }
 
   Route route() {
@@ -30,6 +35,7 @@ record Question(String path, String command, List<String> parameters, Asker aske
         request -> {
           Api.requireKnown(request.fields().values().keySet(), parameters);
           return Api.json(asker.ask(request));
-        });
+        })
+        .as(waits ? Route.Kind.LONG : Route.Kind.QUESTION);
   }
 }

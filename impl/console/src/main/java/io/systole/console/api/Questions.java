@@ -1,5 +1,6 @@
 package io.systole.console.api;
 
+import io.systole.admin.status.AgentTrace;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
@@ -79,6 +80,8 @@ final class Questions {
                   ResourceDefinition.of(request.session(), cib(request), request.segment("id"))),
           Question.of("/resources/{id}/why", "why", Questions::why, "node"),
           Question.of(
+              "/resources/{id}/trace", "resource trace", Questions::trace, "node", "calls").waiting(),
+          Question.of(
               "/constraints",
               "constraint list",
               request ->
@@ -152,6 +155,17 @@ final class Questions {
               request -> ConfigurationLog.revision(request.session(), request.segment("number"))));
 
   private Questions() {}
+
+  private static AgentTrace trace(Request request) throws AdminException {
+    return AgentTrace.of(
+        request.session(),
+        new AgentTrace.Wanted(
+            request.segment("id"),
+            request.fields().optional("node"),
+            AgentTrace.Wanted.calls(request.fields().optional("calls")),
+            AgentTrace.LONGEST_REQUEST),
+        _ -> {});
+  }
 
   private static Element cib(Request request) throws AdminException {
     return request.session().cib().query("");

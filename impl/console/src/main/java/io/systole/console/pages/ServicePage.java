@@ -173,6 +173,12 @@ final class ServicePage {
                 : Parts.button(Links.onResource("stop", id), "Stop"),
             Parts.button(Links.onResource("restart", id), "Restart"),
             Parts.button(Links.onResource("refresh", id), "Probe again"),
+            now.cluster().resources().stream()
+                    .anyMatch(
+                        one -> one.configId().equals(id) && one.pausedUntil() > now.cluster().now())
+                ? Parts.button(Links.onResource("resume-monitor", id), "Resume monitors")
+                : Parts.button(Links.onResource("pause-monitor", id), "Pause monitors"),
+            Parts.button(Links.service(id) + "/trace", "Trace"),
             when(
                 state != State.STARTING && state != State.CHANGING,
                 Parts.button(Links.onResource("cleanup", id), "Clean up")),

@@ -98,6 +98,7 @@ public final class RequestRules {
               "forget-failure",
               "validate",
               "set-watches",
+              "agent-trace",
               "watches",
               "history",
               "subscribe",

@@ -65,6 +65,11 @@ final class AlertSender implements AutoCloseable {
     AlertEvents.operation(result, context.node().value()).ifPresent(this::send);
   }
 
+  /** The executor reports a {@code <hiccup>}. */
+  void hiccup(Element hiccup) {
+    AlertEvents.tolerated(hiccup, context.node().value()).ifPresent(this::send);
+  }
+
   /** The fencer reports the end of a fencing. */
   void fenced(Element result) {
     if (!AlertEvents.isOwnLoss(result, context.node())) {

@@ -60,6 +60,7 @@ final class ControllerShell implements AutoCloseable {
   private final EventRecorder events;
   private final RevertWatch revert;
   private final StateKeeper states;
+  private final HoldKeeper holds;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
@@ -108,6 +109,7 @@ final class ControllerShell implements AutoCloseable {
     this.revert = new RevertWatch(context, journal, this::isDc);
     this.states = new StateKeeper(context, () -> machine.state().join().dc());
     this.services = new DaemonClients(context, this::handle, alerts, events);
+    this.holds = new HoldKeeper(context, services.cib(), this::isDc);
     this.startState = new OwnStartState(context, services.cib());
     this.groups =
         new ControllerGroups(
@@ -193,6 +195,7 @@ final class ControllerShell implements AutoCloseable {
     votes.close();
     nodeList.close();
     revert.close();
+    holds.close();
     states.close();
     events.close();
     journal.close();
@@ -217,6 +220,8 @@ final class ControllerShell implements AutoCloseable {
       } else if (next.event() instanceof ControllerEvent.CibChanged changed) {
         revert.cibChanged(changed.cib());
         states.cibChanged(changed.cib());
+        holds.cibChanged(changed.cib());
+        services.hiccups().cibChanged(changed.cib());
         services.fencer().streaks().cibChanged(changed.cib());
         services.executor().watches().cibChanged(changed.cib(), changed.nowSeconds());
       }

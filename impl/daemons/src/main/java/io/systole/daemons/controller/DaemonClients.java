@@ -11,6 +11,7 @@ final class DaemonClients implements AutoCloseable {
   private final FencerClient fencer;
   private final AttributesClient attributes;
   private final DurationKeeper durations;
+  private final HiccupKeeper hiccups;
 
   DaemonClients(
       RoleContext context,
@@ -19,7 +20,8 @@ final class DaemonClients implements AutoCloseable {
       EventRecorder events) {
     this.cib = new CibClient(context, heard);
     this.scheduler = new SchedulerClient(context, heard);
-    this.executor = new ExecutorClient(context, heard, alerts, events);
+    this.hiccups = new HiccupKeeper(context, cib);
+    this.executor = new ExecutorClient(context, heard, alerts, events, hiccups);
     this.attributes = new AttributesClient(context, heard);
     this.durations = new DurationKeeper(context, cib);
     this.fencer = new FencerClient(context, heard, alerts, events, durations);
@@ -57,6 +59,10 @@ final class DaemonClients implements AutoCloseable {
     return durations;
   }
 
+  HiccupKeeper hiccups() {
+    return hiccups;
+  }
+
   @Override
   public void close() {
     cib.close();
@@ -64,6 +70,7 @@ final class DaemonClients implements AutoCloseable {
     executor.close();
     fencer.close();
     durations.close();
+    hiccups.close();
     attributes.close();
   }
 }

@@ -119,6 +119,12 @@ final class EventRecorder implements AutoCloseable {
     journal.recordAll(() -> operations.executed(known, result, Strings.nullToEmpty(round)));
   }
 
+  /** The executor reports a {@code <hiccup>}. */
+  void hiccup(Element hiccup) {
+    Cib known = cib;
+    journal.recordAll(() -> operations.tolerated(known, hiccup));
+  }
+
   /** The fencer reports the end of a fencing. */
   void fenced(Element result) {
     Cib known = cib;

@@ -31,12 +31,15 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   private final WatchList watches;
   private final AlertSender alerts;
   private final EventRecorder events;
+  private final HiccupKeeper hiccups;
 
   ExecutorClient(
       RoleContext context,
       ControllerEventListener heard,
       AlertSender alerts,
-      EventRecorder events) {
+      EventRecorder events,
+      HiccupKeeper hiccups) {
+    this.hiccups = hiccups;
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();
@@ -76,6 +79,13 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   @Override
   public void event(Element body) {
+    if (body.is("hiccup")) {
+      // No machine receives it, since it changes no decision.
+      hiccups.reported(body);
+      events.hiccup(body);
+      alerts.hiccup(body);
+      return;
+    }
     Optional<TransitionKey> key = TransitionKey.parse(body.attribute("transition-key", ""));
     Integer rc = Ints.tryParse(body.attribute("rc-code", ""));
     if (!body.is("executed") || key.isEmpty() || rc == null) {

@@ -108,6 +108,28 @@ final class OperationEvents {
         .toList();
   }
 
+  /** The event for a {@code <hiccup>} of the executor, unless its run was merely slow. */
+  List<ClusterEvent.FailureTolerated> tolerated(Cib known, Element hiccup) {
+    Element executed = hiccup.child("executed").orElse(hiccup);
+    return AlertEvents.tolerated(hiccup, self).stream()
+        .map(one -> {
+          AlertEvent.OperationEnded ended = one.failure();
+          return new ClusterEvent.FailureTolerated(
+              new OperationEnded(
+                  ended.resource(),
+                  interruptions.service(known, ended.resource()),
+                  ended.node(),
+                  ended.operation(),
+                  ended.intervalMillis(),
+                  result(new Report(ended, executed)),
+                  ImmutableList.of(),
+                  ClusterEvent.Call.UNKNOWN),
+              one.failures(),
+              one.limit());
+        })
+        .toList();
+  }
+
   /**
    * The results that are new in a CIB, and that this node's journal has to have.
    *
@@ -198,15 +220,19 @@ final class OperationEvents {
         ended.node(),
         ended.operation(),
         ended.intervalMillis(),
-        new ClusterEvent.Result(
-            failed,
-            ended.rc(),
-            ended.status(),
-            ended.tookMillis(),
-            report.xml.attribute("exit-reason", ""),
-            failed ? lastOutput(report.xml) : ""),
+        result(report),
         interrupts ? follow(interruptions.ofOperation(known, outcome)) : ImmutableList.of(),
         call);
+  }
+
+  private static ClusterEvent.Result result(Report report) {
+    return new ClusterEvent.Result(
+        report.failed(),
+        report.ended.rc(),
+        report.ended.status(),
+        report.ended.tookMillis(),
+        report.xml.attribute("exit-reason", ""),
+        report.failed() ? lastOutput(report.xml) : "");
   }
 
   /** The executor bounds standard error and hides its secrets. It hides none in standard output. */

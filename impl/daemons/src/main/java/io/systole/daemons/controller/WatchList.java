@@ -57,14 +57,16 @@ final class WatchList {
     }
   }
 
-  /** Answers the question {@code <watches>} of any node, and passes other questions on. */
+  /** Passes the questions of any node for the executor to it, and other questions on. */
   Inquiries.Answerer before(Inquiries.Answerer others) {
     return (question, receiver) -> {
-      if (!question.is("watches")) {
+      if (!question.is("watches") && !question.is("agent-trace")) {
         others.answer(question, receiver);
       } else if (executor.isConnected()) {
         executor.ask(
-            Element.of("watches").withChildren(question.children("primitive")),
+            question.is("watches")
+                ? Element.of("watches").withChildren(question.children("primitive"))
+                : question,
             receiver,
             reason -> receiver.accept(Inquiries.failure(reason.error().toString())));
       } else {

@@ -142,6 +142,20 @@ final class ExecutorMessages {
     return executed.build();
   }
 
+  /**
+   * Builds the event for a run that changes no history.
+   *
+   * @param failures the tolerated ones in a row; 0 if the run was merely slow
+   */
+  static Element hiccup(Element executed, OperationOrder order, long failures) {
+    Element hiccup = Element.of(RelayMessages.HICCUP).plus(executed);
+    return failures == 0
+        ? hiccup
+        : hiccup
+            .with("failures", Long.toString(failures))
+            .with("limit", Integer.toString(order.policy().tolerated()));
+  }
+
   /** Builds the event that confirms an order which leaves no history entry. */
   static Element done(String resource, String operation, String transitionKey) {
     return executed(resource, OperationKey.once(operation), transitionKey)

@@ -1,5 +1,8 @@
 package io.systole.daemons.executor;
 
+import java.util.function.Consumer;
+import java.util.TreeMap;
+import java.util.Map;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
@@ -152,6 +155,7 @@ public final class ExecutorRole implements Role {
               Element.of("watch-list")
                   .withChildren(shells().flatMap(shell -> shell.watches(named)).toList()));
         }
+        case AgentTraces.REQUEST -> trace(request);
         case "history" -> {
           if (body.has("epoch")) {
             epochSeen(ExecutorMessages.epoch(body));
@@ -269,6 +273,38 @@ public final class ExecutorRole implements Role {
         .orElse(Optional.of(parts().local()))
         .ifPresentOrElse(
             executor -> executor.requested(ExecutorRequest.of(request)), () -> request.reply(done));
+  }
+
+  /** Each executor that the request names here answers for its node. */
+  private void trace(IpcRequest request) {
+    Map<String, NodeExecutor> named = new TreeMap<>();
+    for (Element node : request.body().children("node")) {
+      String name = node.attribute("name", "");
+      (NodeName.same(name, parts().node().value())
+              ? Optional.<NodeExecutor>of(parts().local())
+              : parts().remote().executor(name))
+          .ifPresent(executor -> named.put(name, executor));
+    }
+    List<Element> answers = new ArrayList<>();
+    Runnable reply =
+        () -> {
+          if (answers.size() == named.size()) {
+            request.reply(Element.of("agent-traces").withChildren(answers));
+          }
+        };
+    reply.run();
+    named.forEach((name, executor) -> {
+      Consumer<Element> answered =
+          answer -> {
+            answers.add(answer.with("node", name));
+            reply.run();
+          };
+      executor.requested(
+          new ExecutorRequest(
+              request.body(),
+              answered,
+              error -> answered.accept(Element.of("traced-calls", "refused", error.reason()))));
+    });
   }
 
   private Stream<NodeExecutor> shells() {

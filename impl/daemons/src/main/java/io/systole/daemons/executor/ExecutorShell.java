@@ -1,5 +1,7 @@
 package io.systole.daemons.executor;
 
+import io.systole.agents.OperationStatus;
+import io.systole.cib.Hiccup;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.math.LongMath;
@@ -55,6 +57,7 @@ final class ExecutorShell implements NodeExecutor {
   private final Operations operations;
   private final Validations validations;
   private final OpenWatches watches;
+  private final AgentTraces traces;
   private final ResultLog results;
   private final KeyedTimers<Long> timers;
 
@@ -106,10 +109,12 @@ final class ExecutorShell implements NodeExecutor {
     this.runner = parts.runner();
     this.watches = new OpenWatches(parts.site().watcher(), context.loop(), this::hinted);
     this.validations = new Validations(context, parts.site(), this::isChanging);
+    this.traces = new AgentTraces(context);
     this.operations =
         new Operations(
             parts.site(),
             context,
+            traces,
             (callId, result, started, restart) ->
                 context.loop().post("end of call", () -> ended(callId, result, started, restart)));
   }
@@ -134,6 +139,7 @@ final class ExecutorShell implements NodeExecutor {
     watches.close();
     operations.killAll();
     validations.close();
+    traces.close();
   }
 
   /** The date of orders and results. It decides nothing. */
@@ -188,6 +194,7 @@ final class ExecutorShell implements NodeExecutor {
         case "execute" -> execute(request, ExecutorMessages.order(body));
         case "cancel" -> cancel(request);
         case ValidationCall.TAG -> validations.requested(request);
+        case AgentTraces.REQUEST -> traces.requested(request);
         case "forget-failure" ->
             answer(request, ExecutorMessages.cleaned(body), Element.of("failure-forgotten"));
         default -> request.fail().accept(IpcError.unknownRequest(ExecutorRole.NAME, body.name()));
@@ -271,9 +278,9 @@ final class ExecutorShell implements NodeExecutor {
           Level.WARNING, "the next executor will kill what call " + callId + " has started", e);
     }
     Optional<Call> call = state().running(callId).flatMap(ManagedResource::running);
-    call.ifPresent(ran -> results.errors(ran.order(), bare.errors()));
-    AgentResult result =
-        call.filter(ran -> hasFailed(ran, bare)).isPresent() ? bare.explained() : bare;
+    boolean failed = call.filter(ran -> hasFailed(ran, bare)).isPresent();
+    AgentResult result = (failed ? bare.explained() : bare).withReportInErrors();
+    call.ifPresent(ran -> results.errors(ran.order(), result.errors()));
     Outcome outcome =
         awaited.remove(callId)
             ? Outcome.INTERRUPTED
@@ -285,7 +292,29 @@ final class ExecutorShell implements NodeExecutor {
             new Cause.Local("result"));
     remember(step);
     act(step, call.map(ran -> new ExecutorMessages.Ran(ran, result)));
+    call.filter(ran -> !failed && wasSlow(ran, result))
+        .map(ran -> new Entry(callId, ran.order(), outcome, times(startedMillis, result)))
+        .ifPresent(slow -> reportHiccup(slow, 0, Optional.empty()));
     listener.callEnded();
+  }
+
+  /** An agent that has exceeded its timeout has waited for the cluster meanwhile. */
+  private static boolean wasSlow(Call call, AgentResult result) {
+    long tookMillis = result.took().toMillis();
+    return result.status() == OperationStatus.DONE
+        && tookMillis <= call.order().timeoutMillis()
+        && Hiccup.isNear(tookMillis, call.order().timeoutMillis());
+  }
+
+  private static Entry.Times times(long startedMillis, AgentResult result) {
+    return new Entry.Times(startedMillis, 0, result.took().toMillis());
+  }
+
+  private void reportHiccup(Entry entry, long failures, Optional<ExecutorMessages.Ran> ran) {
+    Element hiccup =
+        ExecutorMessages.hiccup(ExecutorMessages.executed(entry, ran, node), entry.order(), failures);
+    results.hiccup(hiccup);
+    listener.publish(hiccup);
   }
 
   private static boolean hasFailed(Call call, AgentResult result) {
@@ -320,6 +349,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.Watch _,
             ExecutorEffect.Unwatch _,
             ExecutorEffect.Tell _,
+            ExecutorEffect.TellTolerated _,
             ExecutorEffect.TellForgotten _ -> {
           // Acted on when all is remembered.
         }
@@ -349,6 +379,8 @@ final class ExecutorShell implements NodeExecutor {
         case ExecutorEffect.Watch watch -> watches.open(watch.resource(), watch.agent());
         case ExecutorEffect.Unwatch(String resource) -> watches.close(resource);
         case ExecutorEffect.Tell(Entry entry) -> reportResult(entry, ran);
+        case ExecutorEffect.TellTolerated(Entry entry, long failures) ->
+            reportHiccup(entry, failures, ran);
         case ExecutorEffect.TellForgotten(String resource, String key) ->
             listener.publish(ExecutorMessages.done(resource, "delete", key));
         case ExecutorEffect.RememberEpoch _,
@@ -362,8 +394,8 @@ final class ExecutorShell implements NodeExecutor {
   }
 
   /**
-   * A non-recurring call counts as running during its start delay, so that no other call overtakes
-   * it. It does not begin if its result is unwanted by then.
+   * A non-recurring call counts as running during its start delay and between its tries, so that no
+   * other call overtakes it. It does not begin if its result is unwanted by then.
    */
   private void run(Call call, boolean startedFenceDevice) {
     Runnable run =
@@ -374,7 +406,7 @@ final class ExecutorShell implements NodeExecutor {
             operations.run(call, startedFenceDevice, store.isComplete());
           }
         };
-    long delayMillis = call.operation().isRecurring() ? 0 : call.order().startDelayMillis();
+    long delayMillis = call.delayMillis();
     if (call.isReprobe() && !controllerSeen) {
       heldReprobes.add(run);
     } else if (delayMillis > 0) {

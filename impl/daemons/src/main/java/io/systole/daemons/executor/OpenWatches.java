@@ -58,6 +58,11 @@ final class OpenWatches {
     }
 
     @Override
+    public void foundNothing() {
+      ended("");
+    }
+
+    @Override
     public void ended(String evidence) {
       loop.post(
           "hint",

@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.agents.Command.Care;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentCall;
@@ -41,6 +42,7 @@ final class Operations {
   private final Logger log;
 
   private final Listener listener;
+  private final AgentTraces traces;
   private final Map<Long, AgentRun> running = new LinkedHashMap<>();
 
   /** Receives the results, on any thread. */
@@ -78,7 +80,8 @@ final class Operations {
   /** The agents of this machine, and the list of their calls. */
   record Machine(Agents agents, OpenCalls calls) {}
 
-  Operations(Site site, RoleContext context, Listener listener) {
+  Operations(Site site, RoleContext context, AgentTraces traces, Listener listener) {
+    this.traces = traces;
     this.site = site;
     this.platform = context.platform();
     this.secrets = site.secrets();
@@ -142,7 +145,9 @@ final class Operations {
     }
     var _ =
         result
+            .thenApply(ended -> traces.taken(ended, call.order(), agentCall))
             .thenApply(ended -> hidingSecrets(ended, call, agentCall))
+            .thenApply(ended -> unswept(ended, agentCall))
             .thenAcceptBoth(
                 described,
                 (ended, known) ->
@@ -173,6 +178,25 @@ final class Operations {
     return result.reason().isEmpty() && result.errors().text().isEmpty()
         ? result
         : AgentSecrets.of(call.order().parameters(), given.parameters()).hiddenIn(result);
+  }
+
+  /** Without an executor on a remote node, nobody knows whether a killed agent has ended. */
+  private AgentResult unswept(AgentResult result, AgentCall call) {
+    return site.machine().isEmpty()
+            && call.limits().care().contains(Care.SWEEP)
+            && result.status() == OperationStatus.TIMEOUT
+        ? result.withStatus(OperationStatus.ERROR_HARD)
+        : result;
+  }
+
+  private Command.Limits limits(Call call) {
+    OperationOrder order = call.order();
+    Command.Limits limits =
+        Command.Limits.of(Duration.ofMillis(order.timeoutMillis())).with(Care.EXPLAIN);
+    if (order.operation().isStop() && call.failures() < order.policy().tolerated()) {
+      limits = limits.with(Care.SWEEP);
+    }
+    return traces.wants(order) ? limits.with(Care.TRACE) : limits;
   }
 
   private static AgentResult untracked(String why) {
@@ -222,7 +246,7 @@ final class Operations {
                 ? forStop(secrets, order, log)
                 : secrets.reveal(order.resource(), order.parameters()),
             OperationOrder.ADMITTED),
-        Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
+        limits(call),
         site.open().map(open -> open.mark(call.id())).orElse(""));
   }
 

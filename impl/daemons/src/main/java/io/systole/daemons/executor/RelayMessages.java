@@ -34,6 +34,7 @@ final class RelayMessages {
   static final String JOURNAL = "journal";
   static final String REPLY = "reply";
   static final String EXECUTED = "executed";
+  static final String HICCUP = "hiccup";
   static final String WATCH = "watch";
   static final String UNWATCH = "unwatch";
 

@@ -221,8 +221,10 @@ public final class RemoteExecutor {
     @Override
     public void publish(Element executed) {
       send(executed);
-      singleCalls.ended(
-          executed.attribute("transition-key", ""), executed.attribute("exit-reason", ""));
+      if (executed.is(RelayMessages.EXECUTED)) {
+        singleCalls.ended(
+            executed.attribute("transition-key", ""), executed.attribute("exit-reason", ""));
+      }
     }
 
     @Override
@@ -253,6 +255,11 @@ public final class RemoteExecutor {
                 public void watching(String subject) {
                   listener.watching(subject);
                   context.loop().post("subject of a watch", report);
+                }
+
+                @Override
+                public void foundNothing() {
+                  listener.foundNothing();
                 }
 
                 @Override

@@ -217,6 +217,10 @@ final class RemoteRelay implements NodeExecutor {
           }
         }
         case RelayMessages.EXECUTED -> report(ExecutorMessages.on(node, one));
+        case RelayMessages.HICCUP -> {
+          results.hiccup(one);
+          listener.publish(ExecutorMessages.on(node, one));
+        }
         case RelayMessages.WATCH ->
             watched.put(resource, RemoteWatcher.plain(one.attribute("subject", "")));
         case RelayMessages.UNWATCH -> watched.remove(resource);

@@ -24,7 +24,23 @@ final class ResultLog {
   }
 
   void hint(String resource, String evidence) {
-    log.info(place + resource + ": " + evidence + ", so its monitor is due");
+    String cause = evidence.isEmpty() ? "no process was found" : evidence;
+    log.info(place + resource + ": " + cause + ", so its monitor is due");
+  }
+
+  /** Logs a {@code <hiccup>}. */
+  void hiccup(Element hiccup) {
+    Element executed = hiccup.child("executed").orElse(hiccup);
+    log.info(
+        subject(executed)
+            + (hiccup.has("failures")
+                ? ": failure "
+                    + hiccup.attribute("failures", "")
+                    + " of "
+                    + hiccup.attribute("limit", "")
+                    + " is met by another try: "
+                    + executed.attribute("exit-reason", "")
+                : ": " + executed.attribute("exec-time", "") + " ms is near its timeout"));
   }
 
   /** Logs the standard error of an agent. That of a recurring one is logged when it changes. */

@@ -133,6 +133,15 @@ public sealed interface ClusterEvent {
     }
   }
 
+  /**
+   * An operation has failed, and is tried again without a recovery.
+   *
+   * @param failures how many in a row there are
+   * @param limit how many in a row are tolerated
+   */
+  record FailureTolerated(OperationEnded failure, long failures, long limit)
+      implements ClusterEvent {}
+
   /** The failure of a resource was cleaned up, or has expired. */
   record FailureCleared(String resource, String service, String node) implements ClusterEvent {}
 

@@ -33,6 +33,8 @@ public final class JournalCodec {
   /** An older version would take a copy for a second operation, so it has a name of its own. */
   private static final String COPY = "operation-seen";
 
+  private static final String TOLERATED = "failure-tolerated";
+
   private JournalCodec() {}
 
   public static Element write(JournalEntry entry) {
@@ -80,7 +82,11 @@ public final class JournalCodec {
               .attribute("service", e.service())
               .attribute("text", e.text())
               .children(e.basis().map(BasisCodec::write).stream().toList());
-      case OperationEnded e -> operation(e);
+      case OperationEnded e -> operation(e.call().copied() ? COPY : "operation", e);
+      case ClusterEvent.FailureTolerated e ->
+          operation(TOLERATED, e.failure())
+              .attribute("failures", e.failures())
+              .attribute("limit", e.limit());
       case FailureCleared e ->
           Element.builder("failure-cleared")
               .attribute("resource", e.resource())
@@ -128,6 +134,8 @@ public final class JournalCodec {
               in.text("text"),
               in.element().child("basis").map(BasisCodec::read));
       case "operation", COPY -> operation(in);
+      case TOLERATED ->
+          new ClusterEvent.FailureTolerated(operation(in), in.number("failures"), in.number("limit"));
       case "failure-cleared" ->
           new FailureCleared(in.text("resource"), in.text("service"), in.text("node"));
       case "fencing-requested" -> new FencingRequested(in.text("target"), in.text("action"));
@@ -227,8 +235,8 @@ public final class JournalCodec {
         in.element().has("epoch") ? in.number("epoch") : 0);
   }
 
-  private static Element.Builder operation(OperationEnded e) {
-    return Element.builder(e.call().copied() ? COPY : "operation")
+  private static Element.Builder operation(String name, OperationEnded e) {
+    return Element.builder(name)
         .attribute("resource", e.resource())
         .attribute("service", e.service())
         .attribute("node", e.node())

@@ -17,6 +17,9 @@ public final class AgentSecrets {
   /** A shorter value is hidden only as a whole word, or no text would stay readable. */
   private static final int SHORTEST_PART = 4;
 
+  /** The characters at which a shell splits a value, or which its trace escapes. */
+  private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s'\"\\\\\\p{Cntrl}]+");
+
   private final ImmutableList<String> values;
 
   private AgentSecrets(ImmutableList<String> values) {
@@ -44,18 +47,33 @@ public final class AgentSecrets {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** The result without secrets in its reason and its standard error. */
+  /** The result without secrets in its reason, its standard error and its report. */
   public AgentResult hiddenIn(AgentResult result) {
-    if (values.isEmpty()) {
-      return result;
-    }
     return new AgentResult(
         result.status(),
         result.exitCode(),
         hiddenIn(result.reason()),
         result.output(),
         hiddenIn(result.errors()),
-        result.took());
+        result.took(),
+        hiddenInCommands(result.report()));
+  }
+
+  /**
+   * The lines of commands without secrets. A shell splits and quotes a value, and a command may have
+   * a secret that is no parameter.
+   */
+  public String hiddenInCommands(String text) {
+    ImmutableList<String> forms =
+        values.stream()
+            .flatMap(value ->
+                Stream.concat(
+                    Stream.of(value, value.replace("'", "'\\''")),
+                    BETWEEN_PARTS.splitAsStream(value).filter(part -> part.length() >= SHORTEST_PART)))
+            .distinct()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .collect(ImmutableList.toImmutableList());
+    return SecretRule.STANDARD.text(new AgentSecrets(forms).hiddenIn(text));
   }
 
   /** Also hides them in the standard output, where a person reads that. */
@@ -73,6 +91,9 @@ public final class AgentSecrets {
   }
 
   private Output hiddenIn(Output output) {
+    if (values.isEmpty()) {
+      return output;
+    }
     // Output that was cut may begin with the end of a secret.
     String hidden = hiddenIn(output.text());
     int from = output.dropped() > 0 ? Math.min(hidden.length(), values.getFirst().length()) : 0;

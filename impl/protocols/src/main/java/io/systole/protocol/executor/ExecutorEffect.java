@@ -62,6 +62,13 @@ public sealed interface ExecutorEffect {
   /** Report the result of an operation to the subscribers. */
   record Tell(Entry entry) implements ExecutorEffect {}
 
+  /**
+   * Report a failure that is met by another try. It is in no history.
+   *
+   * @param failures how many in a row there are now
+   */
+  record TellTolerated(Entry entry, long failures) implements ExecutorEffect {}
+
   /** Report to the subscribers that a resource's history was deleted. */
   record TellForgotten(String resource, String transitionKey) implements ExecutorEffect {}
 }

@@ -54,7 +54,7 @@ public sealed interface ExecutorEvent {
   /**
    * A watch reports that a process or the unit of a resource has ended.
    *
-   * @param evidence in words
+   * @param evidence in words; empty if a new watch has merely found no process
    */
   record Hinted(String resource, String evidence) implements ExecutorEvent {}
 

@@ -30,11 +30,12 @@ public final class ExecutorJournalCodec {
 
   /**
    * Entries of resources without a number are of the first format. The second added {@code
-   * <started>}, and the third the claim.
+   * <started>}, and the third the claim and the tolerated failures.
    */
   private static final int FORMAT = 3;
 
   private static final String NOTIFIED = "notified";
+  private static final String FAILURES = "failures";
 
   private ExecutorJournalCodec() {}
 
@@ -330,6 +331,7 @@ public final class ExecutorJournalCodec {
         .attribute("coordinator", call.epoch().coordinator().value())
         .attribute("ordered", call.orderedMillis())
         .attribute("again", Boolean.toString(call.again()))
+        .attribute(FAILURES, Optional.of(call.failures()).filter(n -> n > 0).map(String::valueOf))
         .child(AgentParameters.write("parameters", order.parameters()))
         .build();
   }
@@ -350,7 +352,8 @@ public final class ExecutorJournalCodec {
         order,
         epoch(element),
         number(element, "ordered"),
-        element.attribute("again", "").equals("true"));
+        element.attribute("again", "").equals("true"),
+        element.has(FAILURES) ? number(element, FAILURES) : 0);
   }
 
   private static Epoch epoch(Element element) throws XmlException {

@@ -36,6 +36,8 @@ import java.util.Optional;
  *   <li>A recurring call is repeated until it is cancelled, the resource is ordered into another
  *       role, or a probe finds it stopped. Its result is reported once, and then whenever it
  *       changes. A monitor may run ahead of its time: see {@link Hints}.
+ *   <li>A failure that may pass is met by another try, if the order allows that: see {@link
+ *       Tolerance}.
  *   <li>A result is stored before it is reported, and an order before it runs, so that an executor
  *       that is killed and comes back knows what it had promised.
  *   <li>A new process does not trust the journal about the state of a resource: see {@link
@@ -107,7 +109,7 @@ public final class ExecutorMachine
   }
 
   /** The first run reports only another result than the expected one, as each later run does. */
-  private static ManagedResource confirmed(
+  static ManagedResource confirmed(
       ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     Entry entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -203,6 +205,10 @@ public final class ExecutorMachine
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     Call call = found.get().running().orElseThrow();
     Entry entry = entry(call, event);
+    if (Tolerance.allows(state.watches(), found.get(), entry)) {
+      Tolerance.tryAgain(draft, found.get(), entry);
+      return draft.step();
+    }
     boolean mayRun = found.get().mayRunAsStarted(entry);
     ManagedResource resource =
         mayRun ? found.get() : found.get().with(found.get().claim().after(entry));
@@ -244,13 +250,14 @@ public final class ExecutorMachine
 
   private static void endedRecurring(
       ExecutorStepBuilder draft, ManagedResource resource, Entry entry) {
-    Recurrence recurrence = resource.recurring().get(entry.order().operation());
-    if (recurrence == null) {
+    Recurrence before = resource.recurring().get(entry.order().operation());
+    if (before == null) {
       throw new IllegalStateException("nobody wants the result of call " + entry.callId());
     }
-    ManagedResource next = resource;
+    Recurrence recurrence = before.after(0);
+    ManagedResource next = before.call().failures() == 0 ? resource : resource.recur(recurrence);
     if (Hints.answered(draft, entry)) {
-      next = resource.queue(recurrence.call());
+      next = next.queue(recurrence.call());
     } else {
       draft.act(new SetTimer(entry.callId(), entry.order().operation().intervalMillis()));
     }
@@ -317,10 +324,11 @@ public final class ExecutorMachine
       return resource.idle();
     }
     if (call.operation().canBeRepeated()) {
-      ManagedResource queued = resource.idle().queueFirst(call);
+      Call anew = call.operation().isRecurring() ? call : call.withFailures(0);
+      ManagedResource queued = resource.idle().queueFirst(anew);
       // It has to begin anew, which is not for a coordinator that was replaced meanwhile to order.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
-      return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(call), Outcome.SUPERSEDED);
+      return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
     Entry entry =
         new Entry(call.id(), call.order(), Outcome.INTERRUPTED, new Entry.Times(atMillis, 0, 0));

@@ -35,7 +35,11 @@ final class Hints {
     ManagedResource resource = draft.known(event.resource()).orElseThrow();
     long callId = monitor.get().id();
     boolean runs = resource.running().filter(call -> call.id() == callId).isPresent();
-    draft.put(state.watches().with(resource.id(), new Hint(event.evidence(), runs)));
+    String evidence =
+        event.evidence().isEmpty()
+            ? state.watches().evidence(resource.id()).orElse("")
+            : event.evidence();
+    draft.put(state.watches().with(resource.id(), new Hint(evidence, runs)));
     if (!resource.isActive(callId)) {
       draft.act(new CancelTimer(callId));
       draft.put(resource.queue(monitor.get()));
@@ -60,16 +64,23 @@ final class Hints {
     return again;
   }
 
+  /** A monitor that is tried again soon needs no hint. */
+  static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
+    if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
+      draft.put(draft.state().watches().without(resource));
+    }
+  }
+
   /** A failure names the hint that came before it. */
   static Entry explained(Watches watches, Entry result) {
     return watches
-        .hint(result.order().resource())
+        .evidence(result.order().resource())
         .filter(_ -> result.isFailure())
-        .map(hint ->
+        .map(evidence ->
             new Entry(
                 result.callId(),
                 result.order(),
-                result.outcome().after(hint.evidence()),
+                result.outcome().after(evidence),
                 result.times()))
         .orElse(result);
   }

@@ -37,6 +37,13 @@ public record History(
     return last.isEmpty() && recurring.isEmpty() && failure.isEmpty();
   }
 
+  /** Whether no operation has run once since the last failure. */
+  public boolean endsWithFailure() {
+    return failure
+        .filter(failed -> last.filter(later -> later.callId() > failed.callId()).isEmpty())
+        .isPresent();
+  }
+
   /** With one more entry in its place. */
   History with(Entry entry) {
     OperationKey operation = entry.order().operation();

@@ -65,8 +65,7 @@ public final class LrmHistory {
         .failure()
         .filter(failure -> failure.order().operation().isRecurring())
         .filter(failure -> !resource.recurring().containsKey(failure.order().operation()))
-        .filter(
-            failure -> history.last().filter(last -> last.callId() > failure.callId()).isEmpty())
+        .filter(_ -> history.endsWithFailure())
         .map(failure -> Long.toString(failure.callId()));
   }
 
@@ -207,6 +206,9 @@ public final class LrmHistory {
       if (value != null) {
         operation.attribute(end, value);
       }
+    }
+    if (order.operation().isRecurring()) {
+      operation.attribute(OperationRecord.TOLERATED, order.policy().tolerated());
     }
     outcome
         .restartParameters()

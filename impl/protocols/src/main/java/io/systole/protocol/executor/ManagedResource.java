@@ -169,6 +169,12 @@ public record ManagedResource(
         id, agent, waiting, Optional.of(call), true, recurring, history, started, claim);
   }
 
+  /** This call takes the place of the running one. */
+  ManagedResource running(Call call) {
+    return new ManagedResource(
+        id, agent, waiting, Optional.of(call), false, recurring, history, started, claim);
+  }
+
   ManagedResource with(History newHistory) {
     return new ManagedResource(
         id, agent, waiting, running, unwanted, recurring, newHistory, started, claim);

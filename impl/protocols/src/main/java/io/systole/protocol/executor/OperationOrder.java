@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
@@ -148,6 +149,14 @@ public record OperationOrder(
   public long timeoutMillis() {
     long asked = known("CRM_meta_timeout");
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;
+  }
+
+  /** The response to its failures. A connection that has failed is lost, so it tolerates none. */
+  public FailurePolicy policy() {
+    return FailurePolicy.ofOrder(
+        operation.name(),
+        operation.intervalMillis(),
+        agent.isConnection() ? ImmutableSortedMap.of() : parameters);
   }
 
   /** How long to wait before the operation runs for the first time. */

@@ -21,4 +21,9 @@ public record Recurrence(Call call, Optional<Outcome> told) {
   Recurrence told(Outcome outcome) {
     return new Recurrence(call.repeated(), Optional.of(outcome));
   }
+
+  /** The same after so many tolerated failures in a row. */
+  Recurrence after(long failures) {
+    return new Recurrence(call.withFailures(failures), told);
+  }
 }

@@ -19,7 +19,7 @@ public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> 
   /**
    * A sign that a resource may have failed.
    *
-   * @param evidence in words, such as "process 812 (nginx) has ended"
+   * @param evidence in words, such as "process 812 (nginx) has ended"; empty if there is none
    * @param missed whether the running monitor has begun before it
    */
   public record Hint(String evidence, boolean missed) {}
@@ -55,6 +55,11 @@ public record Watches(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> 
 
   Optional<Hint> hint(String resource) {
     return Optional.ofNullable(hints.get(resource));
+  }
+
+  /** The sign that a process or the unit of a resource has ended, if there is one. */
+  Optional<String> evidence(String resource) {
+    return hint(resource).map(Hint::evidence).filter(words -> !words.isEmpty());
   }
 
   Watches with(String resource, Hint hint) {

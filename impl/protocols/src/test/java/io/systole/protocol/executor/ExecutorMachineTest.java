@@ -79,6 +79,7 @@ final class ExecutorMachineTest {
 
   static String text(ExecutorEffect effect) {
     return switch (effect) {
+      case ExecutorEffect.TellTolerated told -> "tolerate " + told.failures();
       case Run(Call call, boolean started) ->
           "run "
               + call.id()

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedSet;
@@ -77,6 +78,11 @@ final class ExecutorPropertiesTest {
           case ExecutorEffect.CancelTimer(long callId) -> timers.remove(callId);
           case ExecutorEffect.Watch watch -> watched.add(watch.resource());
           case ExecutorEffect.Unwatch(String resource) -> watched.remove(resource);
+          case ExecutorEffect.TellTolerated(Entry entry, long failures) -> {
+            assertTrue(failures <= 2, entry + " is tolerated too often");
+            assertTrue(entry.outcome().rcCode() == 1 || !entry.order().operation().isMonitor());
+            assertTrue(!entry.order().operation().isNotification());
+          }
           case ExecutorEffect.Kill _, ExecutorEffect.Tell _, ExecutorEffect.TellForgotten _ -> {}
         }
       }
@@ -114,7 +120,7 @@ final class ExecutorPropertiesTest {
           new HashSet<>(running.values()).size(),
           "two calls of one resource: " + running);
       if (!call.operation().canBeRepeated()) {
-        assertEquals(true, everRun.add(call.order().key().toString()), call + " was run before");
+        assertEquals(true, everRun.add(call.order().key() + " " + call.failures()), call + " was run before");
       }
     }
 
@@ -149,7 +155,8 @@ final class ExecutorPropertiesTest {
       TransitionKey key =
           new TransitionKey(random.nextInt(30), now / 300 - random.nextInt(2), 0, "u" + now / 2000);
       if (draw < 40) {
-        return new Ordered(epoch(), Samples.order(key, resource(), operation()), now);
+        OperationOrder order = Samples.order(key, resource(), operation());
+        return new Ordered(epoch(), Samples.tolerating(order, random.nextInt(3)), now);
       }
       if (draw < 70 && !running.isEmpty()) {
         long callId = any(new ArrayList<>(running.keySet()));

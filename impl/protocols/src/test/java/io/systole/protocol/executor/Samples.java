@@ -61,4 +61,18 @@ final class Samples {
   static Ended ended(long callId, Outcome outcome) {
     return new Ended(callId, outcome, 150, 20);
   }
+
+  /** The order with so many further tries, whatever its operation is. */
+  static OperationOrder tolerating(OperationOrder order, int failures) {
+    return new OperationOrder(
+        order.key(),
+        order.resource(),
+        order.agent(),
+        order.operation(),
+        ImmutableSortedMap.<String, String>naturalOrder()
+            .putAll(order.parameters())
+            .put("CRM_meta_max_fail_ignore", Integer.toString(failures))
+            .put("CRM_meta_max_fail_restart", Integer.toString(failures))
+            .buildOrThrow());
+  }
 }

@@ -1,5 +1,8 @@
 package io.systole.scheduler.actions;
 
+import io.systole.cib.values.Values;
+import io.systole.cib.history.OperationRecord;
+import io.systole.scheduler.state.Operation;
 import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
@@ -27,12 +30,14 @@ final class HistoryChecks {
 
   private final ActionsBuilder actions;
   private final Digests digests;
+  private final OperationMeta metas;
   private final Unfencing unfencing;
   private final List<Action> reloads = new ArrayList<>();
 
   HistoryChecks(ActionsBuilder actions) {
     this.actions = actions;
     this.digests = new Digests(actions.cluster, actions.assignment::node);
+    this.metas = new OperationMeta(actions.cluster);
     this.unfencing = new Unfencing(actions);
   }
 
@@ -226,7 +231,7 @@ final class HistoryChecks {
       HistoryEntry entry = entries.get(i);
       boolean recurring = entry.intervalMillis() > 0;
       boolean past = isPast(history, entry);
-      if (recurring && inMaintenance(resource, node)) {
+      if (recurring && (inMaintenance(resource, node) || isPaused(resource, entry))) {
         if (!past) {
           cancel(resource, node, entry);
         }
@@ -243,6 +248,20 @@ final class HistoryChecks {
         }
       }
     }
+  }
+
+  private boolean isPaused(Resource resource, HistoryEntry entry) {
+    Operation operation = OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false);
+    return operation != null && metas.isPaused(resource, operation);
+  }
+
+  /** Whether a recurring call was ordered with another {@code max-fail-ignore}. */
+  private boolean toleratesOther(Resource resource, HistoryEntry entry) {
+    String recorded = entry.xml().attribute(OperationRecord.TOLERATED, "");
+    return !recorded.isEmpty()
+        && !entry.isLastFailure()
+        && Values.integer(recorded, 0)
+            != metas.policy(resource, entry.task(), entry.intervalMillis()).tolerated();
   }
 
   /** Such a monitor would report its failure again at once, and each plan would clear it. */
@@ -295,6 +314,9 @@ final class HistoryChecks {
     }
     switch (digests.compareOpenly(resource, node, entry)) {
       case SAME -> {
+        if (toleratesOther(resource, entry)) {
+          actions.action(name(resource, entry), node, true).reschedule = true;
+        }
         return false;
       }
       case RESCHEDULED -> actions.action(name(resource, entry), node, true).reschedule = true;

@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import io.systole.scheduler.state.OperationMeta;
 import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
@@ -17,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class RecurringActions {
 
   private final ActionsBuilder actions;
+  private final OperationMeta metas;
 
   RecurringActions(ActionsBuilder actions) {
     this.actions = actions;
+    this.metas = new OperationMeta(actions.cluster);
   }
 
   void add(Resource resource) {
@@ -39,6 +42,7 @@ final class RecurringActions {
       boolean recurs =
           operation.intervalMillis() > 0
               && operation.enabled()
+              && !metas.isPaused(resource, operation)
               && !changesState(operation.name())
               && !ambiguous(resource, operation);
       if (!recurs) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.scheduler.preferences.FailedPrimaries;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
@@ -63,6 +64,7 @@ final class DutyStatement {
 
   /** Adds the actions for the plan's changes of roles, and for the notifications that it owes. */
   void add() {
+    addForPrimaries();
     Duties inherited = agenda.duties();
     Map<String, Duty> steps = new LinkedHashMap<>();
     ListMultimap<String, Action> actions = MultimapBuilder.hashKeys().arrayListValues().build();
@@ -110,6 +112,41 @@ final class DutyStatement {
     } else if (owesAny) {
       agenda.ledger.store(postponed, last);
     }
+  }
+
+  /** A primary's duty ends with its demotion, since its node may leave before the plan ends. */
+  private void addForPrimaries() {
+    Map<String, Duty> lasting = new LinkedHashMap<>();
+    for (Duty duty : FailedPrimaries.duties(agenda.cluster)) {
+      List<Action> demotions = duty.task() == Duty.Task.RESIGN ? demotions(duty) : List.of();
+      if (demotions.isEmpty()) {
+        lasting.put(duty.id(), duty);
+      } else {
+        Action _ = oweUntil(List.of(duty), demotions);
+      }
+    }
+    for (Action promotion : agenda.all(one -> one.is("promote") && agenda.isOrder(one))) {
+      FailedPrimaries.ofPromotion(
+              requireNonNull(promotion.resource()), requireNonNull(promotion.node()))
+          .filter(duty -> groundless.stream().noneMatch(one -> one.id().equals(duty.id())))
+          .ifPresent(duty -> lasting.putIfAbsent(duty.id(), duty));
+    }
+    postpone(List.copyOf(lasting.values()));
+  }
+
+  private List<Action> demotions(Duty primary) {
+    String id = Duty.id(primary.resource(), "demote", primary.node().value());
+    return Stream.concat(
+            agenda
+                .all(one ->
+                    agenda.isOrder(one) && duty(one).filter(its -> its.id().equals(id)).isPresent())
+                .stream(),
+            agenda.underWay.entries().stream()
+                .filter(one -> agenda.underWay.runs(one) && one.call().is("demote"))
+                .filter(one ->
+                    Duty.id(one.call().resource(), "demote", one.call().node().value()).equals(id))
+                .map(agenda.ledger::begun))
+        .toList();
   }
 
   /** The steps of an ordered clone keep their order, also if its instances get other numbers. */

@@ -382,7 +382,7 @@ public final class Duties {
               && there.filter(one -> isPromoted(one) || !one.status().doubted()).isPresent();
       case START -> there.isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isEmpty() || since.isEmpty();
-      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> false;
+      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW -> false;
     };
   }
 
@@ -391,7 +391,7 @@ public final class Duties {
       case STOP -> there.filter(one -> one.status().role() != Role.STOPPED).isEmpty();
       case DEMOTE -> there.filter(Duties::isPromoted).isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isPresent();
-      case START, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> false;
+      case START, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW -> false;
     };
   }
 

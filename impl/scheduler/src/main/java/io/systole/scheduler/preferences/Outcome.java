@@ -53,7 +53,7 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());
       case PROMOTE -> promoted.containsEntry(duty.resource(), duty.node().value());
-      case DEMOTE, STOP, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> true;
+      case DEMOTE, STOP, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW -> true;
     };
   }
 
@@ -67,7 +67,7 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
       }
       case START -> active.put(duty.resource(), node);
       case PROMOTE -> promoted.put(duty.resource(), node);
-      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, REVIEW -> {}
+      case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW -> {}
     }
   }
 

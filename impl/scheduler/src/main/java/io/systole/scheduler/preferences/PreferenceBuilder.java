@@ -75,6 +75,7 @@ final class PreferenceBuilder {
     new StickinessRule(this).apply();
     sticky = Range.closedOpen(lasting, contributions.size());
     new ThresholdRule(this).apply();
+    FailedPrimaries.ban(this);
     new MembershipRule(this).apply();
     new ContainerRule(this).apply();
     new DiscoveryRule(this).apply();

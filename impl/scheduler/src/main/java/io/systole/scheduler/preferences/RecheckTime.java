@@ -37,8 +37,9 @@ final class RecheckTime {
     }
   }
 
-  /** Notes the rules of all sets of attributes. */
+  /** Notes the rules of all sets of attributes, and the pauses of monitors. */
   void noteSets() {
+    cluster.resources().forEach(resource -> note(resource.pausedUntil()));
     if (dated) {
       cluster.cib().at("configuration").stream()
           .flatMap(Element::descendants)

@@ -31,6 +31,9 @@ final class Definition {
   final int stickiness;
   final long failureTimeoutSeconds;
 
+  /** The end of the pause of its monitors, in seconds since 1970; 0 without one. */
+  long pausedUntil;
+
   /** The members of a group, or the content of a clone. */
   ImmutableList<Definition> parts = ImmutableList.of();
 
@@ -52,6 +55,9 @@ final class Definition {
 
     /** See {@link OperationMeta#of}. */
     @Nullable ImmutableMap<String, String> options;
+
+    /** Whether no set of options disables it. */
+    @Nullable Boolean enabled;
 
     /** If it is the same for all instances on all nodes. */
     Digests.@Nullable Expected expected;

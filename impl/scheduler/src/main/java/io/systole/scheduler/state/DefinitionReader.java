@@ -1,5 +1,8 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.rules.Dates;
+import java.time.ZoneId;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.OptionValues;
@@ -20,12 +23,14 @@ final class DefinitionReader {
   private final References references;
   private final ResourceOptions options;
   private final RuleInput input;
+  private final ZoneId zone;
 
   DefinitionReader(ResolvedConfiguration configuration) {
     this.section = configuration.element().child("resources").orElse(Element.of("resources"));
     this.references = configuration.references();
     this.options = configuration.resourceOptions();
     this.input = configuration.input();
+    this.zone = configuration.sets().zone();
   }
 
   /** The outermost resources, and then the connections to guests that follow from them. */
@@ -61,6 +66,12 @@ final class DefinitionReader {
       meta.put("is-managed", "false");
     }
     Definition definition = new Definition(xml, OptionValues.of(meta), operations(xml));
+    definition.pausedUntil =
+        definition
+            .options
+            .usable(ResourceOption.MONITORS_PAUSED_UNTIL)
+            .map(date -> Dates.parse(date, 0, zone).orElse(0))
+            .orElse(0L);
     definition.madeAnonymous = madeAnonymous;
     ImmutableList.Builder<Definition> parts = ImmutableList.builder();
     for (Element part : parts(xml, kind)) {

@@ -1,5 +1,8 @@
 package io.systole.scheduler.state;
 
+import com.google.common.primitives.Ints;
+import io.systole.cib.values.Score;
+import io.systole.cib.FailCountKey;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -57,6 +60,12 @@ public final class FailureHistory {
   /** How often it failed, whether that still counts or not. */
   public int remembered(Resource resource, Node node) {
     return of(node).of(resource).count();
+  }
+
+  /** How often one operation failed, whether that still counts or not. */
+  public int ofOperation(Resource resource, Node node, String task, long interval) {
+    FailCountKey key = FailCountKey.of(resource.nameOnNodes(), task, Ints.saturatedCast(interval));
+    return Score.parse(node.attributes.getOrDefault(key.countAttribute(), "0"), 0);
   }
 
   /** When it last failed, in seconds since the epoch, or 0. */

@@ -1,5 +1,8 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.Maps;
+import io.systole.cib.resources.OperationOptions;
+import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionValues;
@@ -68,24 +71,19 @@ public final class OperationMeta {
 
   private Map<String, String> read(Resource resource, String task, long interval) {
     Operation configured = find(resource, task, interval, true);
-    Map<String, String> meta = new LinkedHashMap<>();
-    RuleInput input =
-        sets.at(now)
-            .withResource(resource.agent())
-            .withOperation(new RuleInput.Operation(task, interval));
-    if (configured != null) {
-      configured.xml().attributes().forEach(meta::put);
-      meta.remove("id");
-      meta.remove("interval");
-      sets.read(configured.xml(), SetKind.OPTIONS, input, meta);
-    }
+    RuleInput input = input(resource, task, interval);
+    Map<String, String> meta =
+        configured == null
+            ? new LinkedHashMap<>()
+            : OperationOptions.own(sets, configured.xml().without("id"), input);
     if (task.equals("monitor") && interval == 0 && !meta.containsKey("timeout")) {
       Operation model = mostFrequentMonitor(resource);
       if (model != null) {
         timeoutOf(model, input).ifPresent(t -> meta.put("timeout", t));
       }
     }
-    defaults.ifPresent(d -> sets.read(d, SetKind.OPTIONS, input, meta));
+    FailurePolicy.addDefaults(
+        task, meta, () -> defaults.ifPresent(d -> sets.read(d, SetKind.OPTIONS, input, meta)));
     if (interval > 0) {
       meta.put("interval", Long.toString(interval));
     } else {
@@ -120,9 +118,7 @@ public final class OperationMeta {
   }
 
   private Optional<String> timeoutOf(Operation operation, RuleInput input) {
-    Map<String, String> meta = new LinkedHashMap<>(operation.xml().attributes());
-    sets.read(operation.xml(), SetKind.OPTIONS, input, meta);
-    return Optional.ofNullable(meta.get("timeout"));
+    return Optional.ofNullable(OperationOptions.own(sets, operation.xml(), input).get("timeout"));
   }
 
   private static @Nullable Operation mostFrequentMonitor(Resource resource) {
@@ -180,9 +176,58 @@ public final class OperationMeta {
         || (task.equals("stop") && needsAStop && resource.isPrimitive());
   }
 
-  /** Returns the response to a failure of the operation. */
-  public OnFail onFail(Resource resource, String task, long interval, Map<String, String> meta) {
-    String value = meta.getOrDefault("on-fail", "").toLowerCase(Locale.ROOT);
+  /** The policy for the failures of an operation. A connection has only its {@code on-fail}. */
+  public FailurePolicy policy(Resource resource, String task, long interval) {
+    Map<String, String> meta = of(resource, task, interval);
+    return new FailurePolicy(
+        task,
+        interval,
+        OptionValues.of(resource.isConnection ? Maps.filterKeys(meta, "on-fail"::equals) : meta));
+  }
+
+  /**
+   * Whether a recurring operation is not to run now. The monitor of a connection reports its loss,
+   * and one for the role Stopped guards promise 1, so these have no pause.
+   */
+  public boolean isPaused(Resource resource, Operation operation) {
+    if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {
+      return false;
+    }
+    boolean paused =
+        resource.definition.pausedUntil > now
+            || !isEnabled(resource, operation);
+    return paused
+        && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
+  }
+
+  /** A set that disables an operation goes before its attribute {@code enabled="true"}. */
+  private boolean isEnabled(Resource resource, Operation operation) {
+    Definition.Task known = resource.definition.task(operation.name(), operation.intervalMillis());
+    if (known.enabled == null) {
+      RuleInput input = input(resource, operation.name(), operation.intervalMillis());
+      Map<String, String> meta = new LinkedHashMap<>();
+      sets.read(operation.xml(), SetKind.OPTIONS, input, meta);
+      defaults
+          .filter(_ -> !operation.xml().has("enabled"))
+          .ifPresent(all -> sets.read(all, SetKind.OPTIONS, input, meta));
+      known.enabled = OptionValues.of(meta).flag(OperationOption.ENABLED);
+    }
+    return known.enabled;
+  }
+
+  private RuleInput input(Resource resource, String task, long interval) {
+    return sets.at(now)
+        .withResource(resource.agent())
+        .withOperation(new RuleInput.Operation(task, interval));
+  }
+
+  /**
+   * Returns the response to a failure of the operation.
+   *
+   * @param counted its fail count on that node
+   */
+  public OnFail onFail(Resource resource, String task, long interval, int counted) {
+    String value = policy(resource, task, interval).onFail(counted);
     // Neither a start nor a probe that fails has lost a connection that was there.
     boolean losesNode =
         resource.isConnection

@@ -467,4 +467,9 @@ public final class Resource {
   public String toString() {
     return id;
   }
+
+  /** The end of the pause of its monitors, in seconds since 1970; 0 if none was set. */
+  public long pausedUntil() {
+    return definition.pausedUntil;
+  }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.Comparators;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.OperationRecord;
@@ -322,8 +323,33 @@ final class ResultReader {
   // Failures
 
   private OnFail onFail(Outcome outcome, HistoryEntry entry) {
-    Map<String, String> meta = metas.of(outcome.resource, entry.task(), entry.intervalMillis());
-    return metas.onFail(outcome.resource, entry.task(), entry.intervalMillis(), meta);
+    int counted = counted(outcome, entry.task(), entry.intervalMillis());
+    OnFail own = metas.onFail(outcome.resource, entry.task(), entry.intervalMillis(), counted);
+    return entry.task().equals("demote") && own != OnFail.IGNORE ? escalated(outcome, own) : own;
+  }
+
+  /** A failed demotion takes the place of the failure that has led to it, but not of its count. */
+  private OnFail escalated(Outcome outcome, OnFail own) {
+    OnFail worst = Comparators.max(own, escalation(outcome, "promote", 0));
+    for (Operation operation : outcome.resource.operations) {
+      if (operation.intervalMillis() > 0) {
+        worst =
+            Comparators.max(
+                worst, escalation(outcome, operation.name(), operation.intervalMillis()));
+      }
+    }
+    return worst;
+  }
+
+  private OnFail escalation(Outcome outcome, String task, long interval) {
+    int counted = counted(outcome, task, interval);
+    return counted > 0 && metas.policy(outcome.resource, task, interval).isLimited()
+        ? metas.onFail(outcome.resource, task, interval, counted)
+        : OnFail.IGNORE;
+  }
+
+  private int counted(Outcome outcome, String task, long interval) {
+    return cluster.failures.ofOperation(outcome.resource, outcome.node, task, interval);
   }
 
   /** Whether a new host could not connect, in a live plan and with the default {@code on-fail}. */

@@ -30,16 +30,23 @@ public final class Chronicle {
   private final ImmutableListMultimap<Kind, Incident> incidents;
   private final Map<String, Stays> stays = new TreeMap<>();
   private final long end;
+  private final Tries tries;
 
   /**
    * @param calls in the order in which they began
    */
-  public Chronicle(List<Service> services, List<Call> calls, List<Incident> incidents, long end) {
+  public Chronicle(List<Service> services, List<Call> runs, List<Incident> incidents, long end) {
+    this.tries = new Tries(runs);
+    List<Call> calls = tries.calls();
     this.services = Maps.uniqueIndex(services, Service::id);
     this.operations = ImmutableList.copyOf(Iterables.filter(calls, call -> !call.is("monitor")));
     this.byResource = Multimaps.index(calls, Call::resource);
     this.incidents = Multimaps.index(incidents, Incident::kind);
     this.end = end;
+  }
+
+  Tries tries() {
+    return tries;
   }
 
   long end() {

@@ -14,6 +14,8 @@ public enum Rule {
   CAPACITY,
   /** An operation is not repeated. */
   OPERATION_ONCE,
+  /** A call that fails has the further tries of its {@code max-fail-restart}, and no more. */
+  TRIES,
   /** Surviving instances are notified before and after an operation. */
   NOTIFICATION_SENT,
   /** Surviving instances are notified of the stop that a fencing implies. */
@@ -53,6 +55,7 @@ public enum Rule {
             new ReasonCheck(run).findings(),
             new RefreshCheck(run).findings(),
             new MigrationCheck(run).findings(),
+            run.tries().findings(run),
             new HintCheck(run).findings(),
             new DelayCheck(run).findings())
         .flatMap(found -> found)

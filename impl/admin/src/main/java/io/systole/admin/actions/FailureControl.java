@@ -1,0 +1,70 @@
+package io.systole.admin.actions;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Action;
+import io.systole.admin.status.Running;
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.resources.PrimaryHold;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/** Pauses the monitors of a resource, and releases a held primary. */
+public final class FailureControl {
+  private static final String UNTIL = ResourceOption.MONITORS_PAUSED_UNTIL.word();
+
+  private FailureControl() {}
+
+  /** Returns the end of the pause. The term has a length. */
+  public static Action<String> pauseMonitors(String id, ResourceControl.Term term) {
+    String end = term.end().orElseThrow();
+    return target -> {
+      Resource resource = Running.instances(Services.present(target.cib()), id).getFirst();
+      if (resource.isConnection()) {
+        throw new AdminException(
+            Kind.UNSAFE,
+            id + " is the connection to a remote node, and its monitor reports the loss of that",
+            "Pause the monitors of the resources on that node.");
+      }
+      String _ = ResourceControl.setMeta(id, UNTIL, end).perform(target);
+      target.note("the cluster does not notice a crash of " + id + " until " + end);
+      return end;
+    };
+  }
+
+  /** Ends the pause that a command has begun. */
+  public static Action<String> resumeMonitors(String id) {
+    return ResourceControl.setMeta(id, UNTIL, "");
+  }
+
+  /** Removes the holds of a clone, and returns their nodes. A member stands for its clone. */
+  public static Action<List<String>> release(String id, Optional<String> node) {
+    return target -> {
+      ClusterState cluster = Services.present(target.cib());
+      String clone = Running.instances(cluster, id).getFirst().top().id();
+      Optional<String> only =
+          node.isPresent()
+              ? Optional.of(CibFragments.knownNode(target.cib(), node.get()))
+              : Optional.empty();
+      List<PrimaryHold> holds =
+          target.cib().child("configuration").stream()
+              .flatMap(configuration -> PrimaryHold.all(configuration).stream())
+              .filter(hold -> hold.resource().equals(clone))
+              .filter(hold -> only.map(name -> NodeName.same(name, hold.node())).orElse(true))
+              .toList();
+      target.concerns(List.of(clone));
+      if (!holds.isEmpty()) {
+        target
+            .access()
+            .edit(holds.stream().map(one -> ManualConstraint.removal(one.id())).toArray(Element[]::new));
+      }
+      return holds.stream().map(PrimaryHold::node).toList();
+    };
+  }
+}

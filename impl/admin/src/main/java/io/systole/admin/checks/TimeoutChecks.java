@@ -1,0 +1,108 @@
+package io.systole.admin.checks;
+
+import com.google.common.base.Strings;
+import io.systole.admin.pictures.TimeChart;
+import io.systole.admin.status.Hiccups;
+import io.systole.cib.Hiccup;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.values.Values;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Warns of the operations that have come near the timeout that they have now. */
+final class TimeoutChecks {
+  private final ClusterState cluster;
+  private final Map<List<Object>, Run> longest = new LinkedHashMap<>();
+
+  private record Run(Resource resource, String task, long interval, String node, long millis) {}
+
+  TimeoutChecks(ClusterState cluster) {
+    this.cluster = cluster;
+  }
+
+  /** A history has only the first run of a monitor, and the last of the other operations. */
+  void check(Findings out) {
+    for (Hiccups.OfResource one : Hiccups.of(cluster)) {
+      Hiccup hiccup = one.hiccup();
+      hiccup
+          .slowest()
+          .map(Hiccup.Slowest::tookMillis)
+          .ifPresent(millis ->
+              note(
+                  new Run(
+                      one.resource(),
+                      hiccup.operation(),
+                      hiccup.intervalMillis(),
+                      hiccup.node(),
+                      millis)));
+    }
+    cluster.resources().stream().filter(one -> !one.orphan()).forEach(this::histories);
+    longest.values().forEach(run -> judge(run, out));
+  }
+
+  private void histories(Resource resource) {
+    resource
+        .status()
+        .histories()
+        .forEach((node, history) ->
+            history.entries().stream()
+                .map(entry -> new OperationRecord(entry.xml()))
+                .filter(OperationRecord::isDone)
+                .forEach(call ->
+                    note(
+                        new Run(
+                            resource,
+                            call.operation(),
+                            call.intervalMillis(),
+                            node.name(),
+                            Values.millis(call.element().attribute("exec-time", "0") + "ms")
+                                .orElse(0)))));
+  }
+
+  private void note(Run run) {
+    longest.merge(
+        List.of(run.resource.configId(), run.task, run.interval),
+        run,
+        (one, other) -> other.millis > one.millis ? other : one);
+  }
+
+  private void judge(Run run, Findings out) {
+    long timeout =
+        Long.parseLong(
+            new OperationMeta(cluster)
+                .of(run.resource, run.task, run.interval)
+                .getOrDefault("timeout", "0"));
+    if (!Hiccup.isNear(run.millis, timeout)) {
+      return;
+    }
+    String role =
+        Optional.ofNullable(OperationMeta.find(run.resource, run.task, run.interval, true))
+            .map(Operation::xml)
+            .flatMap(op -> op.attribute("role"))
+            .map(" role="::concat)
+            .orElse("");
+    out.add(
+        Check.NEAR_TIMEOUT,
+        Strings.lenientFormat(
+            "the %s of %s has taken %s on %s, and its timeout is %s",
+            run.task,
+            run.resource.configId(),
+            TimeChart.duration(run.millis),
+            run.node,
+            TimeChart.duration(timeout)),
+        "a timeout of twice the longest run",
+        Strings.lenientFormat(
+            "systole resource update %s --op '%s%s interval=%s timeout=%ss'",
+            run.resource.configId(),
+            run.task,
+            role,
+            run.interval % 1000 == 0 ? run.interval / 1000 + "s" : run.interval + "ms",
+            Math.ceilDiv(2 * run.millis, 1000)));
+  }
+}

@@ -1,0 +1,32 @@
+package io.systole.admin.status;
+
+import io.systole.cib.Hiccup;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Finds the resources of the {@link Hiccup}s in a status. */
+public final class Hiccups {
+  private Hiccups() {}
+
+  /** A hiccup with an instance of its primitive. */
+  public record OfResource(Resource resource, Hiccup hiccup) {}
+
+  /** Those whose resource and node are still configured. */
+  public static List<OfResource> of(ClusterState cluster) {
+    List<Hiccup> all = Hiccup.all(cluster.cib());
+    Map<String, Resource> byName = new HashMap<>();
+    if (!all.isEmpty()) {
+      cluster.resources().stream()
+          .filter(one -> one.isPrimitive() && !one.orphan())
+          .forEach(one -> byName.putIfAbsent(one.nameOnNodes(), one));
+    }
+    return all.stream()
+        .filter(one -> byName.containsKey(one.resource()) && cluster.node(one.node()) != null)
+        .map(one -> new OfResource(Objects.requireNonNull(byName.get(one.resource())), one))
+        .toList();
+  }
+}

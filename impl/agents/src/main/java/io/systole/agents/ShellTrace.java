@@ -1,0 +1,56 @@
+package io.systole.agents;
+
+import com.google.common.collect.ImmutableList;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs a shell script with a trace. Only bash can write that to a file of its own. On standard
+ * error it would end up in the output that the script captures.
+ *
+ * @param file not a pipe: a subshell that outlives the call would be killed by its next line
+ */
+record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
+
+  /** The bytes of a trace that are kept, from its end. */
+  private static final int KEPT_BYTES = 256 << 10;
+
+  private static final String BASH = "/bin/bash";
+
+  private static final Pattern SHEBANG =
+      Pattern.compile("#! *(?:/usr)?/bin/(?:env +)?(ba|da|)sh(?: +(-[a-z]+))? *\n");
+
+  private static final String SCRIPT =
+      "exec 19>>\"$1\"; shift; BASH_XTRACEFD=19; PS4='+ ${BASH_SOURCE:+${BASH_SOURCE##*/}}:$LINENO: '; set -x; . \"$0\"";
+
+  /** Empty unless the call asks for a trace, and its program is a shell script. */
+  static Optional<ShellTrace> of(AgentCall call, Path program, Optional<Path> folder) {
+    if (!call.limits().care().contains(Command.Care.TRACE) || !Files.isExecutable(Path.of(BASH))) {
+      return Optional.empty();
+    }
+    Matcher first = SHEBANG.matcher(ProcessTable.text(program));
+    if (!first.lookingAt()) {
+      return Optional.empty();
+    }
+    ImmutableList.Builder<String> shell = ImmutableList.<String>builder().add(BASH);
+    if (!first.group(1).equals("ba")) {
+      shell.add("--posix");
+    }
+    Optional.ofNullable(first.group(2)).ifPresent(shell::add);
+    return folder
+        .flatMap(logs -> AgentLogFile.of(logs, call.resource() + ":trace"))
+        .map(file -> new ShellTrace(shell.add("-c", SCRIPT, program.toString()).build(), file));
+  }
+
+  ImmutableList<String> argv(String action) {
+    return ImmutableList.<String>builder().addAll(shell).add(file.path().toString(), action).build();
+  }
+
+  /** The result with the trace as its standard output. */
+  CommandResult movedInto(CommandResult result) {
+    return result.with(file.take(/* active= */ true, KEPT_BYTES), result.errors());
+  }
+}

@@ -1,0 +1,54 @@
+package io.systole.cib.resources;
+
+import io.systole.cib.options.FailurePolicy;
+import io.systole.cib.options.OptionValues;
+import io.systole.cib.rules.RuleInput;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the options of an operation from its {@code <op>}, its sets and the defaults. */
+public final class OperationOptions {
+
+  private OperationOptions() {}
+
+  /**
+   * The options as they are written.
+   *
+   * @param input names the resource and the operation
+   */
+  public static Map<String, String> own(AttributeSets sets, Element op, RuleInput input) {
+    Map<String, String> options = new LinkedHashMap<>(op.attributes());
+    sets.read(op, SetKind.OPTIONS, input, options);
+    return options;
+  }
+
+  /** The policy of an operation of a primitive, to which its template is applied. */
+  public static FailurePolicy policy(
+      ResolvedConfiguration configuration, Element primitive, String task, long intervalMillis) {
+    RuleInput input =
+        ResourceOptions.about(primitive, configuration.input())
+            .withOperation(new RuleInput.Operation(task, intervalMillis));
+    Map<String, String> options =
+        configuration.references().operations(primitive).stream()
+            .filter(op -> op.attribute("name", "").equals(task) && interval(op) == intervalMillis)
+            .findFirst()
+            .map(op -> own(configuration.sets(), op, input))
+            .orElseGet(LinkedHashMap::new);
+    Optional<Element> defaults = configuration.element().child("op_defaults");
+    FailurePolicy.addDefaults(
+        task,
+        options,
+        () ->
+            defaults.ifPresent(
+                all -> configuration.sets().read(all, SetKind.OPTIONS, input, options)));
+    return new FailurePolicy(task, intervalMillis, OptionValues.of(options));
+  }
+
+  /** The interval of an {@code <op>}, in milliseconds. */
+  public static long interval(Element op) {
+    return Math.max(0, Values.millis(op.attribute("interval"), 0));
+  }
+}

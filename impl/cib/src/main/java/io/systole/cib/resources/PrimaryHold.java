@@ -1,0 +1,56 @@
+package io.systole.cib.resources;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+
+/**
+ * The location constraint that keeps a clone away from the node on which its primary has failed
+ * (ADR 70).
+ *
+ * @param resource the id of the clone
+ */
+public record PrimaryHold(String id, String resource, String node) {
+
+  /** The reason for its score. */
+  public static final String REASON = "it has failed there as a primary, and is held";
+
+  private static final String PREFIX = "failed-primary-";
+  private static final String TAG = "rsc_location";
+
+  /** A new hold, whose id no element of the configuration has. */
+  public static PrimaryHold of(Element configuration, String resource, String node) {
+    String id = PREFIX + resource + "-on-" + node.replaceAll("[^\\w.-]", "_");
+    References references = References.of(configuration);
+    while (references.find(id) != null) {
+      id += "_";
+    }
+    return new PrimaryHold(id, resource, node);
+  }
+
+  /** The holds in a {@code <configuration>}. */
+  public static ImmutableList<PrimaryHold> all(Element configuration) {
+    return configuration.child("constraints").stream()
+        .flatMap(all -> all.children(TAG).stream())
+        .filter(one -> isId(one.id()) && one.has("rsc") && one.has("node"))
+        .map(one -> new PrimaryHold(one.id(), one.attribute("rsc", ""), one.attribute("node", "")))
+        .collect(toImmutableList());
+  }
+
+  /** Whether a constraint with this id is a hold. */
+  public static boolean isId(String id) {
+    return id.startsWith(PREFIX);
+  }
+
+  /** Whether a {@code <configuration>} holds this clone on this node. */
+  public static boolean exists(Element configuration, String resource, String node) {
+    return all(configuration).stream()
+        .anyMatch(one -> one.resource.equals(resource) && NodeName.same(one.node, node));
+  }
+
+  public Element constraint() {
+    return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
+  }
+}

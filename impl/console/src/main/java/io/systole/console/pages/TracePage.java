@@ -1,0 +1,42 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.tag;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.status.AgentTrace;
+import java.util.Optional;
+
+/** Waits for the next call of a resource's agent, and shows its trace. */
+final class TracePage {
+  private TracePage() {}
+
+  static Page page(Visit visit) throws AdminException {
+    String id = visit.request().segment("id");
+    AgentTrace trace =
+        AgentTrace.of(
+            visit.session(),
+            new AgentTrace.Wanted(id, Optional.empty(), 1, AgentTrace.LONGEST_REQUEST),
+            _ -> {});
+    Html answer =
+        Parts.answer(
+            trace.calls().isEmpty() ? Tone.WARNING : Tone.NEUTRAL,
+            trace.calls().isEmpty()
+                ? "No call of " + id + " has ended in time."
+                : "This is the next call of " + id + ", without secrets.",
+            String.join(". ", trace.untraced()),
+            all(
+                Parts.button(Links.service(id) + "/trace", "Trace the next call"),
+                Parts.button(Links.service(id), "Back to " + id)));
+    return Page.fixed(
+        "Trace of " + id,
+        all(
+            answer,
+            trace.calls().stream()
+                .map(call ->
+                    Parts.card(
+                        call.heading(),
+                        Parts.scroll(call.heading(), tag("pre", String.join("\n", call.lines())))))));
+  }
+}

@@ -1,0 +1,139 @@
+package io.systole.daemons.controller;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import io.systole.agents.AgentResult;
+import io.systole.cib.Author;
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.Hiccup;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.values.Values;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Stores the {@link Hiccup}s that this node's executor reports in the status. */
+final class HiccupKeeper implements AutoCloseable {
+
+  /** The least time between two writes. A hanging disk troubles many operations at once. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The most entries of the status. The oldest ones give way. */
+  private static final int MAX_STORED = 1000;
+
+  private final RoleContext context;
+  private final CibClient manager;
+  private final Map<String, Hiccup> unstored = new LinkedHashMap<>();
+  private Optional<EventLoop.Timer> pause = Optional.empty();
+  private boolean writing;
+  private Cib cib = Cib.empty();
+
+  HiccupKeeper(RoleContext context, CibClient manager) {
+    this.context = context;
+    this.manager = manager;
+  }
+
+  void cibChanged(Cib changed) {
+    cib = changed;
+  }
+
+  /** Takes the executor's {@code <hiccup>}. */
+  void reported(Element event) {
+    event.child("executed").map(result -> read(event, result)).ifPresent(this::add);
+    if (pause.isEmpty() && !writing) {
+      store();
+    }
+  }
+
+  @Override
+  public void close() {
+    pause.ifPresent(EventLoop.Timer::cancel);
+  }
+
+  private void add(Hiccup hiccup) {
+    if (unstored.size() < MAX_STORED) {
+      unstored.merge(hiccup.id(), hiccup, Hiccup::plus);
+    }
+  }
+
+  private void store() {
+    pause = Optional.empty();
+    Map<String, Hiccup> stored = new LinkedHashMap<>();
+    Hiccup.all(cib.root()).forEach(one -> stored.put(one.id(), one));
+    List<Hiccup> news = List.copyOf(unstored.values());
+    List<CibEdit> edits = new ArrayList<>();
+    for (Hiccup one : news) {
+      Optional<Hiccup> known = Optional.ofNullable(stored.get(one.id()));
+      Hiccup sum = known.map(old -> old.plus(one)).orElse(one);
+      if (!known.equals(Optional.of(sum))) {
+        edits.add(sum.stored());
+      }
+    }
+    Map<String, Hiccup> others = Maps.filterKeys(stored, id -> !unstored.containsKey(id));
+    others.values().stream()
+        .sorted(Comparator.comparingLong(HiccupKeeper::latest))
+        .limit(Math.max(0, others.size() + news.size() - MAX_STORED))
+        .forEach(old -> edits.add(old.removed()));
+    unstored.clear();
+    if (!edits.isEmpty()) {
+      writing = true;
+      CibChange change = CibChange.of(ImmutableList.copyOf(edits)).from(Author.Simple.CLUSTER);
+      manager.change(CibEditCodec.write(change), () -> written(List.of()), () -> written(news));
+    }
+  }
+
+  /** The CIB manager refuses a write while a node joins. */
+  private void written(List<Hiccup> refused) {
+    List<Hiccup> later = List.copyOf(unstored.values());
+    unstored.clear();
+    refused.forEach(this::add);
+    later.forEach(this::add);
+    writing = false;
+    pause = Optional.of(context.loop().after(PAUSE, "hiccups", this::store));
+  }
+
+  private static long latest(Hiccup one) {
+    return Math.max(
+        one.failures().map(Hiccup.Failures::seconds).orElse(0L),
+        one.slowest().map(Hiccup.Slowest::seconds).orElse(0L));
+  }
+
+  private Hiccup read(Element event, Element executed) {
+    OperationRecord result = new OperationRecord(executed);
+    long seconds = context.platform().nowMillis() / 1000;
+    String reason = executed.attribute("exit-reason", "");
+    Hiccup.Failures failure =
+        new Hiccup.Failures(
+            1,
+            number(event, "failures"),
+            number(event, "limit"),
+            seconds,
+            reason.isEmpty() ? AgentResult.describe(result.status(), result.rc()) : reason);
+    boolean failed = failure.inRow() > 0;
+    return new Hiccup(
+        executed.attribute("rsc", ""),
+        executed
+            .at("lrm_resource", OperationRecord.TAG)
+            .flatMap(entry -> entry.attribute("on_node"))
+            .orElse(context.node().value()),
+        executed.attribute("reload", result.operation()),
+        result.intervalMillis(),
+        Optional.of(failure).filter(_ -> failed),
+        Optional.of(new Hiccup.Slowest(number(executed, "exec-time"), seconds))
+            .filter(_ -> !failed));
+  }
+
+  private static long number(Element element, String name) {
+    return Values.strictNumber(element.attribute(name, "")).orElse(0L);
+  }
+}

@@ -1,0 +1,106 @@
+package io.systole.protocol.executor;
+
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.OcfResult;
+import io.systole.protocol.executor.ExecutorEffect.Run;
+import io.systole.protocol.executor.ExecutorEffect.SetTimer;
+import io.systole.protocol.executor.ExecutorEffect.TellTolerated;
+import java.util.Objects;
+
+/**
+ * Meets a failure that may pass by another try. Such a failure enters no history, so the DC sees
+ * one longer operation, or a monitor whose result stays the same (ADR 69).
+ *
+ * <p>Spec: {@code Stumbled} of ExecutorNode and of MonitorsNode.
+ */
+final class Tolerance {
+  private Tolerance() {}
+
+  /** Whether the running call of a resource has another try after this result. */
+  static boolean allows(Watches watches, ManagedResource resource, Entry result) {
+    Call call = resource.running().orElseThrow();
+    return result.outcome().isFailureOf(call.order())
+        && !resource.unwanted()
+        && !call.isReprobe()
+        && call.failures() < call.order().policy().tolerated()
+        && mayPass(result)
+        && (!call.operation().isRecurring()
+            || (watches.evidence(resource.id()).isEmpty() && countsAsGood(resource, call)));
+  }
+
+  /** A call that runs once stays the running call. A monitor gives way to others meanwhile. */
+  static void tryAgain(ExecutorStepBuilder draft, ManagedResource resource, Entry result) {
+    Call call = resource.running().orElseThrow();
+    long failures = call.failures() + 1;
+    if (call.operation().isRecurring()) {
+      ManagedResource good =
+          recurrence(resource, call).told().isPresent()
+              ? resource
+              : ExecutorMachine.confirmed(draft, resource, call);
+      draft.put(good.idle().recur(recurrence(good, call).after(failures)));
+      Hints.drop(draft, resource.id(), call);
+      draft.act(new TellTolerated(result, failures));
+      draft.act(new SetTimer(call.id(), call.order().policy().pauseMillis(failures)));
+    } else {
+      Call next = call.withFailures(failures);
+      draft.put(resource.running(next));
+      draft.act(new TellTolerated(result, failures));
+      draft.act(new Run(next, resource.isStartedFenceDevice()));
+    }
+  }
+
+  /** A hard error stays. So does a state that the agent has found and nobody has expected. */
+  private static boolean mayPass(Entry result) {
+    Outcome outcome = result.outcome();
+    OperationOrder order = result.order();
+    String task = order.operation().name();
+    if (outcome.opStatus() != Outcome.DONE) {
+      return outcome.opStatus() == OperationRecord.TIMEOUT
+          || (outcome.opStatus() == Outcome.ERROR
+              && outcome.rcCode() == OcfResult.ERROR
+              && !outcome.equals(Outcome.INTERRUPTED));
+    }
+    return switch (OcfResult.withoutDegradation(outcome.rcCode())) {
+      case OcfResult.OK,
+          OcfResult.INVALID_PARAMETER,
+          OcfResult.UNIMPLEMENTED,
+          OcfResult.INSUFFICIENT_PRIVILEGES,
+          OcfResult.NOT_INSTALLED,
+          OcfResult.NOT_CONFIGURED ->
+          false;
+      case OcfResult.NOT_RUNNING -> task.equals("start") || task.equals("stop");
+      case OcfResult.PROMOTED -> task.equals("demote") || task.equals("stop");
+      case OcfResult.PROMOTED_FAILED ->
+          task.equals("monitor")
+              ? order.key().targetRc() == OcfResult.PROMOTED
+              : !task.equals("start");
+      default -> true;
+    };
+  }
+
+  /**
+   * A first run that is tolerated is confirmed with the expected result. That must neither end a
+   * failure nor show that the resource is stopped.
+   */
+  private static boolean countsAsGood(ManagedResource resource, Call call) {
+    OperationOrder order = call.order();
+    return recurrence(resource, call)
+        .told()
+        .map(told -> !told.isFailureOf(order))
+        .orElseGet(() -> order.key().targetRc() != OcfResult.NOT_RUNNING && !isFailed(resource));
+  }
+
+  /** A probe that has found the resource is on record as a failure, and is none. */
+  private static boolean isFailed(ManagedResource resource) {
+    return resource.history().endsWithFailure()
+        && resource
+            .history()
+            .failure()
+            .filter(last -> last.outcome().isFailureOf(last.order()))
+            .isPresent();
+  }
+
+  private static Recurrence recurrence(ManagedResource resource, Call call) {
+    return Objects.requireNonNull(resource.recurring().get(call.operation()));
+  }
+}

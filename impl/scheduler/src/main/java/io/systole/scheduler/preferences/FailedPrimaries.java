@@ -1,0 +1,198 @@
+package io.systole.scheduler.preferences;
+
+import io.systole.cib.NodeState;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.resources.PrimaryHold;
+import io.systole.cib.values.Score;
+import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.state.Role;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the instances with {@code hold-failed-primary} that have failed in the promoted role. A
+ * fencing erases that role from the history, so each such primary has the duty to resign. It has
+ * failed if it ends without that.
+ *
+ * <p>Spec: Holds.
+ */
+public final class FailedPrimaries {
+
+  /** In place of the last call: the instance has yet to be promoted. */
+  private static final String PLANNED = "planned";
+
+  private final ClusterState cluster;
+  private final Element configuration;
+  private final Map<String, Duty> owed = new LinkedHashMap<>();
+
+  private FailedPrimaries(ClusterState cluster) {
+    this.cluster = cluster;
+    this.configuration = cluster.cib().child("configuration").orElse(Element.of("configuration"));
+  }
+
+  /** The duties to resign, which name primitives, and the duties to hold, which name clones. */
+  public static List<Duty> duties(ClusterState cluster) {
+    FailedPrimaries found = new FailedPrimaries(cluster);
+    if (cluster.isForLivePlan()) {
+      Duties.stored(cluster).forEach(found::follow);
+      cluster.topLevel().stream()
+          .filter(Resource::promotable)
+          .flatMap(Resource::primitives)
+          .filter(FailedPrimaries::applies)
+          .forEach(found::examine);
+    }
+    return List.copyOf(found.owed.values());
+  }
+
+  /** The duty that begins with a planned promotion. */
+  public static Optional<Duty> ofPromotion(Resource instance, Node node) {
+    return Optional.of(instance)
+        .filter(one -> applies(one) && NodeName.isValid(node.name()))
+        .map(one -> resignation(one, node, PLANNED));
+  }
+
+  /** Each hold counts at once, and later by its constraint. */
+  static void ban(PreferenceBuilder builder) {
+    for (Duty duty : duties(builder.cluster)) {
+      Resource clone = builder.cluster.resource(duty.resource());
+      Node node = builder.cluster.node(duty.node().value());
+      if (duty.task() == Duty.Task.HOLD && clone != null && node != null) {
+        Element configuration = builder.cluster.cib().child("configuration").orElseThrow();
+        String id = PrimaryHold.of(configuration, clone.id(), node.name()).id();
+        builder.add(clone, node, -Score.INFINITY, id, PrimaryHold.REASON);
+      }
+    }
+  }
+
+  /** An administrator may change the role of an unmanaged instance by hand. */
+  private static boolean applies(Resource instance) {
+    return instance.top().promotable()
+        && Values.bool(instance.meta(ResourceOption.HOLD_FAILED_PRIMARY.word()), false)
+        && instance.status().managed();
+  }
+
+  private void examine(Resource instance) {
+    for (Node node : instance.status().running()) {
+      if (!NodeName.isValid(node.name())) {
+        continue;
+      }
+      boolean promoted = instance.status().role() == Role.PROMOTED;
+      // A cluster node may still return. No history shows the fencing of another node.
+      boolean lost = !node.isMember() && node.unclean() && !node.unseen();
+      if (hasFailed(instance, node) || (promoted && lost)) {
+        hold(instance.top(), node);
+      } else if (promoted) {
+        owe(resignation(instance, node, ""));
+      }
+    }
+  }
+
+  private static boolean hasFailed(Resource instance, Node node) {
+    ResourceStatus.History history = instance.status().histories().get(node);
+    return instance.status().failed()
+        && history != null
+        && history.entries().stream()
+            .filter(HistoryEntry::isLastFailure)
+            .anyMatch(entry ->
+                entry.task().equals("promote")
+                    || entry.task().equals("demote")
+                    || entry.targetRc() == OcfResult.PROMOTED
+                    || entry.rc() == OcfResult.PROMOTED_FAILED);
+  }
+
+  private void follow(Duty stored) {
+    Node node = cluster.node(stored.node().value());
+    if (node == null) {
+      return;
+    }
+    if (stored.task() == Duty.Task.HOLD) {
+      Optional.ofNullable(cluster.resource(stored.resource()))
+          .filter(clone -> !clone.orphan())
+          .ifPresent(clone -> hold(clone, node));
+    } else if (stored.task() == Duty.Task.RESIGN && !node.maintenance()) {
+      cluster.resources().stream()
+          .filter(one -> one.isPrimitive() && one.nameOnNodes().equals(stored.resource()))
+          .filter(FailedPrimaries::applies)
+          .findFirst()
+          .ifPresent(instance -> follow(stored, instance.top(), node));
+    }
+  }
+
+  private void follow(Duty resignation, Resource clone, Node node) {
+    Optional<NodeState> state = state(node);
+    Optional<OperationRecord> last = lastCall(state, resignation.resource());
+    boolean known = last.filter(call -> !call.element().has(HistoryEntry.PROJECTED)).isPresent();
+    boolean vanished = known && last.orElseThrow().isAbsence();
+    boolean resigned = known && !vanished && !showsPromoted(last.orElseThrow());
+    boolean away =
+        node.isMember()
+            && !node.unclean()
+            && cluster.quorate()
+            && state.filter(one -> one.memberSince() != 0).isEmpty();
+    if (resigned || (vanished && resignation.lastCall().equals(PLANNED))) {
+      return;
+    }
+    if (vanished || away) {
+      hold(clone, node);
+    } else if (!known || !node.online()) {
+      owe(resignation);
+    }
+  }
+
+  /** A failed call shows no other role. */
+  private static boolean showsPromoted(OperationRecord call) {
+    return call.operation().equals("promote")
+        || !call.isDone()
+        || OcfResult.withoutDegradation(call.rc()) != OcfResult.OK;
+  }
+
+  private Optional<NodeState> state(Node node) {
+    return cluster.cib().child("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .filter(one -> NodeName.same(one.attribute("uname", ""), node.name()))
+        .findFirst()
+        .map(NodeState::new);
+  }
+
+  /** The scheduler skips the histories of some nodes, and those that only show an absence. */
+  private static Optional<OperationRecord> lastCall(Optional<NodeState> state, String resource) {
+    return state
+        .flatMap(one -> one.element().at("lrm", "lrm_resources"))
+        .map(all -> all.children().stream())
+        .orElse(Stream.empty())
+        .filter(history -> history.id().equals(resource))
+        .flatMap(history -> OperationRecord.in(history).stream())
+        .filter(call -> call.intervalMillis() == 0 && !call.isPending())
+        .reduce((one, other) -> other.callId() >= one.callId() ? other : one);
+  }
+
+  private void hold(Resource clone, Node node) {
+    NodeName name = new NodeName(node.name());
+    clone.primitives().forEach(one -> owed.remove(resignation(one, node, "").id()));
+    if (!PrimaryHold.exists(configuration, clone.id(), node.name())) {
+      owe(new Duty(clone.id(), name, Duty.Task.HOLD, "", ""));
+    }
+  }
+
+  private void owe(Duty duty) {
+    owed.put(duty.id(), duty);
+  }
+
+  private static Duty resignation(Resource instance, Node node, String lastCall) {
+    return new Duty(
+        instance.nameOnNodes(), new NodeName(node.name()), Duty.Task.RESIGN, lastCall, "");
+  }
+}
