@@ -24,7 +24,7 @@ TARGETS = {
     "parsers": "DocumentFuzzTest,ConversationFuzzTest",
     "laws": ",".join((
         "SchedulerPropertiesTest", "ExecutionTest", "InterruptedPlansTest#holdsForDrawnClusters",
-        "ActionLawsTest#onDrawnCibs", "BatchLawTest", "PlanLawsTest#holdForDrawnClusters")),
+        "ActionLawsTest#onDrawnCibs", "BatchLawTest", "PlanLawsTest#holdForDrawnClusters*")),
     "properties": "*Test -Dsurefire.includeJUnit5Engines=jqwik",
     "slow-operations": "SweepTest,OutagesTest",
 }

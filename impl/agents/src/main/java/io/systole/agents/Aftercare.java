@@ -57,7 +57,9 @@ final class Aftercare {
                 return new Look(table.handlesOf(leader), TimeoutReport.of(table, leader));
               },
               LOOK,
-              why -> new Look(List.of(), new Aftermath("", "its processes are not known: " + why, "")));
+              why ->
+                  new Look(
+                      List.of(), new Aftermath("", "its processes are not known: " + why, "")));
       seen = look.processes;
       aftermath = look.aftermath;
     }
@@ -68,7 +70,8 @@ final class Aftercare {
     boolean failed = result.ending() == Ending.TIMED_OUT || result.exitCode() != 0;
     String survivors =
         failed && wants(Care.SWEEP)
-            ? aside(this::sweep, ProcessGroups.PATIENCE.plus(LOOK), why -> "processes (" + why + ")")
+            ? aside(
+                this::sweep, ProcessGroups.PATIENCE.plus(LOOK), why -> "processes (" + why + ")")
             : "";
     return new CommandResult(
         result.ending(),

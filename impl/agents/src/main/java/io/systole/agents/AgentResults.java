@@ -1,10 +1,10 @@
 package io.systole.agents;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import com.google.common.collect.ImmutableList;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts the result of a command into the result of its operation. */
 final class AgentResults {
@@ -48,7 +48,9 @@ final class AgentResults {
         Stream.of(
                 plain.reason(),
                 aftermath.cause(),
-                lingers ? "it has left " + aftermath.survivors() + ", which SIGKILL does not end" : "")
+                lingers
+                    ? "it has left " + aftermath.survivors() + ", which SIGKILL does not end"
+                    : "")
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     return new AgentResult(

@@ -193,11 +193,7 @@ public final class AgentRunner {
   private CommandRunner.Launch launch(
       AgentCall call, ImmutableList<String> argv, Found found, Optional<AgentLogFile> log) {
     return new CommandRunner.Launch(
-        new Command(
-            argv,
-            environment(call, found.root(), log),
-            "",
-            call.limits()));
+        new Command(argv, environment(call, found.root(), log), "", call.limits()));
   }
 
   private ImmutableSortedMap<String, String> environment(

@@ -1,9 +1,9 @@
 package io.systole.agents;
 
-import com.google.common.collect.Sets;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;

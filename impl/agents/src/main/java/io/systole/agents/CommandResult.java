@@ -13,12 +13,7 @@ import java.time.Duration;
  * @param took from start to end
  */
 public record CommandResult(
-    Ending ending,
-    int exitCode,
-    Output output,
-    Output errors,
-    Duration took,
-    Aftermath aftermath) {
+    Ending ending, int exitCode, Output output, Output errors, Duration took, Aftermath aftermath) {
 
   public CommandResult(Ending ending, int exitCode, Output output, Output errors, Duration took) {
     this(ending, exitCode, output, errors, took, Aftermath.NONE);

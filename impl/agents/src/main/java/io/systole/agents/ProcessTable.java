@@ -62,7 +62,9 @@ final class ProcessTable {
   List<Row> of(long session) {
     Set<Row> found = new LinkedHashSet<>();
     rows.stream().filter(one -> one.pid == session).forEach(one -> addTree(one, found));
-    rows.stream().filter(one -> one.status.session() == session).forEach(one -> addTree(one, found));
+    rows.stream()
+        .filter(one -> one.status.session() == session)
+        .forEach(one -> addTree(one, found));
     return List.copyOf(found);
   }
 

@@ -46,7 +46,10 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
   }
 
   ImmutableList<String> argv(String action) {
-    return ImmutableList.<String>builder().addAll(shell).add(file.path().toString(), action).build();
+    return ImmutableList.<String>builder()
+        .addAll(shell)
+        .add(file.path().toString(), action)
+        .build();
   }
 
   /** The result with the trace as its standard output. */

@@ -79,8 +79,8 @@ public record Hiccup(
         intervalMillis,
         later
             .failures
-            .map(
-                one -> new Failures(before + one.total, one.inRow, one.limit, one.seconds, one.reason))
+            .map(one ->
+                new Failures(before + one.total, one.inRow, one.limit, one.seconds, one.reason))
             .or(() -> failures),
         later.slowest.filter(one -> one.tookMillis > longest).or(() -> slowest));
   }

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import io.systole.cib.resources.PrimaryHold;
 import io.systole.cib.CibEdit;
 import io.systole.simulation.EditQueue.Edit;
 import io.systole.simulation.calls.Incident.Kind;
@@ -131,6 +132,17 @@ final class AdminEvents {
   boolean cleanUp(String subject) {
     return erase(
         subject, "[lrm_rsc_op[contains(@id, '_last_failure_')]]", () -> clearFailCounts(subject));
+  }
+
+  /** Removes the holds of failed primaries. */
+  void release(Service service) {
+    for (PrimaryHold hold :
+        cluster.cib().flatMap(root -> root.child("configuration")).stream()
+            .flatMap(configuration -> PrimaryHold.all(configuration).stream())
+            .toList()) {
+      cluster.recorder().happened(Kind.RELEASE, hold.node(), Span.at(cluster.recorder().now()));
+      boolean _ = edit(cib.collective(service), removal("//constraints/*[@id='" + hold.id() + "']"));
+    }
   }
 
   /** Deletes the resource with its group, clone or bundle, and their constraints. */

@@ -70,6 +70,10 @@ final class EventInjector {
         admin.cleanUp("");
       }
     }
+    if (layout.has(Feature.HOLDS)) {
+      cluster.awaitQuiet();
+      admin.release(layout.service(Layout.APP));
+    }
     cluster.awaitRest();
     admin.checkAllTaken();
   }

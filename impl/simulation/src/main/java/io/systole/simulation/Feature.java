@@ -109,7 +109,9 @@ enum Feature {
   STRICT(Dimension.TOLERANCE),
   TOLERANT(Dimension.TOLERANCE),
   /** Tolerant, and the second failure of a monitor on a node bans it there. */
-  ESCALATES(Dimension.TOLERANCE);
+  ESCALATES(Dimension.TOLERANCE),
+  /** With {@code hold-failed-primary}. */
+  HOLDS(Dimension.TOLERANCE);
 
   static final ImmutableList<Feature> ALL = ImmutableList.copyOf(values());
 
@@ -181,6 +183,7 @@ enum Feature {
       case UNIQUE, ORDERED, NOTIFIES -> List.of(CLONE, PROMOTABLE);
       case ON_FAIL_DEMOTE -> List.of(PROMOTABLE);
       case TOLERANT, ESCALATES -> List.of(ON_FAIL_RESTART);
+      case HOLDS -> List.of(PROMOTABLE, ON_FAIL_RESTART);
       case MIGRATES -> List.of(SINGLE);
       case LIVE_MACHINE, MACHINE_MOVE -> List.of(FROM_GUEST);
       case ON_FAIL_RESTART_CONTAINER -> List.of(FROM_GUEST, FROM_BUNDLE);

@@ -271,8 +271,10 @@ record Layout(ImmutableSet<Feature> features, List<String> nodes, List<Service> 
                 Feature.ON_FAIL_MIGRATE,
                 Feature.ON_FAIL_STANDBY,
                 Feature.TOLERANT,
-                Feature.ESCALATES),
-            Trait.AWAITS_CLEANUP);
+                Feature.ESCALATES,
+                Feature.HOLDS),
+            Trait.AWAITS_CLEANUP)
+        .withIf(has(Feature.HOLDS), Trait.HOLDS_PRIMARY);
   }
 
   private Service ticketed(Service service) {

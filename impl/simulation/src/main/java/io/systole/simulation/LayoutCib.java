@@ -172,6 +172,7 @@ record LayoutCib(Layout layout) {
             top(service),
             "notify=" + service.is(Trait.NOTIFIES),
             "promotable=" + service.is(Trait.PROMOTABLE),
+            "hold-failed-primary=" + service.is(Trait.HOLDS_PRIMARY),
             "globally-unique=" + service.is(Trait.UNIQUE),
             "clone-node-max=1",
             "clone-max=" + layout.cloneMax(service));

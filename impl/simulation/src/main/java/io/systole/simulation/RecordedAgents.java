@@ -1,10 +1,9 @@
 package io.systole.simulation;
 
-import io.systole.agents.AgentResult;
-import java.util.HashMap;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import io.systole.agents.AgentCall;
+import io.systole.agents.AgentResult;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
@@ -12,6 +11,7 @@ import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Span;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

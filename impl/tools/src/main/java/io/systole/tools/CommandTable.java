@@ -1,6 +1,5 @@
 package io.systole.tools;
 
-import io.systole.tools.resource.FailureCommands;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -35,6 +34,7 @@ import io.systole.tools.report.IncidentsCommand;
 import io.systole.tools.report.ReportCommand;
 import io.systole.tools.report.TimelineCommand;
 import io.systole.tools.resource.AgentCommands;
+import io.systole.tools.resource.FailureCommands;
 import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.resource.ResourceEditCommands;
 import io.systole.tools.rules.RuleCommand;

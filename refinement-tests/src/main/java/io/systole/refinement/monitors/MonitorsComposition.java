@@ -1,6 +1,5 @@
 package io.systole.refinement.monitors;
 
-import io.systole.cib.history.OperationRecord;
 import static io.systole.refinement.graph.Composition.arguments;
 import static io.systole.refinement.monitors.MonitorsWorld.EPOCH;
 import static io.systole.refinement.monitors.MonitorsWorld.MONITOR;
@@ -10,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.OperationRecord;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.OcfResult;

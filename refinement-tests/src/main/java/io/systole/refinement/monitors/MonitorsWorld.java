@@ -1,6 +1,5 @@
 package io.systole.refinement.monitors;
 
-import io.systole.protocol.executor.Recurrence;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -11,6 +10,7 @@ import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationKey;
+import io.systole.protocol.executor.Recurrence;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,7 +1,5 @@
 package io.systole.admin.actions;
 
-import io.systole.cib.CibEditCodec;
-import io.systole.admin.status.Hiccups;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
@@ -13,8 +11,10 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.Hiccups;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.CibQuestion;
+import io.systole.cib.CibEditCodec;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;

@@ -62,7 +62,10 @@ public final class FailureControl {
       if (!holds.isEmpty()) {
         target
             .access()
-            .edit(holds.stream().map(one -> ManualConstraint.removal(one.id())).toArray(Element[]::new));
+            .edit(
+                holds.stream()
+                    .map(one -> ManualConstraint.removal(one.id()))
+                    .toArray(Element[]::new));
       }
       return holds.stream().map(PrimaryHold::node).toList();
     };

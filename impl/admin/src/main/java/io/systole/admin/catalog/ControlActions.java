@@ -1,9 +1,9 @@
 package io.systole.admin.catalog;
 
-import io.systole.admin.actions.FailureControl;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.actions.Cleanup;
+import io.systole.admin.actions.FailureControl;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.Switchover;

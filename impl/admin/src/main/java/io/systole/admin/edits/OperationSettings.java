@@ -1,10 +1,7 @@
 package io.systole.admin.edits;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import com.google.common.collect.Sets;
-import java.util.Set;
-import io.systole.cib.options.OperationOption;
-import io.systole.cib.options.FailurePolicy;
+
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
@@ -13,9 +10,12 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.agents.AgentMetadata;
+import io.systole.cib.options.FailurePolicy;
+import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Values;
@@ -24,6 +24,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 

@@ -274,7 +274,10 @@ final class IncidentFinder {
     OperationEnded operation = tolerated.failure();
     List<Object> call =
         List.of(
-            operation.resource(), operation.node(), operation.operation(), operation.intervalMillis());
+            operation.resource(),
+            operation.node(),
+            operation.operation(),
+            operation.intervalMillis());
     IncidentDraft draft =
         ofService(operation.service())
             .or(() -> Optional.ofNullable(streaks.get(call)).filter(_ -> tolerated.failures() > 1))

@@ -1,13 +1,13 @@
 package io.systole.admin.metrics;
 
-import io.systole.cib.Hiccup;
-import io.systole.admin.status.Hiccups;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
+import io.systole.admin.status.Hiccups;
+import io.systole.cib.Hiccup;
 import io.systole.cib.SecretNames;
 import io.systole.cib.SecretRule;
 import io.systole.cib.history.ClaimSection;
@@ -123,7 +123,8 @@ record CibMetrics(ClusterState cluster, Exposition out) {
     };
     hiccup
         .failures()
-        .ifPresent(all -> out.add("systole_tolerated_failures_total", (double) all.total(), labels));
+        .ifPresent(
+            all -> out.add("systole_tolerated_failures_total", (double) all.total(), labels));
   }
 
   private void attributes(Node node) {

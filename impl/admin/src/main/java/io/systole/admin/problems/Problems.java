@@ -1,9 +1,9 @@
 package io.systole.admin.problems;
 
-import com.google.common.collect.Streams;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.problems.Problem.Kind;
 import io.systole.admin.problems.Problem.Response;

@@ -1,13 +1,12 @@
 package io.systole.admin.problems;
 
-import io.systole.admin.actions.FailureControl;
-import io.systole.cib.resources.PrimaryHold;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Cleanup;
+import io.systole.admin.actions.FailureControl;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
@@ -17,6 +16,7 @@ import io.systole.admin.problems.Problem.Remedy;
 import io.systole.admin.problems.Problem.Response;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.resources.PrimaryHold;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
@@ -196,7 +196,8 @@ final class Remedies {
             .map(ban -> ban.resource())
             .distinct()
             .map(id ->
-                new Candidate(onResource("release", id), FailureControl.release(id, Optional.empty())));
+                new Candidate(
+                    onResource("release", id), FailureControl.release(id, Optional.empty())));
     return Stream.of(cleanups, bans, standbys, readies, maintenance, holds)
         .flatMap(all -> all)
         .toList();

@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The tolerated failures, the paused monitors and the held primaries. Each service has one each. */
+/**
+ * The tolerated failures, the paused monitors and the held primaries. Each service has one each.
+ */
 record ToleranceProblems(ClusterState cluster) {
 
   Stream<Problem> all() {

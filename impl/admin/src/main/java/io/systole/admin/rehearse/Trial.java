@@ -1,9 +1,5 @@
 package io.systole.admin.rehearse;
 
-import io.systole.cib.DurationSection.Task;
-import io.systole.admin.status.Running;
-import io.systole.scheduler.state.OperationMeta;
-import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -11,6 +7,9 @@ import com.google.common.collect.Maps;
 import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Surroundings;
+import io.systole.admin.status.Running;
+import io.systole.cib.DurationSection.Task;
+import io.systole.cib.options.FailurePolicy;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.OperationSpec;
@@ -20,6 +19,7 @@ import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;

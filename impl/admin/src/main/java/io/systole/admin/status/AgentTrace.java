@@ -27,7 +27,8 @@ import java.util.function.Consumer;
  * @param calls fewer than were asked for if the time has run out
  * @param untraced for each node that has not traced all the time, a sentence with the reason
  */
-public record AgentTrace(String resource, ImmutableList<Call> calls, ImmutableList<String> untraced) {
+public record AgentTrace(
+    String resource, ImmutableList<Call> calls, ImmutableList<String> untraced) {
 
   /** The most calls of one trace. */
   public static final int MAX_CALLS = 100;
@@ -83,7 +84,8 @@ public record AgentTrace(String resource, ImmutableList<Call> calls, ImmutableLi
           .filter(number -> number >= 1 && number <= MAX_CALLS)
           .orElseThrow(() ->
               AdminException.usage(
-                  "'" + text.orElse("") + "' is no number of calls", "Give 1 to " + MAX_CALLS + "."))
+                  "'" + text.orElse("") + "' is no number of calls",
+                  "Give 1 to " + MAX_CALLS + "."))
           .intValue();
     }
   }
@@ -125,7 +127,9 @@ public record AgentTrace(String resource, ImmutableList<Call> calls, ImmutableLi
         .distinct()
         .forEach(id -> question.child(Element.of("primitive", "id", id)));
     List<Node> nodes =
-        wanted.node.isPresent() ? List.of(Running.node(cluster, wanted.node.get())) : cluster.nodes();
+        wanted.node.isPresent()
+            ? List.of(Running.node(cluster, wanted.node.get()))
+            : cluster.nodes();
     nodes.forEach(node -> question.child(Element.of("node", "name", node.name())));
     return question.build();
   }
@@ -149,7 +153,8 @@ public record AgentTrace(String resource, ImmutableList<Call> calls, ImmutableLi
     if (tracing.isEmpty()) {
       throw new AdminException(
           Kind.UNAVAILABLE,
-          "no node traces the calls" + (untraced.isEmpty() ? "" : ": " + String.join("; ", untraced.values())),
+          "no node traces the calls"
+              + (untraced.isEmpty() ? "" : ": " + String.join("; ", untraced.values())),
           "The node has to be online, and to have this version.");
     }
     return tracing;

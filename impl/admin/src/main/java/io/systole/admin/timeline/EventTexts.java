@@ -1,12 +1,12 @@
 package io.systole.admin.timeline;
 
-import com.google.common.primitives.Ints;
-import io.systole.cib.values.Score;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Strings;
+import com.google.common.primitives.Ints;
 import io.systole.admin.timeline.Timeline.Level;
 import io.systole.agents.AgentResult;
+import io.systole.cib.values.Score;
 import io.systole.node.journal.ClusterEvent;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -128,7 +128,9 @@ public final class EventTexts {
       case ClusterEvent.FailureTolerated one ->
           lenientFormat(
               "%s; tolerated, %s of %s",
-              operation(one.failure()), one.failures(), Score.text(Ints.saturatedCast(one.limit())));
+              operation(one.failure()),
+              one.failures(),
+              Score.text(Ints.saturatedCast(one.limit())));
       case ClusterEvent.FailureCleared cleared ->
           "the failure of " + cleared.resource() + " on " + cleared.node() + " was cleared";
       case ClusterEvent.FencingRequested request ->

@@ -1,7 +1,7 @@
 package io.systole.cib.alerts;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 
 /**
  * An event that is reported to alert agents.
@@ -53,7 +53,8 @@ public sealed interface AlertEvent {
    * @param failures how many in a row there are
    * @param limit how many in a row are tolerated
    */
-  record FailureTolerated(OperationEnded failure, long failures, long limit) implements AlertEvent {}
+  record FailureTolerated(OperationEnded failure, long failures, long limit)
+      implements AlertEvent {}
 
   /**
    * A transient attribute has a new value in the CIB.

@@ -103,7 +103,8 @@ final class FailureOptions {
         .filter(one -> one.is("op_expression"))
         .map(one -> one.attribute("name", ""))
         .distinct()
-        .map(task -> new FailurePolicy(task, task.equals("monitor") ? 1 : 0, OptionValues.of(values)))
+        .map(task ->
+            new FailurePolicy(task, task.equals("monitor") ? 1 : 0, OptionValues.of(values)))
         .forEach(policy -> possible(place, policy));
   }
 
@@ -172,7 +173,8 @@ final class FailureOptions {
     }
   }
 
-  private Optional<String> contradiction(FailurePolicy policy, OptionValues resource, boolean holds) {
+  private Optional<String> contradiction(
+      FailurePolicy policy, OptionValues resource, boolean holds) {
     long threshold = resource.number(ResourceOption.MIGRATION_THRESHOLD);
     OptionValues cluster = configuration.get().options();
     if (threshold > 0 && threshold <= policy.restarts() && policy.restarts() < Score.INFINITY) {
@@ -210,7 +212,10 @@ final class FailureOptions {
             configuration
                 .get()
                 .resourceOptions()
-                .options(around.is("primitive") ? primitive : around, options, configuration.get().input());
+                .options(
+                    around.is("primitive") ? primitive : around,
+                    options,
+                    configuration.get().input());
       }
     }
     return OptionValues.of(options);

@@ -1,10 +1,10 @@
 package io.systole.cib.graph;
 
-import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.primitives.Ints;
+import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;

@@ -11,8 +11,8 @@ import io.systole.kernel.NodeName;
  * @param lastCall of a stop or demotion: the transition key of the instance's last call when it was
  *     planned. That call may still run
  * @param grounds the digest of the facts that the recovery was planned for; empty for a
- *     notification, a fencing, a clean-up, a hold or the review of a whole plan, which are owed whatever
- *     happens
+ *     notification, a fencing, a clean-up, a hold or the review of a whole plan, which are owed
+ *     whatever happens
  */
 public record Duty(String resource, NodeName node, Task task, String lastCall, String grounds) {
 

@@ -71,7 +71,9 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
       return count(MAX_FAIL_IGNORE);
     }
     int wanted =
-        task.equals("monitor") ? count(MAX_FAIL_IGNORE) : isRepeated() ? count(MAX_FAIL_RESTART) : 0;
+        task.equals("monitor")
+            ? count(MAX_FAIL_IGNORE)
+            : isRepeated() ? count(MAX_FAIL_RESTART) : 0;
     return Math.min(wanted, MAX_TRIES);
   }
 

@@ -1,9 +1,9 @@
 package io.systole.cib.options;
 
-import static io.systole.cib.options.FactsDraft.score;
 import static io.systole.cib.options.FactsDraft.choice;
 import static io.systole.cib.options.FactsDraft.date;
 import static io.systole.cib.options.FactsDraft.flag;
+import static io.systole.cib.options.FactsDraft.score;
 import static io.systole.cib.options.FactsDraft.text;
 import static io.systole.cib.options.FactsDraft.time;
 

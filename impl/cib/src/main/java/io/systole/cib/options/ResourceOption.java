@@ -1,7 +1,7 @@
 package io.systole.cib.options;
 
-import static io.systole.cib.options.FactsDraft.date;
 import static io.systole.cib.options.FactsDraft.choice;
+import static io.systole.cib.options.FactsDraft.date;
 import static io.systole.cib.options.FactsDraft.flag;
 import static io.systole.cib.options.FactsDraft.number;
 import static io.systole.cib.options.FactsDraft.score;

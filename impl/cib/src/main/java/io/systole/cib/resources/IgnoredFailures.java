@@ -1,11 +1,6 @@
 package io.systole.cib.resources;
 
-import io.systole.cib.rules.RuleInput;
-import io.systole.cib.values.Values;
 import io.systole.xml.Element;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Finds the operations with {@code on-fail=ignore}. With that value the administrator lets a failed

@@ -31,11 +31,11 @@ record Question(String path, String command, List<String> parameters, Asker aske
 
   Route route() {
     return Route.get(
-        Api.ROOT + path,
-        request -> {
-          Api.requireKnown(request.fields().values().keySet(), parameters);
-          return Api.json(asker.ask(request));
-        })
+            Api.ROOT + path,
+            request -> {
+              Api.requireKnown(request.fields().values().keySet(), parameters);
+              return Api.json(asker.ask(request));
+            })
         .as(waits ? Route.Kind.LONG : Route.Kind.QUESTION);
   }
 }

@@ -1,6 +1,5 @@
 package io.systole.console.api;
 
-import io.systole.admin.status.AgentTrace;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
@@ -27,6 +26,7 @@ import io.systole.admin.rules.RuleCheck;
 import io.systole.admin.rules.RuleResults;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.secrets.SecretList;
+import io.systole.admin.status.AgentTrace;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.NodeList;
@@ -79,8 +79,8 @@ final class Questions {
               request ->
                   ResourceDefinition.of(request.session(), cib(request), request.segment("id"))),
           Question.of("/resources/{id}/why", "why", Questions::why, "node"),
-          Question.of(
-              "/resources/{id}/trace", "resource trace", Questions::trace, "node", "calls").waiting(),
+          Question.of("/resources/{id}/trace", "resource trace", Questions::trace, "node", "calls")
+              .waiting(),
           Question.of(
               "/constraints",
               "constraint list",

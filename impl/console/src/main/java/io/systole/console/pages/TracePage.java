@@ -37,6 +37,7 @@ final class TracePage {
                 .map(call ->
                     Parts.card(
                         call.heading(),
-                        Parts.scroll(call.heading(), tag("pre", String.join("\n", call.lines())))))));
+                        Parts.scroll(
+                            call.heading(), tag("pre", String.join("\n", call.lines())))))));
   }
 }

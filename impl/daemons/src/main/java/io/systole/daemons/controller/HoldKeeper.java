@@ -67,7 +67,8 @@ final class HoldKeeper implements AutoCloseable {
           () ->
               context
                   .log()
-                  .warning(hold.resource() + " has failed as a primary, and is held on " + hold.node()),
+                  .warning(
+                      hold.resource() + " has failed as a primary, and is held on " + hold.node()),
           () -> {});
     }
   }

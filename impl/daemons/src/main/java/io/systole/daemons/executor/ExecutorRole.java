@@ -1,8 +1,5 @@
 package io.systole.daemons.executor;
 
-import java.util.function.Consumer;
-import java.util.TreeMap;
-import java.util.Map;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
@@ -35,7 +32,10 @@ import io.systole.xml.XmlException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

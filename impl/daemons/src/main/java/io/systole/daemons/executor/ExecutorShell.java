@@ -1,11 +1,11 @@
 package io.systole.daemons.executor;
 
-import io.systole.agents.OperationStatus;
-import io.systole.cib.Hiccup;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.math.LongMath;
 import io.systole.agents.AgentResult;
+import io.systole.agents.OperationStatus;
+import io.systole.cib.Hiccup;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
@@ -312,7 +312,8 @@ final class ExecutorShell implements NodeExecutor {
 
   private void reportHiccup(Entry entry, long failures, Optional<ExecutorMessages.Ran> ran) {
     Element hiccup =
-        ExecutorMessages.hiccup(ExecutorMessages.executed(entry, ran, node), entry.order(), failures);
+        ExecutorMessages.hiccup(
+            ExecutorMessages.executed(entry, ran, node), entry.order(), failures);
     results.hiccup(hiccup);
     listener.publish(hiccup);
   }

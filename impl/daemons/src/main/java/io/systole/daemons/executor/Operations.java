@@ -1,6 +1,5 @@
 package io.systole.daemons.executor;
 
-import io.systole.agents.Command.Care;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentCall;
@@ -8,6 +7,7 @@ import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.Command;
+import io.systole.agents.Command.Care;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.watch.Watcher;

@@ -135,7 +135,8 @@ public final class JournalCodec {
               in.element().child("basis").map(BasisCodec::read));
       case "operation", COPY -> operation(in);
       case TOLERATED ->
-          new ClusterEvent.FailureTolerated(operation(in), in.number("failures"), in.number("limit"));
+          new ClusterEvent.FailureTolerated(
+              operation(in), in.number("failures"), in.number("limit"));
       case "failure-cleared" ->
           new FailureCleared(in.text("resource"), in.text("service"), in.text("node"));
       case "fencing-requested" -> new FencingRequested(in.text("target"), in.text("action"));

@@ -60,8 +60,8 @@ public final class AgentSecrets {
   }
 
   /**
-   * The lines of commands without secrets. A shell splits and quotes a value, and a command may have
-   * a secret that is no parameter.
+   * The lines of commands without secrets. A shell splits and quotes a value, and a command may
+   * have a secret that is no parameter.
    */
   public String hiddenInCommands(String text) {
     ImmutableList<String> forms =
@@ -69,7 +69,9 @@ public final class AgentSecrets {
             .flatMap(value ->
                 Stream.concat(
                     Stream.of(value, value.replace("'", "'\\''")),
-                    BETWEEN_PARTS.splitAsStream(value).filter(part -> part.length() >= SHORTEST_PART)))
+                    BETWEEN_PARTS
+                        .splitAsStream(value)
+                        .filter(part -> part.length() >= SHORTEST_PART)))
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .collect(ImmutableList.toImmutableList());

@@ -1,7 +1,7 @@
 package io.systole.protocol.executor;
 
-import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.OmittedIfEmpty;
 
 /**
  * An order that was taken: one run of an agent, or all runs of one that recurs.

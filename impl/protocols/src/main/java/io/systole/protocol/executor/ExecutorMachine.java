@@ -109,8 +109,7 @@ public final class ExecutorMachine
   }
 
   /** The first run reports only another result than the expected one, as each later run does. */
-  static ManagedResource confirmed(
-      ExecutorStepBuilder draft, ManagedResource resource, Call call) {
+  static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     Entry entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
     return resource

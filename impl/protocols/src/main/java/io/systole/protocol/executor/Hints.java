@@ -78,10 +78,7 @@ final class Hints {
         .filter(_ -> result.isFailure())
         .map(evidence ->
             new Entry(
-                result.callId(),
-                result.order(),
-                result.outcome().after(evidence),
-                result.times()))
+                result.callId(), result.order(), result.outcome().after(evidence), result.times()))
         .orElse(result);
   }
 

@@ -1,11 +1,11 @@
 package io.systole.protocol.executor;
 
-import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.options.FailurePolicy;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;

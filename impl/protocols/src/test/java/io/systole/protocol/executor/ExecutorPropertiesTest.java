@@ -1,7 +1,7 @@
 package io.systole.protocol.executor;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
@@ -120,7 +120,10 @@ final class ExecutorPropertiesTest {
           new HashSet<>(running.values()).size(),
           "two calls of one resource: " + running);
       if (!call.operation().canBeRepeated()) {
-        assertEquals(true, everRun.add(call.order().key() + " " + call.failures()), call + " was run before");
+        assertEquals(
+            true,
+            everRun.add(call.order().key() + " " + call.failures()),
+            call + " was run before");
       }
     }
 

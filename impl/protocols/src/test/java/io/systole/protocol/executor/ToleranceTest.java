@@ -68,7 +68,8 @@ final class ToleranceTest {
     assertTrue(end(1, 2).contains(new SetTimer(1, 2000)));
     step(new ExecutorEvent.EpochSeen(new Epoch(9, Samples.NODE)));
     assertEquals(List.of(true, false), List.of(again(1), again(0)));
-    assertEquals(List.of(true, true, false, false), List.of(again(1), again(1), again(1), again(1)));
+    assertEquals(
+        List.of(true, true, false, false), List.of(again(1), again(1), again(1), again(1)));
   }
 
   @Test

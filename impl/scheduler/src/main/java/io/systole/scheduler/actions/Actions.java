@@ -1,6 +1,5 @@
 package io.systole.scheduler.actions;
 
-import java.util.Set;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
@@ -13,6 +12,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Every action that might be needed, and the orderings between them. The fourth phase's value. */
 public final class Actions {

@@ -1,7 +1,5 @@
 package io.systole.scheduler.actions;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
@@ -18,8 +16,10 @@ import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The actions while they are being gathered. */
@@ -38,6 +38,7 @@ final class ActionsBuilder {
 
   /** The roles that primitives keep because their promotion or demotion is blocked. */
   final Map<Resource, Role> stuckRoles = new LinkedHashMap<>();
+
   final Set<Resource> unstoppable = new LinkedHashSet<>();
 
   /** How the nodes will be, as far as it is known by now. */

@@ -1,8 +1,5 @@
 package io.systole.scheduler.actions;
 
-import io.systole.cib.values.Values;
-import io.systole.cib.history.OperationRecord;
-import io.systole.scheduler.state.Operation;
 import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
@@ -10,13 +7,16 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ActiveSpan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.NodeConditions;
+import io.systole.scheduler.state.Operation;
 import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;

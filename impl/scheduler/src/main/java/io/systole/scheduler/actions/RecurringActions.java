@@ -1,6 +1,5 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.state.OperationMeta;
 import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
@@ -9,6 +8,7 @@ import io.systole.kernel.OcfResult;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.preferences.FailedPrimaries;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
@@ -16,6 +15,7 @@ import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Duties;
+import io.systole.scheduler.preferences.FailedPrimaries;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.state.Node;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds the instances whose promotion, demotion or stop is blocked. In Pacemaker's graph such an

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * fencing erases that role from the history, so each such primary has the duty to resign. It has
  * failed if it ends without that.
  *
- * <p>Spec: Holds.
+ * <p>Spec: {@code Plan} of Holds.
  */
 public final class FailedPrimaries {
 

@@ -53,7 +53,8 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());
       case PROMOTE -> promoted.containsEntry(duty.resource(), duty.node().value());
-      case DEMOTE, STOP, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW -> true;
+      case DEMOTE, STOP, MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW ->
+          true;
     };
   }
 

@@ -1,18 +1,18 @@
 package io.systole.scheduler.state;
 
-import io.systole.cib.options.ResourceOption;
-import io.systole.cib.rules.Dates;
-import java.time.ZoneId;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.OptionValues;
+import io.systole.cib.options.ResourceOption;
 import io.systole.cib.resources.GuestConnections;
 import io.systole.cib.resources.References;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.resources.ResourceOptions;
+import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.systole.scheduler.state;
 
 import com.google.common.primitives.Ints;
-import io.systole.cib.values.Score;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.values.Score;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.systole.scheduler.state;
 
-import com.google.common.collect.Maps;
-import io.systole.cib.resources.OperationOptions;
-import io.systole.cib.options.FailurePolicy;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.OperationOptions;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.RuleInput;
@@ -193,11 +193,8 @@ public final class OperationMeta {
     if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {
       return false;
     }
-    boolean paused =
-        resource.definition.pausedUntil > now
-            || !isEnabled(resource, operation);
-    return paused
-        && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
+    boolean paused = resource.definition.pausedUntil > now || !isEnabled(resource, operation);
+    return paused && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
   }
 
   /** A set that disables an operation goes before its attribute {@code enabled="true"}. */

@@ -9,7 +9,6 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates results in order: the state that each implies, and the response if it failed. */

@@ -1,5 +1,8 @@
 package io.systole.scheduler.underway;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.StatusHistories;
+import java.util.Random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -35,6 +38,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlanLawsTest {
   /** At how many steps each plan is cut. */
   private static final int CUTS = Integer.getInteger("systole.cuts", 8);
+
+  private static final ImmutableList<String> ESCALATIONS =
+      ImmutableList.of("ban", "stop", "block", "standby", "demote", "fence");
 
   private static final ImmutableMap<String, CibGenerator> GENERATORS =
       ImmutableMap.of(
@@ -78,6 +84,17 @@ class PlanLawsTest {
   }
 
   @Test
+  void holdWithFewDrawnEscalations() {
+    check(escalating(Seeds.range(8, 60)));
+  }
+
+  @Test
+  @Tag("slow")
+  void holdForDrawnClustersWithEscalations() {
+    check(escalating(Seeds.range(40, 300)));
+  }
+
+  @Test
   @Tag("slow")
   void holdForPacemakersRegressionSuite() throws Exception {
     Path folder = Suites.require("cts-scheduler");
@@ -93,6 +110,32 @@ class PlanLawsTest {
     seeds.forEach(seed ->
         GENERATORS.forEach((name, generator) -> cibs.put(name + "#" + seed, generator.draw(seed))));
     return cibs;
+  }
+
+  /** The same clusters with drawn defaults for the failures of operations. */
+  private static Map<String, Element> escalating(LongStream seeds) {
+    Map<String, Element> cibs = new TreeMap<>();
+    drawn(seeds)
+        .forEach((name, cib) -> {
+          Random random = new Random(name.hashCode());
+          String escalation = ESCALATIONS.get(random.nextInt(ESCALATIONS.size()));
+          Element defaults =
+              Element.of("meta_attributes", "id", "escalation")
+                  .plus(pair("max-fail-ignore", Integer.toString(random.nextInt(3))))
+                  .plus(pair("max-fail-restart", Integer.toString(random.nextInt(3))))
+                  .plus(pair("fail-escalation", escalation));
+          cibs.put(
+              name + " with " + escalation,
+              StatusHistories.changed(
+                  cib,
+                  "configuration",
+                  all -> StatusHistories.changed(all, "op_defaults", own -> own.plus(defaults))));
+        });
+    return cibs;
+  }
+
+  private static Element pair(String name, String value) {
+    return Element.of("nvpair", "id", "escalation-" + name, "name", name, "value", value);
   }
 
   private static void check(Map<String, Element> cibs) {

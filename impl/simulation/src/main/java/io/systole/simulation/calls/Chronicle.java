@@ -161,6 +161,9 @@ public final class Chronicle {
             family(service)
                 .filter(one -> one.is(Service.Trait.TICKET_FREEZES))
                 .flatMap(_ -> spans(Kind.REVOKED)),
+            family(service)
+                .filter(one -> one.is(Service.Trait.HOLDS_PRIMARY))
+                .flatMap(one -> new HoldCheck(this).times(one)),
             family(service).flatMap(this::untilCleanUp))
         .flatMap(spans -> spans);
   }

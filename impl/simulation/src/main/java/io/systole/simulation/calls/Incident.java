@@ -31,6 +31,8 @@ public record Incident(Kind kind, String subject, Span span) {
     OUTAGE,
     /** The history of a resource is being erased. */
     CLEANUP,
+    /** The administrator removes the hold on this node. */
+    RELEASE,
     /** A change that concerns a resource, or all of them, is sent and not yet acknowledged. */
     EDIT,
     /** The deletion of a resource was acknowledged. */

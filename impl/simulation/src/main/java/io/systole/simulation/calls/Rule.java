@@ -16,6 +16,10 @@ public enum Rule {
   OPERATION_ONCE,
   /** A call that fails has the further tries of its {@code max-fail-restart}, and no more. */
   TRIES,
+  /** With {@code hold-failed-primary}, a failed primary starts on its node only after a release. */
+  PRIMARY_HELD,
+  /** No other instance is held. */
+  HOLD_HAS_REASON,
   /** Surviving instances are notified before and after an operation. */
   NOTIFICATION_SENT,
   /** Surviving instances are notified of the stop that a fencing implies. */
@@ -56,6 +60,7 @@ public enum Rule {
             new RefreshCheck(run).findings(),
             new MigrationCheck(run).findings(),
             run.tries().findings(run),
+            new HoldCheck(run).findings(),
             new HintCheck(run).findings(),
             new DelayCheck(run).findings())
         .flatMap(found -> found)

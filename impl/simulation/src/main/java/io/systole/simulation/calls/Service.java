@@ -54,6 +54,8 @@ public record Service(
     FAILURE_FENCES,
     /** Its {@code on-fail} may keep it, or its node, from working until a clean-up. */
     AWAITS_CLEANUP,
+    /** It has {@code hold-failed-primary}. */
+    HOLDS_PRIMARY,
     /** Its starts and first monitors have a {@code start-delay}. */
     DELAYED,
     /** A failed start bans it, or its remote connection, from a node until a clean-up. */

@@ -43,7 +43,8 @@ final class Tries {
       int allowed = 1 + further(call);
       boolean givesUp = call.result() == Call.Result.FAILED && counts.get(i) < allowed;
       if (counts.get(i) > allowed || (givesUp && !isCutShort(run, call))) {
-        found.add(Rule.TRIES.broken(call, "has had " + counts.get(i) + " of " + allowed + " tries"));
+        found.add(
+            Rule.TRIES.broken(call, "has had " + counts.get(i) + " of " + allowed + " tries"));
       }
     }
     return found.stream();

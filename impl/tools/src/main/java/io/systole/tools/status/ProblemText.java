@@ -13,10 +13,10 @@ public record ProblemText(Terminal terminal) {
 
   private static final String INDENT = "      ";
 
-  /** An empty line, a title and the problems without the notices; nothing if there are none. */
+  /** An empty line, a title and the problems that no other section shows; nothing if there are none. */
   public List<String> section(List<Problem> all) {
     List<Problem> problems =
-        all.stream().filter(one -> one.severity() != Problem.Severity.NOTICE).toList();
+        all.stream().filter(ProblemText::hasNoSection).toList();
     if (problems.isEmpty()) {
       return List.of();
     }
@@ -32,5 +32,11 @@ public record ProblemText(Terminal terminal) {
       }
     }
     return lines;
+  }
+
+  private static boolean hasNoSection(Problem problem) {
+    return problem.severity() != Problem.Severity.NOTICE
+        || problem.kind() == Problem.Kind.TOLERATED
+        || problem.kind() == Problem.Kind.PAUSED;
   }
 }
