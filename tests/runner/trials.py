@@ -45,6 +45,7 @@ def in_namespaces() -> list[Stage]:
         on_image("lost-nodes", "lab/trials/lost-nodes", 900, LAB),
         on_image("evidence", "lab/trials/evidence", 200, LAB),
         on_image("kubernetes", "lab/trials/kubernetes", 600, LAB),
+        on_image("hiccups", "lab/trials/hiccups", 600, LAB),
         on_image("crashes", "lab/trials/crashes", 1500, LAB),
         on_image("long-life", "lab/trials/long-life", 4200, LAB)]
 

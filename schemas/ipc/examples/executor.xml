@@ -23,4 +23,7 @@
   <reply id="11" status="ok"><watch-list><watch node="node1" rsc="db" subject="process 812 (postgres)"/></watch-list></reply>
   <request id="20"><validate rsc="db" provider="heartbeat" type="pgsql" host="node1"><attributes pgdata="/srv/dat"/></validate></request>
   <reply id="20" status="ok"><validated rc-code="5" reason="Configuration file /srv/dat/postgresql.conf doesn't exist"/></reply>
+  <event><hiccup failures="1" limit="2"><executed rsc="db" operation="monitor" interval="10000" transition-key="8:2:0:3b5d5c3712955042212316173ccf37be" call-id="13" exec-time="20004" queue-time="0" last-rc-change="1767225700" rc-code="1" op-status="2" exit-reason="psql waited 19 s for an answer"/></hiccup></event>
+  <request id="21"><agent-trace session="5f0c"><primitive id="db"/><node name="node1"/></agent-trace></request>
+  <reply id="21" status="ok"><agent-traces><traced-calls node="node1"><traced-call rsc="db" operation="monitor" interval="10000" result="ok" exec-time="48" dropped="0">+ pgsql:2301: pgsql_monitor</traced-call></traced-calls></agent-traces></reply>
 </examples>

@@ -148,7 +148,7 @@ final class RecordedAgents implements AgentScript {
     List<String> place = List.of(call.node(), call.resource());
     boolean found = call.is("monitor") && (code == OcfExitCode.OK || code == OcfExitCode.PROMOTED);
     if (found && stumbles) {
-      recorder.note(call + " times out");
+      recorder.noteOfMonitor(call + " times out");
       return SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes);
     }
     if (found) {

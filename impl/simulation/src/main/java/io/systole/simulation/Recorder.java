@@ -116,6 +116,11 @@ final class Recorder {
     add(() -> text);
   }
 
+  /** Adds a line about a recurring monitor, which is no activity. */
+  void noteOfMonitor(String text) {
+    lines.add(new Line(now(), () -> text));
+  }
+
   /** The time since anything but a recurring monitor happened. */
   long quietMillis() {
     return running.stream().allMatch(number -> calls.get(number).is("monitor"))

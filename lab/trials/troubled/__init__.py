@@ -1,0 +1,1 @@
+"""Passing and lasting troubles of a database and its file system."""
