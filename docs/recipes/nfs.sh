@@ -13,7 +13,7 @@ systole resource clone nfs-disk --promotable --name nfs-mirror --meta notify=tru
 systole resource create nfs-volume ocf:heartbeat:LVM-activate vgname=nfs vg_access_mode=system_id \
   --op 'monitor interval=30s timeout=90s' --group nfs
 systole resource create nfs-files ocf:heartbeat:Filesystem device=/dev/nfs/data directory=/srv/nfs fstype=ext4 \
-  --op 'monitor interval=20s timeout=60s' --group nfs
+  --op 'monitor interval=20s timeout=60s' --op 'stop timeout=60s max-fail-restart=1' --group nfs
 # The list of the clients that may reclaim their locks. It is on the volume, so it stops before the unmount.
 systole resource create nfs-clients systemd:nfsdcld --op 'monitor interval=30s timeout=100s' --group nfs
 # A client reclaims its locks only from a server of the same scope, which by default is the host name.

@@ -11,7 +11,8 @@ systole resource create db ocf:heartbeat:pgsql rep_mode=sync 'node_list=node1 no
   pgdata=/var/lib/postgresql/15/main config=/etc/postgresql/15/main/postgresql.conf \
   socketdir=/var/run/postgresql tmpdir=/var/lib/postgresql/agent \
   logfile=/var/log/postgresql/postgresql-15-main.log \
-  --op 'monitor interval=6s timeout=60s' --op 'monitor interval=5s timeout=60s role=Promoted' \
+  --op 'monitor interval=6s timeout=60s max-fail-ignore=1' \
+  --op 'monitor interval=5s timeout=60s role=Promoted max-fail-ignore=1' \
   --promotable --meta notify=true
 
 systole resource create db-address ocf:heartbeat:IPaddr2 ip=192.0.2.100

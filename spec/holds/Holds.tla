@@ -39,7 +39,7 @@ Call(from, to, owed) ==
 Starts == ~Held /\ Call({"absent", "stopped"}, "started", Plan)
 Promotes == ~Held /\ role = "started" /\ Call({"started"}, "promoted", "resign")
 Demotes == role = "promoted" /\ Call({"promoted"}, "started", IF Plan = "hold" THEN "hold" ELSE "none")
-Stops == Call({"started", "failed"}, "stopped", Plan)
+Stops == role # "promoted" /\ Call({"started", "failed"}, "stopped", Plan)
 
 Probes ==
   /\ up /\ history = "unknown"

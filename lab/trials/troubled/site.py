@@ -3,11 +3,12 @@ import os
 import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from pathlib import Path
 
 from harness.cluster import Cluster
 from harness.commands import must
 from harness.configuration import group, pairs
-from harness.namespaces import Namespaces
+from harness.namespaces import POWER_LOG, Namespaces
 from harness.waiting import Failure
 from services.replicated import postgresql
 from services.service import DATA
@@ -84,9 +85,9 @@ class Site(Cluster[Namespaces]):
         """The process id, as the node counts it."""
         return self.must(node, "head", "-1", f"{MOUNT}/db/postmaster.pid").strip()
 
-    def fencings(self, asked: str) -> int:
-        history = self.must(asked, "stonith_admin", "--history", "*", "--output-as=xml")
-        return history.count('status="success"')
+    def fencings(self) -> int:
+        """As the power switch has recorded them."""
+        return Path(POWER_LOG).read_text().count("\treboot\t")
 
     @contextmanager
     def hanging_disk(self, node: str) -> Iterator[None]:

@@ -95,14 +95,16 @@ def test_mount(site: Site, options: Namespace) -> None:
     """A process keeps the mount busy until one stop has failed."""
     node = site.server()
     other = other_than(site, node)
+    before = site.fencings()
     user = site.occupy_mount(node)
     site.must(other, "crm_resource", "--move", "-r", "shop-group", "-N", other)
-    site.until("cibadmin -Q -o status | grep -q 'hiccup id=.disk_stop\\|disk_last_failure'", other)
+    failure = "hiccup id=.disk_stop|disk_last_failure_0.* operation=.stop"
+    site.until(f"cibadmin -Q -o status | grep -qE '{failure}'", other)
     site.exec(node, "kill", user)
     await_server(site, other, 2 * STOP_TIMEOUT + RECOVERY_SECONDS)
-    print(f"fencings after a mount that was busy for one try: {site.fencings(other)}")
+    print(f"fencings after a mount that was busy for one try: {site.fencings() - before}")
     if not options.peer:
-        expect(site.fencings(other), 0, "the fencings")
+        expect(site.fencings(), before, "the fencings")
     site.rejoin(node)
 
 
@@ -110,12 +112,12 @@ def test_lasting_mount(site: Site) -> None:
     """The mount stays busy, so the node is fenced after the second try."""
     node = site.server()
     other = other_than(site, node)
-    before = site.fencings(other)
+    before = site.fencings()
     site.occupy_mount(node)
     site.must(other, "crm_resource", "--move", "-r", "shop-group", "-N", other)
     limit = 2 * STOP_TIMEOUT + PAUSE + RECOVERY_SECONDS
     print(f"a busy mount has escalated: {await_server(site, other, limit):.0f} s of {limit} s")
-    expect(site.fencings(other), before + 1, "the fencings")
+    expect(site.fencings(), before + 1, "the fencings")
     site.rejoin(node)
 
 
@@ -124,12 +126,12 @@ def test_lasting_hang(site: Site) -> None:
     node = site.server()
     other = other_than(site, node)
     set_option(site, "fail-escalation", "fence")
-    before = site.fencings(other)
+    before = site.fencings()
     site.must(node, "kill", "-STOP", site.postmaster(node))
     tries = MONITOR_TIMEOUT + IGNORED * (MONITOR_TIMEOUT + PAUSE)
     limit = INTERVAL + tries + RECOVERY_SECONDS
     seconds = await_server(site, other, limit)
     print(f"a hanging database has escalated: {seconds:.0f} s of {limit} s")
-    expect(site.fencings(other), before + 1, "the fencings")
+    expect(site.fencings(), before + 1, "the fencings")
     if seconds < tries:
         raise Failure(f"the tries take {tries} s")

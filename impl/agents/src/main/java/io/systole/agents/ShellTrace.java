@@ -24,7 +24,8 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
       Pattern.compile("#! *(?:/usr)?/bin/(?:env +)?(ba|da|)sh(?: +(-[a-z]+))? *\n");
 
   private static final String SCRIPT =
-      "exec 19>>\"$1\"; shift; BASH_XTRACEFD=19; PS4='+ ${BASH_SOURCE:+${BASH_SOURCE##*/}}:$LINENO: '; set -x; . \"$0\"";
+      "exec 19>>\"$1\"; shift; BASH_XTRACEFD=19; "
+          + "PS4='+ ${BASH_SOURCE:+${BASH_SOURCE##*/}}:$LINENO: '; set -x; . \"$0\"";
 
   /** Empty unless the call asks for a trace, and its program is a shell script. */
   static Optional<ShellTrace> of(AgentCall call, Path program, Optional<Path> folder) {

@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
-import io.systole.cib.resources.PrimaryHold;
 import io.systole.cib.CibEdit;
+import io.systole.cib.resources.PrimaryHold;
 import io.systole.simulation.EditQueue.Edit;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
@@ -141,7 +141,8 @@ final class AdminEvents {
             .flatMap(configuration -> PrimaryHold.all(configuration).stream())
             .toList()) {
       cluster.recorder().happened(Kind.RELEASE, hold.node(), Span.at(cluster.recorder().now()));
-      boolean _ = edit(cib.collective(service), removal("//constraints/*[@id='" + hold.id() + "']"));
+      boolean _ =
+          edit(cib.collective(service), removal("//constraints/*[@id='" + hold.id() + "']"));
     }
   }
 

@@ -15,17 +15,17 @@ import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.options.ResourceOption;
+import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.OperationOptions;
-import io.systole.cib.resources.References;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Checks the options of {@link FailurePolicy}, and how they fit the other options for failures. */
 final class FailureOptions {
@@ -66,9 +66,9 @@ final class FailureOptions {
 
   private void operation(Place place, String task, long interval) {
     Map<String, String> own = new LinkedHashMap<>(place.element().attributes());
-    place.element().children("meta_attributes").stream()
-        .flatMap(this::pairs)
-        .forEach(pair -> own.putIfAbsent(pair.attribute("name", ""), pair.attribute("value", "")));
+    AttributeSets sets = configuration.get().sets();
+    sets.sets(place.element(), SetKind.OPTIONS)
+        .forEach(set -> sets.values(set).forEach(own::putIfAbsent));
     FailurePolicy policy = new FailurePolicy(task, interval, OptionValues.of(own));
     possible(place, policy);
     OptionValues options = policy.options();
@@ -95,8 +95,7 @@ final class FailureOptions {
   /** Without a rule that names an operation, a default holds only where it is possible. */
   private void defaults(Place place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));
-    pairs(place.element())
-        .forEach(pair -> values.put(pair.attribute("name", ""), pair.attribute("value", "")));
+    values.putAll(configuration.get().sets().values(place.element()));
     place
         .element()
         .descendants()
@@ -219,15 +218,5 @@ final class FailureOptions {
       }
     }
     return OptionValues.of(options);
-  }
-
-  private Stream<Element> pairs(Element set) {
-    References references = configuration.get().references();
-    return resolved(references, set).children("nvpair").stream()
-        .map(pair -> resolved(references, pair));
-  }
-
-  private static Element resolved(References references, Element element) {
-    return element.attribute("id-ref").map(references::find).orElse(element);
   }
 }

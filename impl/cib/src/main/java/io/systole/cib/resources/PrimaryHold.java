@@ -3,6 +3,9 @@ package io.systole.cib.resources;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
@@ -39,6 +42,17 @@ public record PrimaryHold(String id, String resource, String node) {
         .collect(toImmutableList());
   }
 
+  /** The holds that the ledger has as duties, and that the configuration lacks. */
+  public static ImmutableList<PrimaryHold> owed(Cib cib) {
+    Element configuration = cib.configuration();
+    return DutySection.read(cib.status()).stream()
+        .filter(duty -> duty.task() == Duty.Task.HOLD)
+        .filter(duty -> References.of(configuration).find(duty.resource()) != null)
+        .filter(duty -> !exists(configuration, duty.resource(), duty.node().value()))
+        .map(duty -> of(configuration, duty.resource(), spelling(cib, duty.node())))
+        .collect(toImmutableList());
+  }
+
   /** Whether a constraint with this id is a hold. */
   public static boolean isId(String id) {
     return id.startsWith(PREFIX);
@@ -52,5 +66,10 @@ public record PrimaryHold(String id, String resource, String node) {
 
   public Element constraint() {
     return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
+  }
+
+  /** A duty has the node's name in lower case. */
+  private static String spelling(Cib cib, NodeName node) {
+    return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
   }
 }

@@ -139,8 +139,6 @@ final class ServicePage {
           case RUNNING -> " runs on " + where + ".";
           case UNKNOWN -> " has no known state.";
         };
-    boolean stopped =
-        resource.wanted().filter(role -> Ascii.equalsIgnoreCase(role, "stopped")).isPresent();
     Optional<InstanceHealth> member =
         health().stream()
             .filter(one ->
@@ -162,31 +160,37 @@ final class ServicePage {
                         child.equals(resource.children().getFirst()) ? " " : ", ",
                         Parts.link(Links.service(child.id()), child.id()))),
             when(!name.equals(id), ", in ", Parts.link(Links.service(name), name))),
-        all(
-            when(
-                now.cluster().resources().stream()
-                    .anyMatch(one -> one.configId().equals(id) && one.outermost().promotable()),
-                Parts.button(Links.onResource("switchover", id), "Switch over")),
-            Parts.button(Links.onResource("move", id), "Move"),
-            stopped
-                ? Parts.button(Links.onResource("start", id), "Start")
-                : Parts.button(Links.onResource("stop", id), "Stop"),
-            Parts.button(Links.onResource("restart", id), "Restart"),
-            Parts.button(Links.onResource("refresh", id), "Probe again"),
+        buttons(state));
+  }
+
+  private Html buttons(State state) {
+    boolean stopped =
+        resource.wanted().filter(role -> Ascii.equalsIgnoreCase(role, "stopped")).isPresent();
+    return all(
+        when(
             now.cluster().resources().stream()
-                    .anyMatch(
-                        one -> one.configId().equals(id) && one.pausedUntil() > now.cluster().now())
-                ? Parts.button(Links.onResource("resume-monitor", id), "Resume monitors")
-                : Parts.button(Links.onResource("pause-monitor", id), "Pause monitors"),
-            Parts.button(Links.service(id) + "/trace", "Trace"),
-            when(
-                state != State.STARTING && state != State.CHANGING,
-                Parts.button(Links.onResource("cleanup", id), "Clean up")),
-            now.cluster().resources().stream()
-                    .anyMatch(one ->
-                        one.configId().equals(id) && !Values.bool(one.meta("is-managed"), true))
-                ? Parts.button(Links.onResource("manage", id), "Manage")
-                : Parts.button(Links.onResource("unmanage", id), "Unmanage")));
+                .anyMatch(one -> one.configId().equals(id) && one.outermost().promotable()),
+            Parts.button(Links.onResource("switchover", id), "Switch over")),
+        Parts.button(Links.onResource("move", id), "Move"),
+        stopped
+            ? Parts.button(Links.onResource("start", id), "Start")
+            : Parts.button(Links.onResource("stop", id), "Stop"),
+        Parts.button(Links.onResource("restart", id), "Restart"),
+        Parts.button(Links.onResource("refresh", id), "Probe again"),
+        now.cluster().resources().stream()
+                .anyMatch(
+                    one -> one.configId().equals(id) && one.pausedUntil() > now.cluster().now())
+            ? Parts.button(Links.onResource("resume-monitor", id), "Resume monitors")
+            : Parts.button(Links.onResource("pause-monitor", id), "Pause monitors"),
+        Parts.button(Links.service(id) + "/trace", "Trace"),
+        when(
+            state != State.STARTING && state != State.CHANGING,
+            Parts.button(Links.onResource("cleanup", id), "Clean up")),
+        now.cluster().resources().stream()
+                .anyMatch(
+                    one -> one.configId().equals(id) && !Values.bool(one.meta("is-managed"), true))
+            ? Parts.button(Links.onResource("manage", id), "Manage")
+            : Parts.button(Links.onResource("unmanage", id), "Unmanage"));
   }
 
   private List<InstanceHealth> health() {

@@ -74,7 +74,7 @@ final class HiccupKeeper implements AutoCloseable {
     List<CibEdit> edits = new ArrayList<>();
     for (Hiccup one : news) {
       Optional<Hiccup> known = Optional.ofNullable(stored.get(one.id()));
-      Hiccup sum = known.map(old -> old.plus(one)).orElse(one);
+      Hiccup sum = known.map(old -> has(old, one) ? old : old.plus(one)).orElse(one);
       if (!known.equals(Optional.of(sum))) {
         edits.add(sum.stored());
       }
@@ -100,6 +100,15 @@ final class HiccupKeeper implements AutoCloseable {
     later.forEach(this::add);
     writing = false;
     pause = Optional.of(context.loop().after(PAUSE, "hiccups", this::store));
+  }
+
+  /** A write that was reported as refused may have been applied. */
+  private static boolean has(Hiccup stored, Hiccup news) {
+    return news.failures().isPresent() && last(stored).equals(last(news));
+  }
+
+  private static Optional<List<Long>> last(Hiccup one) {
+    return one.failures().map(all -> List.of(all.seconds(), all.inRow()));
   }
 
   private static long latest(Hiccup one) {

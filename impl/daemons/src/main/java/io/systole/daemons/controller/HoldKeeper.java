@@ -6,13 +6,9 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
-import io.systole.cib.history.Duty;
-import io.systole.cib.history.DutySection;
 import io.systole.cib.resources.PrimaryHold;
-import io.systole.cib.resources.References;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -53,7 +49,8 @@ final class HoldKeeper implements AutoCloseable {
   }
 
   private void write() {
-    ImmutableList<PrimaryHold> missing = isDc.getAsBoolean() ? missing() : ImmutableList.of();
+    ImmutableList<PrimaryHold> missing =
+        isDc.getAsBoolean() ? PrimaryHold.owed(cib) : ImmutableList.of();
     pause = Optional.empty();
     if (missing.isEmpty()) {
       return;
@@ -71,22 +68,5 @@ final class HoldKeeper implements AutoCloseable {
                       hold.resource() + " has failed as a primary, and is held on " + hold.node()),
           () -> {});
     }
-  }
-
-  private ImmutableList<PrimaryHold> missing() {
-    Element configuration = cib.configuration();
-    return DutySection.read(cib.status()).stream()
-        .filter(duty -> duty.task() == Duty.Task.HOLD)
-        .filter(duty -> References.of(configuration).find(duty.resource()) != null)
-        .filter(duty -> !PrimaryHold.exists(configuration, duty.resource(), duty.node().value()))
-        .map(duty -> PrimaryHold.of(configuration, duty.resource(), spelling(duty)))
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  /** A duty has the node's name in lower case. */
-  private String spelling(Duty duty) {
-    return cib.nodeState(duty.node())
-        .flatMap(state -> state.attribute("uname"))
-        .orElse(duty.node().value());
   }
 }

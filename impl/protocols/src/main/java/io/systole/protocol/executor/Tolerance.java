@@ -60,22 +60,19 @@ final class Tolerance {
               && outcome.rcCode() == OcfResult.ERROR
               && !outcome.equals(Outcome.INTERRUPTED));
     }
-    return switch (OcfResult.withoutDegradation(outcome.rcCode())) {
-      case OcfResult.OK,
-          OcfResult.INVALID_PARAMETER,
-          OcfResult.UNIMPLEMENTED,
-          OcfResult.INSUFFICIENT_PRIVILEGES,
-          OcfResult.NOT_INSTALLED,
-          OcfResult.NOT_CONFIGURED ->
-          false;
-      case OcfResult.NOT_RUNNING -> task.equals("start") || task.equals("stop");
-      case OcfResult.PROMOTED -> task.equals("demote") || task.equals("stop");
-      case OcfResult.PROMOTED_FAILED ->
-          task.equals("monitor")
-              ? order.key().targetRc() == OcfResult.PROMOTED
-              : !task.equals("start");
-      default -> true;
-    };
+    int rc = OcfResult.withoutDegradation(outcome.rcCode());
+    if (rc == OcfResult.NOT_RUNNING) {
+      return task.equals("start") || task.equals("stop");
+    }
+    if (rc == OcfResult.PROMOTED) {
+      return task.equals("demote") || task.equals("stop");
+    }
+    if (rc == OcfResult.PROMOTED_FAILED) {
+      return task.equals("monitor")
+          ? order.key().targetRc() == OcfResult.PROMOTED
+          : !task.equals("start");
+    }
+    return rc == OcfResult.ERROR || rc > OcfResult.PROMOTED_FAILED;
   }
 
   /**

@@ -1,16 +1,15 @@
 package io.systole.scheduler.underway;
 
-import com.google.common.collect.ImmutableList;
-import io.systole.cib.history.StatusHistories;
-import java.util.Random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import com.google.common.io.Resources;
+import io.systole.cib.history.StatusHistories;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.simulate.Suite;
 import io.systole.testing.cibs.CibGenerator;
@@ -22,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

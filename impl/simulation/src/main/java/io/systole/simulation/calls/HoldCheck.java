@@ -22,8 +22,8 @@ record HoldCheck(Chronicle run) {
   Stream<Span> times(Service service) {
     return run.incidents(Kind.RELEASE)
         .filter(_ -> service.is(Service.Trait.HOLDS_PRIMARY))
-        .flatMap(release ->
-            cause(release).map(from -> new Span(from, release.span().from())).stream());
+        .flatMap(
+            release -> cause(release).map(from -> new Span(from, release.span().from())).stream());
   }
 
   private Stream<Service> holding() {
@@ -33,7 +33,8 @@ record HoldCheck(Chronicle run) {
   /** A node that is lost while a promotion is planned or runs may have had a primary. */
   private Optional<Long> cause(Incident release) {
     String node = release.subject();
-    boolean remote = holding().flatMap(run::calls).anyMatch(one -> one.node().equals(node) && one.isRemote());
+    boolean remote =
+        holding().flatMap(run::calls).anyMatch(one -> one.node().equals(node) && one.isRemote());
     Stream<Long> losses =
         (remote
                 ? run.spans(Kind.DOWN, Kind.AWAY, Kind.EXECUTOR_RESTART, Kind.DAEMON_RESTART)
@@ -44,7 +45,9 @@ record HoldCheck(Chronicle run) {
             .flatMap(run::callsByNode)
             .filter(calls -> calls.getFirst().node().equals(node))
             .flatMap(calls -> failuresAsPrimary(calls).map(Call::begin));
-    return Stream.concat(losses, failures).filter(at -> at < release.span().from()).min(Long::compare);
+    return Stream.concat(losses, failures)
+        .filter(at -> at < release.span().from())
+        .min(Long::compare);
   }
 
   /** The calls that fail or find no primary, from the begin of a promotion to a good demotion. */
@@ -65,7 +68,9 @@ record HoldCheck(Chronicle run) {
     return found.build();
   }
 
-  /** After a failure that the DC has seen, or a fencing, the instance starts only after a release. */
+  /**
+   * After a failure that the DC has seen, or a fencing, the instance starts only after a release.
+   */
   private Stream<Finding> earlyStarts(List<Call> calls) {
     String node = calls.getFirst().node();
     return Stream.concat(
@@ -74,14 +79,16 @@ record HoldCheck(Chronicle run) {
                 .filter(call -> !run.mayBeUnreported(call))
                 .map(Call::span),
             run.operations()
-                .filter(call -> call.is("fence") && call.resource().equals(node) && call.succeeded())
+                .filter(
+                    call -> call.is("fence") && call.resource().equals(node) && call.succeeded())
                 .map(Call::span)
                 .filter(fencing -> wasPrimary(calls, fencing.from())))
         .filter(failure -> !isExcused(failure))
         .flatMap(failure ->
             calls.stream()
                 .filter(call -> call.is("start") && call.begin() > failure.until())
-                .filter(call -> !run.any(new Span(failure.until(), call.begin()), node, Kind.RELEASE))
+                .filter(
+                    call -> !run.any(new Span(failure.until(), call.begin()), node, Kind.RELEASE))
                 .limit(1))
         .map(start -> Rule.PRIMARY_HELD.broken(start, "begins, but a primary has failed there"));
   }
@@ -96,7 +103,11 @@ record HoldCheck(Chronicle run) {
 
   /** An unmanaged primary is not held, and the loss of all nodes ends the status. */
   private boolean isExcused(Span failure) {
-    return run.any(failure.widened(Chronicle.REST_MILLIS, Chronicle.REST_MILLIS), Kind.MAINTENANCE, Kind.DELETED, Kind.CLEANUP)
+    return run.any(
+            failure.widened(Chronicle.REST_MILLIS, Chronicle.REST_MILLIS),
+            Kind.MAINTENANCE,
+            Kind.DELETED,
+            Kind.CLEANUP)
         || run.any(failure, Kind.NO_QUORUM);
   }
 }

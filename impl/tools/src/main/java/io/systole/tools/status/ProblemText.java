@@ -13,10 +13,9 @@ public record ProblemText(Terminal terminal) {
 
   private static final String INDENT = "      ";
 
-  /** An empty line, a title and the problems that no other section shows; nothing if there are none. */
+  /** An empty line, a title and the problems that no other section shows; nothing without any. */
   public List<String> section(List<Problem> all) {
-    List<Problem> problems =
-        all.stream().filter(ProblemText::hasNoSection).toList();
+    List<Problem> problems = all.stream().filter(ProblemText::hasNoSection).toList();
     if (problems.isEmpty()) {
       return List.of();
     }
