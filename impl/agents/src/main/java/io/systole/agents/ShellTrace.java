@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import java.io.IOException;
 import com.google.common.collect.ImmutableList;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,10 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
     if (!first.group(1).equals("ba")) {
       shell.add("--posix");
     }
+    if (first.group(1).equals("da") || (first.group(1).isEmpty() && !isBash(Path.of("/bin/sh")))) {
+      // The echo of other shells reads escapes.
+      shell.add("-O", "xpg_echo");
+    }
     Optional.ofNullable(first.group(2)).ifPresent(shell::add);
     return folder
         .flatMap(logs -> AgentLogFile.of(logs, call.resource() + ":trace"))
@@ -56,5 +61,13 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
   /** The result with the trace as its standard output. */
   CommandResult movedInto(CommandResult result) {
     return result.with(file.take(/* active= */ true, KEPT_BYTES), result.errors());
+  }
+
+  private static boolean isBash(Path shell) {
+    try {
+      return Files.isSameFile(shell, Path.of(BASH));
+    } catch (IOException missing) {
+      return false;
+    }
   }
 }

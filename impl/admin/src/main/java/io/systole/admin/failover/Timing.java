@@ -105,11 +105,6 @@ public final class Timing implements Playthrough.Conditions {
         running.elapsedSeconds() * 1000, measured(task, running.node()).orElse(OPERATION_MILLIS));
   }
 
-  /** The time of one monitor of a primitive, in milliseconds. */
-  public long ofMonitor(String resource, String node) {
-    return measured(new Task(resource, "monitor"), node).orElse(OPERATION_MILLIS);
-  }
-
   private Optional<Long> measured(Task task, String node) {
     return Optional.ofNullable(byNode.get(node))
         .map(own -> own.millis().get(task))

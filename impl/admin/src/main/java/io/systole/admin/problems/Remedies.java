@@ -190,17 +190,7 @@ final class Remedies {
             .filter(_ -> report.cluster().maintenanceMode())
             // A node that was stopped meanwhile may run resources, and would be fenced.
             .filter(_ -> cluster.nodes().stream().allMatch(one -> one.online() || !one.isMember()));
-    Stream<Candidate> holds =
-        report.bans().stream()
-            .filter(ban -> PrimaryHold.isId(ban.constraint()))
-            .map(ban -> ban.resource())
-            .distinct()
-            .map(id ->
-                new Candidate(
-                    onResource("release", id), FailureControl.release(id, Optional.empty())));
-    return Stream.of(cleanups, bans, standbys, readies, maintenance, holds)
-        .flatMap(all -> all)
-        .toList();
+    return Stream.of(cleanups, bans, standbys, readies, maintenance).flatMap(all -> all).toList();
   }
 
   static Remedy onResource(String action, String id) {

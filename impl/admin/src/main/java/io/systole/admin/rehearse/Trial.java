@@ -214,6 +214,7 @@ final class Trial implements Playthrough.Conditions {
             .filter(operation ->
                 operation.name().equals("monitor")
                     && operation.enabled()
+                    && !new OperationMeta(cluster).isPaused(victim, operation)
                     && promoted
                         == operation
                             .xml()
@@ -231,11 +232,7 @@ final class Trial implements Playthrough.Conditions {
     }
     String name = victim.anonymousInstance() ? id : victim.id();
     String node = victim.status().running().getFirst().name();
-    noticedMillis =
-        interval.getAsLong()
-            + new OperationMeta(cluster)
-                .policy(victim, "monitor", interval.getAsLong())
-                .addedMillis(stage.timing().ofMonitor(id, node));
+    noticedMillis = interval.getAsLong();
     if (!task.isEmpty()) {
       failing.add(new OperationSpec(name, task, 0, node, 1));
     }
@@ -247,7 +244,7 @@ final class Trial implements Playthrough.Conditions {
                 "",
                 ImmutableList.of(),
                 ImmutableList.of(),
-                ImmutableList.of(name + "_monitor_" + interval.getAsLong() + "@" + node + "=1")));
+                ImmutableList.of(name + "_monitor_" + noticedMillis + "@" + node + "=1")));
   }
 
   private ClusterState voted(ClusterState now) {

@@ -1,5 +1,6 @@
 package io.systole.admin.shell;
 
+import io.systole.node.validation.ValidationCall;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
@@ -32,11 +33,22 @@ public final class Inquiry {
    */
   public static List<Answer> ask(Session session, Element question, List<String> nodes)
       throws AdminException {
+    return answers(session, Element.of("ask-nodes").plus(question), nodes);
+  }
+
+  /** The same for a question about agents, which a reader of the whole CIB may not ask. */
+  public static List<Answer> askAgents(Session session, Element question, List<String> nodes)
+      throws AdminException {
+    return answers(session, Element.of(ValidationCall.REQUEST).plus(question), nodes);
+  }
+
+  private static List<Answer> answers(Session session, Element unaddressed, List<String> nodes)
+      throws AdminException {
     if (nodes.isEmpty()) {
       return List.of();
     }
     requireUnrestricted(session);
-    Element request = Element.of("ask-nodes").plus(question);
+    Element request = unaddressed;
     for (String node : nodes) {
       request = request.plus(Element.of("node", "name", node));
     }

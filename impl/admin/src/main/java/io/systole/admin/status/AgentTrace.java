@@ -113,7 +113,7 @@ public record AgentTrace(
         }
       }
     }
-    var _ = Inquiry.ask(session, question.with("last", "true"), session.reachableNodes());
+    var _ = Inquiry.askAgents(session, question.with("last", "true"), session.reachableNodes());
     return new AgentTrace(
         wanted.resource, ImmutableList.copyOf(calls), ImmutableList.copyOf(untraced.values()));
   }
@@ -138,7 +138,7 @@ public record AgentTrace(
   private static List<Element> ask(Session session, Element question, Map<String, String> untraced)
       throws AdminException {
     List<Element> tracing = new ArrayList<>();
-    for (Inquiry.Answer answer : Inquiry.ask(session, question, session.reachableNodes())) {
+    for (Inquiry.Answer answer : Inquiry.askAgents(session, question, session.reachableNodes())) {
       if (answer.content().isEmpty()) {
         untraced.put(answer.node(), answer.node() + " has not answered: " + answer.reason());
       }

@@ -53,6 +53,9 @@ public record OptionFacts(
     if (type == OptionType.CHOICE) {
       return "one of " + String.join(", ", choices);
     }
+    if (type == OptionType.SCORE && least.isPresent()) {
+      return "a whole number from " + least.getAsLong() + " on, or INFINITY";
+    }
     String more = choices.isEmpty() ? "" : ", or " + String.join(", ", choices);
     return least.isEmpty()
         ? type.words() + more

@@ -119,7 +119,7 @@ final class HiccupKeeper implements AutoCloseable {
 
   private Hiccup read(Element event, Element executed) {
     OperationRecord result = new OperationRecord(executed);
-    long seconds = context.platform().nowMillis() / 1000;
+    long seconds = number(executed, "last-rc-change") + number(executed, "exec-time") / 1000;
     String reason = executed.attribute("exit-reason", "");
     Hiccup.Failures failure =
         new Hiccup.Failures(

@@ -82,9 +82,10 @@ public final class Inquiries {
         request.body().children("node").stream().map(one -> one.attribute("name", "")).toList();
     if (question.isEmpty() || names.isEmpty()) {
       request.fail(IpcError.badRequest("<ask-nodes> needs a question and a <node>"));
-    } else if (runsAgents(question.get()) != request.body().is(ValidationCall.REQUEST)) {
-      request.fail(IpcError.badRequest("<validations> is the question of <ask-agents> alone"));
-    } else if (runsAgents(question.get())
+    } else if (concernsAgents(question.get()) != request.body().is(ValidationCall.REQUEST)) {
+      request.fail(
+          IpcError.badRequest("<validations> and <agent-trace> are the questions of <ask-agents>"));
+    } else if (question.get().is(ValidationCall.QUESTION)
         && question.get().children().size() > ValidationCall.MAX_CALLS) {
       request.fail(
           IpcError.badRequest("there are more than " + ValidationCall.MAX_CALLS + " calls"));
@@ -134,8 +135,8 @@ public final class Inquiries {
     }
   }
 
-  private static boolean runsAgents(Element question) {
-    return question.is(ValidationCall.QUESTION);
+  private static boolean concernsAgents(Element question) {
+    return question.is(ValidationCall.QUESTION) || question.is("agent-trace");
   }
 
   private Set<NodeName> withSelf(Set<NodeName> nodes) {

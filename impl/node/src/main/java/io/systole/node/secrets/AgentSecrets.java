@@ -1,5 +1,9 @@
 package io.systole.node.secrets;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import java.util.Locale;
+import java.nio.charset.StandardCharsets;
 import com.google.common.collect.ImmutableList;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
@@ -18,7 +22,10 @@ public final class AgentSecrets {
   private static final int SHORTEST_PART = 4;
 
   /** The characters at which a shell splits a value, or which its trace escapes. */
-  private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s'\"\\\\\\p{Cntrl}]+");
+  private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s'\"\\\\\\p{Cntrl}\\P{ASCII}]+");
+
+  private static final String ESCAPED = "\007\b\033\f\r\t\013'\\";
+  private static final String ESCAPES = "abEfrtv'\\";
 
   private final ImmutableList<String> values;
 
@@ -68,7 +75,12 @@ public final class AgentSecrets {
         values.stream()
             .flatMap(value ->
                 Stream.concat(
-                    Stream.of(value, value.replace("'", "'\\''")),
+                    Stream.of(
+                        value,
+                        value.replace("'", "'\\''"),
+                        escaped(value),
+                        value.replaceAll("\\s+", " "),
+                        quotedWords(value)),
                     BETWEEN_PARTS
                         .splitAsStream(value)
                         .filter(part -> part.length() >= SHORTEST_PART)))
@@ -90,6 +102,37 @@ public final class AgentSecrets {
                 hiddenIn(result.output()),
                 result.errors(),
                 result.took()));
+  }
+
+  /** The value as bash traces it after it has split it into words. */
+  private static String quotedWords(String value) {
+    return Splitter.on(CharMatcher.whitespace())
+        .omitEmptyStrings()
+        .splitToStream(value)
+        .map(word -> word.matches("[\\w%+,./:=@-]+") ? word : quoted(word))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String quoted(String word) {
+    return word.matches("\\p{Print}+")
+        ? "'" + word.replace("'", "'\\''") + "'"
+        : "$'" + escaped(word) + "'";
+  }
+
+  /** The value as bash writes it in {@code $'...'}, in the C locale. */
+  private static String escaped(String value) {
+    StringBuilder text = new StringBuilder();
+    for (byte one : value.getBytes(StandardCharsets.UTF_8)) {
+      int known = ESCAPED.indexOf(one);
+      if (known >= 0) {
+        text.append('\\').append(ESCAPES.charAt(known));
+      } else if (one < ' ' || one == 127) {
+        text.append(String.format(Locale.ROOT, "\\%03o", one & 0xff));
+      } else {
+        text.append((char) one);
+      }
+    }
+    return text.toString();
   }
 
   private Output hiddenIn(Output output) {

@@ -220,6 +220,11 @@ final class JournalTest {
             result,
             lost,
             new ClusterEvent.Call("a", "pre-stop", true)),
+        new ClusterEvent.FailureTolerated(
+            new ClusterEvent.OperationEnded(
+                "db", "db-clone", "n1", "stop", 0, result, lost, ClusterEvent.Call.UNKNOWN),
+            1,
+            2),
         new ClusterEvent.FailureCleared("db", "db-clone", "n1"),
         new ClusterEvent.FencingRequested("n2", "off"),
         new ClusterEvent.FencingEnded(

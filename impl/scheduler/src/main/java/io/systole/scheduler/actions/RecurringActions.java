@@ -29,6 +29,10 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
+    // A doubt hides the monitors that run. Without a stop, each plan would order them again.
+    if (resource.status().doubted() && !resource.status().managed()) {
+      return;
+    }
     Node node = actions.assignment.node(resource);
     if (node != null && node.maintenance()) {
       return;

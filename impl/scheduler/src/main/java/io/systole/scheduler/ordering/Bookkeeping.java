@@ -72,10 +72,11 @@ final class Bookkeeping {
   }
 
   /** Adds a point after these actions at which the DC plans anew. */
-  void replan(NodeName node, String key, List<Action> actions) {
+  Action replan(NodeName node, String key, List<Action> actions) {
     Action point = agenda.add(LedgerMarks.AWAIT, key, new LedgerStep.Replan(node));
     agenda.order(actions.stream(), point);
     agenda.replanAfter(point);
+    return point;
   }
 
   private Action after(List<Action> actions, String task, String subject, LedgerStep step) {

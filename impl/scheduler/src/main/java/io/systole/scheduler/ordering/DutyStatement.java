@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
@@ -121,6 +122,7 @@ final class DutyStatement {
       List<Action> demotions = duty.task() == Duty.Task.RESIGN ? demotions(duty) : List.of();
       if (demotions.isEmpty()) {
         lasting.put(duty.id(), duty);
+        awaitProbe(duty);
       } else {
         Action _ = oweUntil(List.of(duty), demotions);
       }
@@ -134,6 +136,34 @@ final class DutyStatement {
     postpone(List.copyOf(lasting.values()));
   }
 
+  /** A probe that finds no former primary ends as expected, and yet it decides on a hold. */
+  private void awaitProbe(Duty primary) {
+    Node node = agenda.cluster.node(primary.node().value());
+    if (primary.task() != Duty.Task.RESIGN || node == null) {
+      return;
+    }
+    List<Action> probes =
+        Stream.concat(
+                agenda
+                    .of(primary.resource(), node)
+                    .filter(one -> one.is("monitor") && one.interval() == 0 && agenda.isOrder(one)),
+                begun(primary, Intent.Call::isProbe))
+            .toList();
+    if (!probes.isEmpty()) {
+      Action verdict =
+          agenda.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
+      agenda.order(verdict, agenda.of(primary.resource(), node).filter(Action::activates));
+    }
+  }
+
+  private Stream<Action> begun(Duty primary, Predicate<Intent.Call> kind) {
+    return agenda.underWay.entries().stream()
+        .filter(one -> agenda.underWay.runs(one) && kind.test(one.call()))
+        .filter(one -> one.call().resource().equals(primary.resource()))
+        .filter(one -> NodeName.same(one.call().node().value(), primary.node().value()))
+        .map(agenda.ledger::begun);
+  }
+
   private List<Action> demotions(Duty primary) {
     String id = Duty.id(primary.resource(), "demote", primary.node().value());
     return Stream.concat(
@@ -141,11 +171,7 @@ final class DutyStatement {
                 .all(one ->
                     agenda.isOrder(one) && duty(one).filter(its -> its.id().equals(id)).isPresent())
                 .stream(),
-            agenda.underWay.entries().stream()
-                .filter(one -> agenda.underWay.runs(one) && one.call().is("demote"))
-                .filter(one ->
-                    Duty.id(one.call().resource(), "demote", one.call().node().value()).equals(id))
-                .map(agenda.ledger::begun))
+            begun(primary, call -> call.is("demote")))
         .toList();
   }
 

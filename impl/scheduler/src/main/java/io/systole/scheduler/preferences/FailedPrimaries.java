@@ -81,7 +81,7 @@ public final class FailedPrimaries {
   private static boolean applies(Resource instance) {
     return instance.top().promotable()
         && Values.bool(instance.meta(ResourceOption.HOLD_FAILED_PRIMARY.word()), false)
-        && instance.status().managed();
+        && (instance.status().managed() || instance.status().blocked());
   }
 
   private void examine(Resource instance) {

@@ -224,7 +224,8 @@ public final class OperationMeta {
    * @param counted its fail count on that node
    */
   public OnFail onFail(Resource resource, String task, long interval, int counted) {
-    String value = policy(resource, task, interval).onFail(counted);
+    FailurePolicy policy = policy(resource, task, interval);
+    String value = policy.onFail(counted);
     // Neither a start nor a probe that fails has lost a connection that was there.
     boolean losesNode =
         resource.isConnection
@@ -237,7 +238,10 @@ public final class OperationMeta {
     OnFail otherwise = losesNode ? OnFail.RESET_REMOTE : byDefault(resource, task);
     return switch (value) {
       case "block" -> OnFail.BLOCK;
-      case "fence" -> options.fencing() ? OnFail.FENCE : OnFail.STOP;
+      case "fence" ->
+          options.fencing()
+              ? OnFail.FENCE
+              : policy.isLimited() && task.equals("stop") ? OnFail.BLOCK : OnFail.STOP;
       case "standby" -> OnFail.STANDBY;
       case "ignore", "nothing" -> OnFail.IGNORE;
       case "migrate" -> OnFail.BAN;

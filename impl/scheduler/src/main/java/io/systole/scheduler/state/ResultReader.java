@@ -327,7 +327,7 @@ final class ResultReader {
     return entry.task().equals("demote") && own != OnFail.IGNORE ? escalated(outcome, own) : own;
   }
 
-  /** A failed demotion takes the place of the failure that has led to it, but not of its count. */
+  /** A failure in a recovery takes the place of the one that has led to it, but not its count. */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, "promote", 0));
     for (Operation operation : outcome.resource.operations) {
@@ -373,6 +373,10 @@ final class ResultReader {
       cluster.noteFailure(outcome.resource, outcome.node, entry);
       if (configured == OnFail.RESTART_CONTAINER) {
         worsen(outcome, configured);
+      }
+      OnFail replaced = escalated(outcome, OnFail.IGNORE);
+      if ((stop || entry.task().equals("demote")) && replaced.compareTo(OnFail.BAN) >= 0) {
+        worsen(outcome, replaced);
       }
       return;
     }

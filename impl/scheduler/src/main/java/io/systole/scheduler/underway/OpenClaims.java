@@ -206,9 +206,15 @@ public record OpenClaims(
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
     }
-    boolean probeHasFailed = last.operation().equals("monitor") && !last.isAsExpected();
+    boolean probeHasFailed =
+        last.operation().equals("monitor") && !last.isAsExpected() && !findsActive(last);
     boolean untouchable = active.filter(one -> !one.status().managed()).isPresent();
     (probeHasFailed || untouchable ? doubted : probed).add(open);
+  }
+
+  private static boolean findsActive(OperationRecord probe) {
+    int rc = OcfResult.withoutDegradation(probe.rc());
+    return probe.isDone() && (rc == OcfResult.OK || rc == OcfResult.PROMOTED);
   }
 
   private static boolean isShown(UnderWay underWay, Claim claim, Node node) {

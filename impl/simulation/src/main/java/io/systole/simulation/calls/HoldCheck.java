@@ -106,8 +106,7 @@ record HoldCheck(Chronicle run) {
     return run.any(
             failure.widened(Chronicle.REST_MILLIS, Chronicle.REST_MILLIS),
             Kind.MAINTENANCE,
-            Kind.DELETED,
-            Kind.CLEANUP)
+            Kind.DELETED)
         || run.any(failure, Kind.NO_QUORUM);
   }
 }

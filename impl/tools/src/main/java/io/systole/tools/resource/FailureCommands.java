@@ -69,7 +69,7 @@ public final class FailureCommands {
 
     @Override
     public void print(Context context, CommandLine line, String id) {
-      context.terminal().line(id + " has no pause of its own");
+      context.terminal().line("monitors-paused-until is removed from " + id);
     }
   }
 
