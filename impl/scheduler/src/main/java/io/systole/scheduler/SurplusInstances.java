@@ -24,22 +24,25 @@ final class SurplusInstances {
 
   /**
    * Histories get their instances in the order of the status. A surplus group with an unmanaged
-   * member would lose its other members, and get them back once it has a number.
+   * member would lose its other members, and get them back once it has a number. Other clones keep
+   * their numbers, or the recovery of this one would change which of their instances are surplus.
    *
-   * @return the CIB that names the nodes of such groups; empty if there is none
+   * @return the CIB that names the clones and nodes of such groups; empty if there is none
    */
   static Optional<Element> numberedFirst(ClusterState cluster) {
-    Set<String> nodes =
+    Set<String> places =
         cluster.topLevel().stream()
             .filter(clone -> clone.isClone() && !clone.unique() && hasPartlyStuckSurplus(clone))
             .flatMap(Resource::primitives)
             .filter(SurplusInstances::isStuck)
-            .flatMap(one -> one.status().running().stream())
-            .map(Node::name)
+            .flatMap(one ->
+                one.status().running().stream()
+                    .filter(node -> one.needsFencing() || (node.online() && !node.unclean()))
+                    .map(node -> one.top().id() + "=" + node.name()))
             .collect(toImmutableSet());
-    return Optional.of(nodes)
-        .filter(_ -> !nodes.isEmpty())
-        .map(_ -> cluster.cib().with(ClusterState.NUMBERED_FIRST, String.join(" ", nodes)));
+    return Optional.of(places)
+        .filter(_ -> !places.isEmpty())
+        .map(_ -> cluster.cib().with(ClusterState.NUMBERED_FIRST, String.join(" ", places)));
   }
 
   private static boolean hasPartlyStuckSurplus(Resource clone) {

@@ -35,8 +35,8 @@ public final class ClusterState {
   public static final String HELD_GUESTS = "held-guests";
 
   /**
-   * An attribute of a CIB: the names of the nodes whose histories get the first numbers of
-   * instances, separated by spaces.
+   * An attribute of a CIB: the nodes that get the first instances of a clone. Each entry has the
+   * form {@code clone=node}, and spaces separate the entries.
    */
   public static final String NUMBERED_FIRST = "numbered-first";
 

@@ -1,10 +1,12 @@
 package io.systole.scheduler.state;
 
+import com.google.common.base.Splitter;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the resource or instance to which a node's history belongs. */
@@ -22,6 +24,9 @@ final class HistoryOwners {
    */
   private static final class Progress {
 
+    /** The nodes for which the first instances are kept. */
+    final List<Node> reserved;
+
     /** The first so many are active. Reading more does not change their places. */
     int active;
 
@@ -30,6 +35,10 @@ final class HistoryOwners {
 
     /** Only the first so many have been given a history, so no later one has a place. */
     int used;
+
+    Progress(List<Node> reserved) {
+      this.reserved = reserved;
+    }
 
     /** The position of the first instance that may be on the node or free. */
     int firstFor(Node node, List<Resource> instances) {
@@ -100,6 +109,9 @@ final class HistoryOwners {
         i++) {
       Resource instance = instances.get(i);
       Node place = place(instance);
+      if (place == null && i < progress.reserved.size()) {
+        place = progress.reserved.get(i);
+      }
       if (place != null && place != node) {
         continue;
       }
@@ -144,7 +156,17 @@ final class HistoryOwners {
   }
 
   private Progress progress(Resource clone) {
-    return clones.computeIfAbsent(clone, _ -> new Progress());
+    return clones.computeIfAbsent(clone, _ -> new Progress(numberedFirst(clone)));
+  }
+
+  private List<Node> numberedFirst(Resource clone) {
+    String prefix = clone.id + "=";
+    return Splitter.on(' ')
+        .splitToStream(cluster.cib.attribute(ClusterState.NUMBERED_FIRST, ""))
+        .filter(entry -> entry.startsWith(prefix))
+        .flatMap(entry -> Stream.ofNullable(cluster.node(entry.substring(prefix.length()))))
+        .limit(clone.children.size())
+        .toList();
   }
 
   private static @Nullable Node place(Resource instance) {

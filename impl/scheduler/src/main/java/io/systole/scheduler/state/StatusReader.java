@@ -1,7 +1,5 @@
 package io.systole.scheduler.state;
 
-import com.google.common.base.Splitter;
-import com.google.common.collect.Maps;
 import io.systole.cib.NodeState;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.resources.SetKind;
@@ -9,7 +7,6 @@ import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Reads the status section: tickets, the nodes' conditions, and their histories. */
@@ -36,22 +33,13 @@ final class StatusReader {
       }
     }
     states.forEach(this::readCondition);
-    readHistories(inOrder(states));
+    readHistories(states);
     histories.conclude();
     for (Resource resource : cluster.resources) {
       if (resource.status.mustStop && !resource.status.running.isEmpty()) {
         resource.status.requireStop(resource.status.running.getFirst());
       }
     }
-  }
-
-  private Map<Node, Element> inOrder(Map<Node, Element> states) {
-    List<String> first =
-        Splitter.on(' ').splitToList(cluster.cib.attribute(ClusterState.NUMBERED_FIRST, ""));
-    Map<Node, Element> ordered =
-        new LinkedHashMap<>(Maps.filterKeys(states, node -> first.contains(node.name)));
-    ordered.putAll(states);
-    return ordered;
   }
 
   private void readTickets() {
