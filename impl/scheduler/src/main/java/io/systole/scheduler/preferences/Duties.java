@@ -421,7 +421,7 @@ public final class Duties {
     }
   }
 
-  /** An instance keeps its node if it can. Those that migrate take the other nodes first. */
+  /** An instance keeps its node if it can. Those that migrate take their targets first. */
   private void share(Collection<Resource> instances, List<Node> nodes, Outcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
@@ -435,11 +435,14 @@ public final class Duties {
         others.add(instance);
       }
     }
-    others.sort(
-        Comparator.comparing(
-            one -> running(one).noneMatch(node -> binds(one, Duty.Task.MIGRATE, node))));
+    others.sort(Comparator.comparing(one -> !migrates(one)));
     for (Resource instance : others) {
-      Optional<Node> next = free.isEmpty() ? Optional.empty() : Optional.of(free.removeFirst());
+      Optional<Node> next =
+          free.stream()
+              .filter(node -> migrates(instance) && binds(instance, Duty.Task.MIGRATE, node))
+              .findFirst()
+              .or(() -> free.stream().findFirst());
+      next.ifPresent(free::remove);
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && stops(instance)) {
@@ -447,6 +450,10 @@ public final class Duties {
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
+  }
+
+  private boolean migrates(Resource instance) {
+    return running(instance).anyMatch(node -> binds(instance, Duty.Task.MIGRATE, node));
   }
 
   /** An inactive resource without duties is left to the assignment. */
