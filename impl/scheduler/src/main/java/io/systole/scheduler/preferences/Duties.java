@@ -445,8 +445,8 @@ public final class Duties {
       next.ifPresent(free::remove);
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
-      if (next.isEmpty() && stops(instance)) {
-        // It must not take the place of an instance that the recovery stops.
+      if (next.isEmpty() && (stops(instance) || !bind(instance))) {
+        // It must not take the place of an instance that the recovery or an aim stops.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
