@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.base.Suppliers;
+import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
@@ -26,6 +27,9 @@ record OwedRestarts(Agenda agenda) {
       if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
         continue;
       }
+      if (order.first().task().equals("start")) {
+        followMigratedClone(first, then, order.then().task());
+      }
       if (restarts(order)) {
         String task = order.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
@@ -39,6 +43,19 @@ record OwedRestarts(Agenda agenda) {
       } else if (order.first().task().equals("stop") && order.then().task().equals("stop")) {
         keepOrderOfStops(first, then);
       }
+    }
+  }
+
+  /**
+   * The start of a clone comes after its stops. If its only starts were migrations, a later plan
+   * has no such start left that could pass this wait on.
+   */
+  private void followMigratedClone(Resource clone, Resource then, String task) {
+    if (clone.isClone()
+        && agenda.duties().has(clone, Duty.Task.MIGRATE)
+        && activates(task)
+        && !Interleaving.standsAlone(clone, then, task)) {
+      hold(then, task, ends(clone, "stop"), false);
     }
   }
 
