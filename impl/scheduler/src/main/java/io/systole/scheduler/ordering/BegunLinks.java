@@ -160,7 +160,8 @@ final class BegunLinks {
               .of(begun.resource)
               .filter(one ->
                   Intent.Call.ACTIVATING.contains(one.task())
-                      || (one.is("stop") && begun.task.equals("demote"))));
+                      || (one.is("stop") && begun.task.equals("demote"))
+                      || (one.takesDown() && begun.task.startsWith("reload"))));
     }
   }
 
