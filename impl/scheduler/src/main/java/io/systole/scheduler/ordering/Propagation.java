@@ -114,9 +114,17 @@ final class Propagation {
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
-    if (instance != null && clone != null && clone.isClone() && instance.parent() == clone) {
+    if (instance != null
+        && clone != null
+        && clone.isClone()
+        && (instance.parent() == clone || (isLiveMember(instance) && instance.top() == clone))) {
       graph.after(end).forEach(link -> enqueue(link.then));
     }
+  }
+
+  /** The flags of a group may have followed its members already, so it passes no change on. */
+  private boolean isLiveMember(Resource part) {
+    return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
   }
 
   private void update(Action then) {
