@@ -19,6 +19,7 @@ import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Outcome;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -97,6 +98,7 @@ final class LookAhead {
     return steps(plan).anyMatch(Action::activates)
         && (hasBlockedStart(plan)
             || strandsDependent(plan)
+            || steps(plan).anyMatch(one -> startsOnAvoidedNode(plan, one))
             || !cluster.options().placementStrategy().equals("default")
             || cluster.resources().stream()
                 .flatMap(one -> plan.preferences().dependsOn(one).stream())
@@ -141,6 +143,13 @@ final class LookAhead {
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()
         .anyMatch(one -> one.is("start") && one.node() != null && isBlocked(plan, one));
+  }
+
+  /** Only dependents outweigh that score, and their weight depends on the nodes that are left. */
+  private static boolean startsOnAvoidedNode(Plan plan, Action step) {
+    Scores own = plan.preferences().scores(requireNonNull(step.resource()));
+    int node = requireNonNull(step.node()).index();
+    return step.is("start") && own.has(node) && own.get(node) < 0;
   }
 
   /** A promotion score counts only on the nodes where the clone has been probed. */
