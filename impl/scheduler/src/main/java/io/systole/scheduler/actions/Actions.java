@@ -1,6 +1,5 @@
 package io.systole.scheduler.actions;
 
-import java.util.Set;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
@@ -46,12 +45,12 @@ public final class Actions {
   /**
    * The same actions, with the monitors of the roles in which these primitives are stuck.
    *
-   * @param unstoppable those that stay on their nodes
+   * @param unstoppable those that stay on their nodes, with the roles that they will have
    */
-  public Actions monitoring(Map<Resource, Role> stuckRoles, Set<Resource> unstoppable) {
+  public Actions monitoring(Map<Resource, Role> stuckRoles, Map<Resource, Role> unstoppable) {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
     actions.stuckRoles.putAll(stuckRoles);
-    actions.unstoppable.addAll(unstoppable);
+    actions.unstoppable.putAll(unstoppable);
     return of(actions);
   }
 

@@ -1,7 +1,5 @@
 package io.systole.scheduler.actions;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
@@ -38,7 +36,9 @@ final class ActionsBuilder {
 
   /** The roles that primitives keep because their promotion or demotion is blocked. */
   final Map<Resource, Role> stuckRoles = new LinkedHashMap<>();
-  final Set<Resource> unstoppable = new LinkedHashSet<>();
+
+  /** The roles in which primitives go on running because their stop is blocked. */
+  final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;

@@ -1,14 +1,15 @@
 package io.systole.scheduler.actions;
 
-import io.systole.scheduler.state.OperationMeta;
 import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class RecurringActions {
       Optional<Role> role = Role.parse(operation.xml().attribute("role", ""));
       if (role.filter(Role.STOPPED::equals).isPresent()) {
         addForStopped(resource, node, operation);
-      } else if (actions.unstoppable.contains(resource)) {
+      } else if (actions.unstoppable.containsKey(resource)) {
         addInPlace(resource, operation, role);
       } else if (start != null) {
         addForActive(resource, start, operation, role);
@@ -123,14 +124,16 @@ final class RecurringActions {
     }
   }
 
-  /** The monitor of an instance that stays as it is waits for no start. */
+  /** The monitor of an instance that cannot stop waits for no start. */
   private void addInPlace(Resource resource, Operation operation, Optional<Role> role) {
     Node node = resource.status().running().getFirst();
-    Role present = actions.role(resource);
-    if (isForRole(role, present) && !running(resource, operation, node)) {
+    Role kept = requireNonNull(actions.unstoppable.get(resource));
+    boolean demoted = kept != actions.role(resource);
+    if (isForRole(role, kept) && (demoted || !running(resource, operation, node))) {
       Action monitor = actions.action(name(resource, operation), node, false);
       monitor.runnable = true;
-      expect(monitor, present);
+      expect(monitor, kept);
+      order(resource, "demote", monitor, ORDERED);
       order(resource, "reload-agent", monitor, ORDERED);
     }
   }

@@ -59,7 +59,7 @@ public final class OrderedActions {
   public static OrderedActions beside(OpenClaims claims, Actions actions) {
     OrderedActions ordered = live(claims, actions);
     Map<Resource, Role> stuck = StuckRoles.in(ordered);
-    Set<Resource> unstoppable = StuckRoles.unstoppable(ordered);
+    Map<Resource, Role> unstoppable = StuckRoles.unstoppable(ordered);
     if (!stuck.isEmpty() || !unstoppable.isEmpty()) {
       ordered = live(claims, actions.monitoring(stuck, unstoppable));
     }

@@ -1,13 +1,11 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.state.Node;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -42,9 +40,9 @@ final class StuckRoles {
     return roles;
   }
 
-  /** The healthy instances that go on running as they are, because their stop is blocked. */
-  static Set<Resource> unstoppable(OrderedActions ordered) {
-    Set<Resource> found = new LinkedHashSet<>();
+  /** The healthy instances that go on running because their stop is blocked, with their roles. */
+  static Map<Resource, Role> unstoppable(OrderedActions ordered) {
+    Map<Resource, Role> found = new LinkedHashMap<>();
     for (Action action : ordered.actions().table().all()) {
       Resource resource = action.resource();
       Node node = action.node();
@@ -56,9 +54,10 @@ final class StuckRoles {
           && !resource.operations().isEmpty()
           && !resource.status().failed()
           && resource.status().running().equals(List.of(node))
-          && ordered.actions().conditions().clean(node)
-          && !ordered.isPlanned(resource, "demote")) {
-        found.add(resource);
+          && ordered.actions().conditions().clean(node)) {
+        boolean demoted = ordered.isPlanned(resource, "demote");
+        found.put(
+            resource, demoted ? Role.UNPROMOTED : ordered.actions().assignment().role(resource));
       }
     }
     return found;
