@@ -1,7 +1,6 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.base.Suppliers;
-import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
@@ -28,7 +27,7 @@ record OwedRestarts(Agenda agenda) {
         continue;
       }
       if (order.first().task().equals("start")) {
-        followMigratedClone(first, then, order.then().task());
+        followStopsOfClone(first, then, order.then().task());
       }
       if (restarts(order)) {
         String task = order.first().task();
@@ -47,12 +46,12 @@ record OwedRestarts(Agenda agenda) {
   }
 
   /**
-   * The start of a clone comes after its stops. If its only starts were migrations, a later plan
-   * has no such start left that could pass this wait on.
+   * The start of a clone comes after its stops. If its starts were migrations or were blocked, a
+   * later plan has no start left that could pass this wait on.
    */
-  private void followMigratedClone(Resource clone, Resource then, String task) {
+  private void followStopsOfClone(Resource clone, Resource then, String task) {
     if (clone.isClone()
-        && agenda.duties().has(clone, Duty.Task.MIGRATE)
+        && agenda.duties().stops(clone)
         && activates(task)
         && !Interleaving.standsAlone(clone, then, task)) {
       hold(then, task, ends(clone, "stop"), false);

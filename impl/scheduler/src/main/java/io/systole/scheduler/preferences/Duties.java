@@ -231,15 +231,10 @@ public final class Duties {
 
   /** Whether the recovery has a stop of a resource or of a part of it. */
   public boolean stops(Resource resource) {
-    return has(resource, Duty.Task.STOP);
-  }
-
-  /** Whether the recovery has a task, done or not, of a resource or of a part of it. */
-  public boolean has(Resource resource, Duty.Task task) {
     return resource
         .primitives()
         .flatMap(one -> binding.get(one.nameOnNodes()).stream())
-        .anyMatch(one -> one.task() == task);
+        .anyMatch(one -> one.task() == Duty.Task.STOP);
   }
 
   /**
