@@ -104,11 +104,17 @@ final class ProblemLawsTest {
       return breaches.stream().limit(1).toList();
     }
 
+    /** The monitors of such a layout do time out. */
+    private boolean isTolerated(Problem problem) {
+      return problem.kind() == Problem.Kind.TOLERATED
+          && layout.has(Feature.TOLERANT, Feature.ESCALATES);
+    }
+
     private void play() {
       Scenario.prepare(cluster, events);
       cluster.awaitQuiet();
       if (!layout.has(Feature.AWAY, Feature.FAILED)
-          && !problems().stream().allMatch(this::lacksRoom)) {
+          && !problems().stream().allMatch(one -> lacksRoom(one) || isTolerated(one))) {
         broken("a healthy cluster has " + listed());
       }
       keepOff();

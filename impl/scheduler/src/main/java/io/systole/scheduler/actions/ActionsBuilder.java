@@ -16,10 +16,8 @@ import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The actions while they are being gathered. */
@@ -39,7 +37,8 @@ final class ActionsBuilder {
   /** The roles that primitives keep because their promotion or demotion is blocked. */
   final Map<Resource, Role> stuckRoles = new LinkedHashMap<>();
 
-  final Set<Resource> unstoppable = new LinkedHashSet<>();
+  /** The roles in which primitives go on running because their stop is blocked. */
+  final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;

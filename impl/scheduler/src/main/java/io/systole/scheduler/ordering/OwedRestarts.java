@@ -26,6 +26,9 @@ record OwedRestarts(Agenda agenda) {
       if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
         continue;
       }
+      if (order.first().task().equals("start")) {
+        followStopsOfClone(first, then, order.then().task());
+      }
       if (restarts(order)) {
         String task = order.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
@@ -39,6 +42,19 @@ record OwedRestarts(Agenda agenda) {
       } else if (order.first().task().equals("stop") && order.then().task().equals("stop")) {
         keepOrderOfStops(first, then);
       }
+    }
+  }
+
+  /**
+   * The start of a clone comes after its stops. If its starts were migrations or were blocked, a
+   * later plan has no start left that could pass this wait on.
+   */
+  private void followStopsOfClone(Resource clone, Resource then, String task) {
+    if (clone.isClone()
+        && agenda.duties().stops(clone)
+        && activates(task)
+        && !Interleaving.standsAlone(clone, then, task)) {
+      hold(then, task, ends(clone, "stop"), false);
     }
   }
 

@@ -88,9 +88,10 @@ class ConsoleCommandsTest {
             List.of(), JsonSchemaCheck.problems(command.group(1), document), path.getKey());
       }
     }
-    // This node has no fencer, no agents, no kept plans and no Corosync.
+    // This node has no fencer, no executor, no agents, no kept plans and no Corosync.
     assertEquals(
         List.of(
+            "resource trace 503",
             "fence-history 503",
             "agent show 404",
             "status --at 404",
