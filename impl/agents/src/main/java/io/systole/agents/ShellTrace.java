@@ -1,7 +1,7 @@
 package io.systole.agents;
 
-import java.io.IOException;
 import com.google.common.collect.ImmutableList;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

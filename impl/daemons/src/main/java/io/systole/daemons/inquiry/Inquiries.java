@@ -127,7 +127,7 @@ public final class Inquiries {
     boolean named =
         message.children("node").stream()
             .anyMatch(one -> one.attribute("name", "").equals(context.node().value()));
-    if (named && (message.has(PERMITTED) || !runsAgents(message.children().getFirst()))) {
+    if (named && (message.has(PERMITTED) || !concernsAgents(message.children().getFirst()))) {
       multicast.accept(Element.of(ACCEPTED, "id", message.id()));
       answerer.answer(
           message.children().getFirst(),

@@ -2,14 +2,14 @@ package io.systole.node.secrets;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import java.util.Locale;
-import java.nio.charset.StandardCharsets;
 import com.google.common.collect.ImmutableList;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
 import io.systole.cib.SecretNames;
 import io.systole.cib.SecretRule;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

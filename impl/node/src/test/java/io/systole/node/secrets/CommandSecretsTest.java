@@ -15,11 +15,19 @@ final class CommandSecretsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "QZQZ", "QZ'QZ", "QZ\\QZ\"QZ", "QZ\tQZ\tQZ", "QZ\\303\\274QZ", "QZQZ\nZQZQ", "QZ$QZ QZ&", "QZ\\001'QZ"
+        "QZQZ",
+        "QZ'QZ",
+        "QZ\\QZ\"QZ",
+        "QZ\tQZ\tQZ",
+        "QZ\\303\\274QZ",
+        "QZQZ\nZQZQ",
+        "QZ$QZ QZ&",
+        "QZ\\001'QZ"
       })
   void isHiddenInATrace(String format) throws Exception {
     String secret = bash("printf -- \"$1\"", format);
-    String trace = bash("s=$(printf -- \"$1\"); set -x; copy=$s; : \"$s\"; : $s; : \"-p$s\"", format);
+    String trace =
+        bash("s=$(printf -- \"$1\"); set -x; copy=$s; : \"$s\"; : $s; : \"-p$s\"", format);
     Map<String, String> parameters = ImmutableMap.of("password", secret);
     String shown = AgentSecrets.of(parameters, parameters).hiddenInCommands(trace);
     assertTrue(trace.contains("QZ"), trace);

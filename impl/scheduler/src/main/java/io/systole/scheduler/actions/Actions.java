@@ -12,7 +12,6 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Every action that might be needed, and the orderings between them. The fourth phase's value. */
 public final class Actions {

@@ -1,6 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
@@ -25,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -150,8 +150,7 @@ final class DutyStatement {
                 begun(primary, Intent.Call::isProbe))
             .toList();
     if (!probes.isEmpty()) {
-      Action verdict =
-          agenda.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
+      Action verdict = agenda.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
       agenda.order(verdict, agenda.of(primary.resource(), node).filter(Action::activates));
     }
   }
