@@ -141,7 +141,7 @@ class HoldsGraphTest {
         .attribute("id", "db_" + id)
         .attribute("operation", task)
         .attribute("operation_key", "db_" + task + "_" + seconds * 1000)
-        .attribute("interval", seconds * 1000)
+        .attribute("interval", seconds * 1000L)
         .attribute("call-id", 1 + seconds)
         .attribute("transition-key", "1:1:" + expected + ":dc")
         .attribute("op-status", 0)

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Author;
 import io.systole.cib.configuration.Parts.Part;
 import io.systole.cib.options.OptionScope;
+import io.systole.cib.resources.PrimaryHold;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -120,7 +121,8 @@ final class Ownership {
   boolean isReserved(Part part) {
     String name = part.name();
     if (!isAttribute(part)) {
-      return part.holder().equals(Parts.CONSTRAINTS) && name.startsWith(DRBD_FENCE);
+      return part.holder().equals(Parts.CONSTRAINTS)
+          && (name.startsWith(DRBD_FENCE) || PrimaryHold.isId(name));
     }
     return name.startsWith("systole-")
         || part.parent().id().equals(Authors.SET)

@@ -24,9 +24,6 @@ final class HoldKeeper implements AutoCloseable {
   /** The pause between attempts. The cluster may take no change of the configuration yet. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** The parts of a program stay out of an export, and outlast an apply or a revert. */
-  private static final Author AUTHOR = new Author.Program("hold-failed-primary");
-
   private final RoleContext context;
   private final CibClient manager;
   private final BooleanSupplier isDc;
@@ -63,7 +60,7 @@ final class HoldKeeper implements AutoCloseable {
       CibChange change =
           CibChange.of(ImmutableList.of(new CibEdit.Create("constraints", hold.constraint())));
       manager.change(
-          CibEditCodec.write(change.from(AUTHOR)),
+          CibEditCodec.write(change.from(Author.Simple.CLUSTER)),
           () ->
               context
                   .log()

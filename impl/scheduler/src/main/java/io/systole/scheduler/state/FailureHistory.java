@@ -1,6 +1,5 @@
 package io.systole.scheduler.state;
 
-import com.google.common.primitives.Ints;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
 import java.util.LinkedHashMap;
@@ -64,7 +63,7 @@ public final class FailureHistory {
 
   /** How often one operation failed, whether that still counts or not. */
   public int ofOperation(Resource resource, Node node, String task, long interval) {
-    FailCountKey key = FailCountKey.of(resource.nameOnNodes(), task, Ints.saturatedCast(interval));
+    FailCountKey key = FailCountKey.of(resource.nameOnNodes(), task, interval);
     return Score.parse(node.attributes.getOrDefault(key.countAttribute(), "0"), 0);
   }
 

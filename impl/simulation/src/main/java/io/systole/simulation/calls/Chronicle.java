@@ -33,7 +33,7 @@ public final class Chronicle {
   private final Tries tries;
 
   /**
-   * @param calls in the order in which they began
+   * @param runs in the order in which they began
    */
   public Chronicle(List<Service> services, List<Call> runs, List<Incident> incidents, long end) {
     this.tries = new Tries(runs);
