@@ -33,9 +33,6 @@ public record AgentTrace(
   /** The most calls of one trace. */
   public static final int MAX_CALLS = 100;
 
-  /** How long a request of the console or the API waits for calls. */
-  public static final Duration LONGEST_REQUEST = Duration.ofSeconds(45);
-
   /**
    * One call of an agent.
    *

@@ -157,14 +157,10 @@ final class Questions {
   private Questions() {}
 
   private static AgentTrace trace(Request request) throws AdminException {
-    return AgentTrace.of(
-        request.session(),
-        new AgentTrace.Wanted(
-            request.segment("id"),
-            request.fields().optional("node"),
-            AgentTrace.Wanted.calls(request.fields().optional("calls")),
-            AgentTrace.LONGEST_REQUEST),
-        _ -> {});
+    return request.trace(
+        request.segment("id"),
+        request.fields().optional("node"),
+        AgentTrace.Wanted.calls(request.fields().optional("calls")));
   }
 
   private static Element cib(Request request) throws AdminException {

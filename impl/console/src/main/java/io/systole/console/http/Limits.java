@@ -29,6 +29,9 @@ public final class Limits {
   public static final int MAX_REHEARSALS = 1;
   public static final Duration LONGEST_REHEARSAL = Duration.ofMinutes(2);
 
+  /** How long a trace waits for the calls of an agent. */
+  public static final Duration LONGEST_TRACE = Duration.ofSeconds(45);
+
   /** How long a request waits for its turn. */
   public static final Duration QUEUE = Duration.ofSeconds(20);
 

@@ -14,11 +14,7 @@ final class TracePage {
 
   static Page page(Visit visit) throws AdminException {
     String id = visit.request().segment("id");
-    AgentTrace trace =
-        AgentTrace.of(
-            visit.session(),
-            new AgentTrace.Wanted(id, Optional.empty(), 1, AgentTrace.LONGEST_REQUEST),
-            _ -> {});
+    AgentTrace trace = visit.request().trace(id, Optional.empty(), 1);
     Html answer =
         Parts.answer(
             trace.calls().isEmpty() ? Tone.WARNING : Tone.NEUTRAL,

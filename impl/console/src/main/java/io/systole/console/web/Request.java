@@ -6,6 +6,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.secrets.Redaction;
+import io.systole.admin.status.AgentTrace;
 import io.systole.console.access.Logins;
 import io.systole.console.http.Fields;
 import io.systole.console.http.Incoming;
@@ -149,6 +150,16 @@ public final class Request implements AutoCloseable {
     } finally {
       site.rehearsals().release();
     }
+  }
+
+  /** Waits for the next calls of an agent. A trace changes how these run, as a preview does. */
+  public AgentTrace trace(String resource, Optional<String> node, int calls) throws AdminException {
+    if (isReadOnly()) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED, "this token is read-only", "Use one that may change.");
+    }
+    return AgentTrace.of(
+        session(), new AgentTrace.Wanted(resource, node, calls, Limits.LONGEST_TRACE), _ -> {});
   }
 
   Optional<Identity> identity() {
