@@ -102,6 +102,12 @@ public final class ActionSyntax {
     if (field.shape() == Shape.FLAG) {
       return arguments.has(field.option()) ? List.of("true") : List.of();
     }
+    if (field.shape() == Shape.REQUIRED
+        && field.choices().isEmpty()
+        && arguments.values(field.option()).isEmpty()) {
+      throw AdminException.usage(
+          "--" + field.option() + " " + field.placeholder() + " is missing", field.help());
+    }
     for (String value : arguments.values(field.option())) {
       if (!field.accepts(value)) {
         throw AdminException.usage(

@@ -60,6 +60,7 @@ final class Destinations {
             !visit.isLive()
                 ? off("A saved CIB has no incidents.")
                 : readsJournals.get() ? open(address) : off(NO_RIGHT);
+        case "trace" -> trace(address);
         case "actions" ->
             visit.request().isReadOnly()
                 ? off(READ_ONLY)
@@ -69,6 +70,16 @@ final class Destinations {
     } catch (AdminException e) {
       return off(Parts.sentence(e.getMessage()));
     }
+  }
+
+  private List<Html.Attribute> trace(String address) {
+    if (!visit.isLive()) {
+      return off("A saved CIB runs no agents.");
+    }
+    if (visit.request().isReadOnly()) {
+      return off(READ_ONLY);
+    }
+    return readsJournals.get() ? open(address) : off(NO_RIGHT);
   }
 
   /** The parts of a bundle and the connection to a guest are not configured. Their owner is. */

@@ -10,6 +10,10 @@ final class Links {
     return "/services/" + Fields.encode(configured(id));
   }
 
+  static String trace(String id) {
+    return "/trace/" + Fields.encode(configured(id));
+  }
+
   static String node(String name) {
     return "/nodes/" + Fields.encode(name);
   }

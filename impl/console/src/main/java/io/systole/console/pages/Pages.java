@@ -43,7 +43,7 @@ public final class Pages {
         Route.get(
             "/services/{id}",
             page(visit -> new ServicePage(visit, visit.request().segment("id")).page())),
-        Route.get("/services/{id}/trace", page(TracePage::page)).as(Route.Kind.LONG),
+        Route.get("/trace/{id}", page(TracePage::page)).as(Route.Kind.LONG),
         Route.get(
             "/nodes/{name}",
             page(visit -> new NodePage(visit, visit.request().segment("name")).page())),

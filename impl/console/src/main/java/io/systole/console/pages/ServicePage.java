@@ -182,7 +182,7 @@ final class ServicePage {
                     one -> one.configId().equals(id) && one.pausedUntil() > now.cluster().now())
             ? Parts.button(Links.onResource("resume-monitor", id), "Resume monitors")
             : Parts.button(Links.onResource("pause-monitor", id), "Pause monitors"),
-        Parts.button(Links.service(id) + "/trace", "Trace"),
+        Parts.button(Links.trace(id), "Trace"),
         when(
             state != State.STARTING && state != State.CHANGING,
             Parts.button(Links.onResource("cleanup", id), "Clean up")),

@@ -23,7 +23,7 @@ final class TracePage {
                 : "This is the next call of " + id + ", without secrets.",
             String.join(". ", trace.untraced()),
             all(
-                Parts.button(Links.service(id) + "/trace", "Trace the next call"),
+                Parts.button(Links.trace(id), "Trace the next call"),
                 Parts.button(Links.service(id), "Back to " + id)));
     return Page.fixed(
         "Trace of " + id,

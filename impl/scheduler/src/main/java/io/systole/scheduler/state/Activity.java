@@ -26,7 +26,7 @@ final class Activity {
     if (active && !node.online && ((!node.maintenance && status.managed) || isRestarted(node))) {
       lose(resource, node);
     }
-    OnFail onFail = node.unclean ? OnFail.IGNORE : severest;
+    OnFail onFail = node.unclean ? OnFail.IGNORE : lasting(resource, node, severest);
     recover(resource, node, onFail);
     if (status.failed && resource.isConnection) {
       Node remote = cluster.nodesByName.get(resource.id);
@@ -56,6 +56,15 @@ final class Activity {
         && !status.running.isEmpty()) {
       status.role = Role.STARTED;
     }
+  }
+
+  /** A standby or ban whose failure the plan itself clears would end in the middle of that plan. */
+  private OnFail lasting(Resource resource, Node node, OnFail onFail) {
+    return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
+            && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+            && cluster.clearedFailCounts.containsKey(resource.id + " " + node.id)
+        ? OnFail.RESTART
+        : onFail;
   }
 
   private static void noteKnown(Resource resource, Node node) {
