@@ -9,7 +9,8 @@
 VARIABLES
   role,     \* of the process: "stopped", "started" or "promoted"
   up,       \* whether the node runs
-  history,  \* "unknown", "absent" after a probe, "stopped", "started", "promoted" or "failed"
+  history,  \* "unknown" after a refresh, "erased" with its claim by a fencing, "absent" after a probe,
+            \* "stopped", "started", "promoted" or "failed"
   duty,     \* in the ledger: "none", "resign" or "hold"
   ban,      \* whether the configuration has the constraint
   fell      \* whether the instance has failed as a primary since the last release
@@ -22,8 +23,8 @@ Init == role = "stopped" /\ up = TRUE /\ history = "absent" /\ duty = "none" /\ 
 Plan ==
   CASE ban -> "none"
     [] ~ban /\ (duty = "hold" \/ history = "failed") -> "hold"
-    [] ~ban /\ duty = "resign" /\ (history = "absent" \/ (~up /\ history = "unknown")) -> "hold"
-    [] ~ban /\ duty = "resign" /\ history = "unknown" /\ up -> "resign"
+    [] ~ban /\ duty = "resign" /\ history \in {"absent", "erased"} -> "hold"
+    [] ~ban /\ duty = "resign" /\ history = "unknown" -> "resign"
     [] ~ban /\ duty # "hold" /\ history = "promoted" -> "resign"
     [] OTHER -> "none"
 
@@ -36,13 +37,14 @@ Call(from, to, owed) ==
   /\ role' = to /\ history' = to /\ duty' = owed
   /\ UNCHANGED <<up, ban, fell>>
 
-Starts == ~Held /\ Call({"absent", "stopped"}, "started", Plan)
+(* With resource-discovery=never, a start follows a fencing without a probe. *)
+Starts == ~Held /\ Call({"absent", "stopped", "erased"}, "started", Plan)
 Promotes == ~Held /\ role = "started" /\ Call({"started"}, "promoted", "resign")
 Demotes == role = "promoted" /\ Call({"promoted"}, "started", IF Plan = "hold" THEN "hold" ELSE "none")
 Stops == role # "promoted" /\ Call({"started", "failed"}, "stopped", Plan)
 
 Probes ==
-  /\ up /\ history = "unknown"
+  /\ up /\ history \in {"unknown", "erased"}
   /\ history' = IF role = "stopped" THEN "absent" ELSE role
   /\ UNCHANGED <<role, up, duty, ban, fell>>
 
@@ -61,13 +63,13 @@ MonitorFails ==
   /\ UNCHANGED <<role, up, duty, ban, fell>>
 
 Fenced ==
-  /\ up' = FALSE /\ role' = "stopped" /\ history' = "unknown"
+  /\ up' = FALSE /\ role' = "stopped" /\ history' = "erased"
   /\ fell' = (fell \/ role = "promoted")
   /\ UNCHANGED <<duty, ban>>
 
 Returns == ~up /\ up' = TRUE /\ UNCHANGED <<role, history, duty, ban, fell>>
 
-Refreshed == up /\ history' = "unknown" /\ UNCHANGED <<role, up, duty, ban, fell>>
+Refreshed == up /\ history # "erased" /\ history' = "unknown" /\ UNCHANGED <<role, up, duty, ban, fell>>
 
 (* The constraint has caused a plan by the time that an administrator has seen it. *)
 Released ==

@@ -33,6 +33,7 @@ class HoldsGraphTest {
   private static final ImmutableMap<String, String> HISTORIES =
       ImmutableMap.of(
           "unknown", "",
+          "erased", "",
           "absent", entry("last_0", "monitor", 0, 7, 7),
           "stopped", entry("last_0", "stop", 0, 0, 0),
           "started", entry("last_0", "start", 0, 0, 0),
@@ -52,7 +53,7 @@ class HoldsGraphTest {
       <primitive id="db" class="ocf" provider="test" type="db"/></clone></resources>
       <constraints>BAN</constraints></configuration>
       <status><node_state id="1" uname="n1" STATE><lrm id="1"><lrm_resources>HISTORY
-      </lrm_resources></lrm></node_state><ledger><duties>DUTY</duties></ledger></status></cib>
+      </lrm_resources></lrm></node_state><ledger>CLAIMS<duties>DUTY</duties></ledger></status></cib>
       """;
 
   @Test
@@ -115,6 +116,8 @@ class HoldsGraphTest {
                     ? "<rsc_location id='failed-primary-1' rsc='db-clone' node='n1'"
                         + " score='-INFINITY'/>"
                     : "")
+            .replace(
+                "CLAIMS", value.apply("history").equals(Tla.of("erased")) ? "<claims dc='n2'/>" : "")
             .replace(
                 "STATE",
                 value.apply("up").equals(Tla.of(true))

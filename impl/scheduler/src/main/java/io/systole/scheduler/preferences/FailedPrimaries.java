@@ -1,5 +1,7 @@
 package io.systole.scheduler.preferences;
 
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.OperationRecord;
@@ -145,11 +147,27 @@ public final class FailedPrimaries {
     if (resigned || (vanished && resignation.lastCall().equals(PLANNED))) {
       return;
     }
-    if (vanished || away) {
+    if (vanished || away || (last.isEmpty() && hasLostClaim(resignation))) {
       hold(clone, node);
     } else if (!known || !node.online()) {
       owe(resignation);
     }
+  }
+
+  /** A refresh leaves the claim, and a fencing ends it. No probe may come to show that. */
+  private boolean hasLostClaim(Duty primary) {
+    return !primary.lastCall().equals(PLANNED)
+        && cluster
+            .cib()
+            .child("status")
+            .filter(status -> ClaimSection.writer(status).isPresent())
+            .map(ClaimSection::read)
+            .filter(all ->
+                all.stream()
+                    .filter(claim -> claim.node().equals(primary.node()))
+                    .map(Claim::resource)
+                    .noneMatch(id -> id.equals(primary.resource()) || id.equals(Claim.ANY)))
+            .isPresent();
   }
 
   /** A failed call shows no other role. */
