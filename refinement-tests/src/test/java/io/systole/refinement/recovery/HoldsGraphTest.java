@@ -117,7 +117,8 @@ class HoldsGraphTest {
                         + " score='-INFINITY'/>"
                     : "")
             .replace(
-                "CLAIMS", value.apply("history").equals(Tla.of("erased")) ? "<claims dc='n2'/>" : "")
+                "CLAIMS",
+                value.apply("history").equals(Tla.of("erased")) ? "<claims dc='n2'/>" : "")
             .replace(
                 "STATE",
                 value.apply("up").equals(Tla.of(true))

@@ -1,8 +1,8 @@
 package io.systole.scheduler.preferences;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.NodeState;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.options.ResourceOption;
