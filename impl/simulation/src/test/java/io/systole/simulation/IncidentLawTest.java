@@ -12,6 +12,7 @@ import com.google.common.collect.TreeRangeSet;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.incidents.Incidents;
 import io.systole.admin.timeline.Timeline;
+import io.systole.cib.options.FailurePolicy;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.simulation.RecordedAgents.Pace;
 import io.systole.simulation.calls.Incident.Kind;
@@ -237,7 +238,19 @@ class IncidentLawTest {
                         Math.abs(end - joined.getLast().upperEndpoint()) <= TOLERANCE_MILLIS);
         joined.add(continues ? joined.removeLast().span(next) : next);
       }
+      joined.replaceAll(this::withSecondTry);
       return joined;
+    }
+
+    /** A start that is tried again has no stop in between, so the world shows no second outage. */
+    private Range<Long> withSecondTry(Range<Long> span) {
+      boolean triedAgain =
+          layout.has(Feature.TOLERANT, Feature.ESCALATES)
+              && span.hasUpperBound()
+              && failedStarts.stream()
+                  .anyMatch(end -> Math.abs(end - span.upperEndpoint()) <= TOLERANCE_MILLIS);
+      long more = FailurePolicy.PAUSE.plus(AGENT).toMillis();
+      return triedAgain ? Range.closed(span.lowerEndpoint(), span.upperEndpoint() + more) : span;
     }
 
     private Supplier<@Nullable String> story(String finding, Timeline timeline) {

@@ -54,6 +54,7 @@ final class IncidentFinder {
   /** By operation and node, the incident of its last tolerated failure. */
   private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
 
+  private final Tolerances tolerances;
   private final PlannedStops plannedStops;
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
@@ -74,6 +75,7 @@ final class IncidentFinder {
   IncidentFinder(Timeline timeline) {
     List<Event> events = timeline.events();
     events.forEach(event -> byId.put(event.id(), event));
+    tolerances = new Tolerances(events);
     plannedStops = new PlannedStops(byId);
     changes = new PrecedingChanges(events);
     lacksJournals = !timeline.gaps().isEmpty();
@@ -265,25 +267,23 @@ final class IncidentFinder {
           draft,
           fencing.interrupted(),
           silence.orElse(event).time(),
-          silence.map(IncidentFinder::undetectedMillis).orElse(0L));
+          silence.map(this::undetectedMillis).orElse(0L));
     }
   }
 
   /** The tolerated failures in a row are one incident, unless they belong to an outage. */
   private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
     OperationEnded operation = tolerated.failure();
-    List<Object> call =
-        List.of(
-            operation.resource(),
-            operation.node(),
-            operation.operation(),
-            operation.intervalMillis());
+    List<Object> call = Tolerances.call(operation);
     IncidentDraft draft =
         ofService(operation.service())
             .or(() -> Optional.ofNullable(streaks.get(call)).filter(_ -> tolerated.failures() > 1))
             .orElseGet(this::begin);
     streaks.put(call, draft);
     join(draft, event);
+    if (operation.intervalMillis() == 0) {
+      adoptStops(draft, event, operation);
+    }
     phase(draft, event, operation);
   }
 
@@ -301,7 +301,7 @@ final class IncidentFinder {
           failedMonitors.get(operation.node()).stream()
               .filter(other ->
                   Duration.between(other.time(), event.time()).abs().compareTo(EVIDENCE_AGE) < 0)
-              .mapToLong(IncidentFinder::undetectedMillis)
+              .mapToLong(this::undetectedMillis)
               .reduce(undetectedMillis(event), Math::max);
       if (known.isEmpty()) {
         draft.detected(event, Optional.of(operation.resource()), operation.node(), bound);
@@ -413,9 +413,11 @@ final class IncidentFinder {
             Optional.of(operation.call().round()).filter(round -> !round.isEmpty())));
   }
 
-  private static long undetectedMillis(Event monitor) {
+  private long undetectedMillis(Event monitor) {
     OperationEnded ended = (OperationEnded) monitor.facts();
-    return ended.intervalMillis() + ended.result().tookMillis();
+    return ended.intervalMillis()
+        + ended.result().tookMillis()
+        + tolerances.millisBefore(monitor, ended);
   }
 
   private static Instant beginOf(Event operation) {

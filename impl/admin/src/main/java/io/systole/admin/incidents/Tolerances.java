@@ -1,0 +1,52 @@
+package io.systole.admin.incidents;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.systole.admin.timeline.Timeline.Event;
+import io.systole.node.journal.ClusterEvent.FailureTolerated;
+import io.systole.node.journal.ClusterEvent.OperationEnded;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** The ignored failures that have delayed the report of a failed monitor. */
+final class Tolerances {
+
+  /** The time by which a try may be late. */
+  private static final long SLACK_MILLIS = 1000;
+
+  private final ListMultimap<List<Object>, Event> byCall = ArrayListMultimap.create();
+
+  Tolerances(List<Event> events) {
+    for (Event event : events) {
+      if (event.facts() instanceof FailureTolerated one) {
+        byCall.put(call(one.failure()), event);
+      }
+    }
+  }
+
+  /** Names an operation on its node. */
+  static List<Object> call(OperationEnded one) {
+    return List.of(one.resource(), one.node(), one.operation(), one.intervalMillis());
+  }
+
+  /** The time from the first failure of its series to this one; 0 if it is the first. */
+  long millisBefore(Event event, OperationEnded failure) {
+    Instant first = event.time();
+    long tookMillis = failure.result().tookMillis();
+    for (Event earlier : byCall.get(call(failure)).reversed()) {
+      long gap = Duration.between(earlier.time(), first).toMillis();
+      if (gap > failure.intervalMillis() + tookMillis + SLACK_MILLIS) {
+        break;
+      }
+      if (gap >= 0 && earlier.facts() instanceof FailureTolerated one) {
+        first = earlier.time();
+        tookMillis = one.failure().result().tookMillis();
+        if (one.failures() == 1) {
+          break;
+        }
+      }
+    }
+    return Duration.between(first, event.time()).toMillis();
+  }
+}
