@@ -110,6 +110,17 @@ class ButtonsTest {
     }
   }
 
+  @Test
+  void aTraceWithoutARunningNodeSaysSoAndOffersAnotherTry(@TempDir Path folder) throws Exception {
+    try (ConsoleNode site = new ConsoleNode(folder)) {
+      Form.at(site.root(), "/trace/web")
+          .shows("The controller of this node does not run")
+          .shows("Trace the next call");
+      assertEquals(403, site.reader().get("/trace/web").status());
+      assertEquals(503, site.program().get("/api/v1/resources/web/trace").status());
+    }
+  }
+
   /** The addresses by the texts of their links. One that is switched off is empty. */
   private static ListMultimap<String, String> links(WebClient browser) throws IOException {
     ListMultimap<String, String> links = ArrayListMultimap.create();

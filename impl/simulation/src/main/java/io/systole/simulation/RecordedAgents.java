@@ -11,12 +11,14 @@ import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Span;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Agents whose calls are recorded, and whose times a play or a storm chooses. */
 final class RecordedAgents implements AgentScript {
@@ -45,6 +47,7 @@ final class RecordedAgents implements AgentScript {
   /** By node and resource, the timeouts in a row since a monitor has succeeded. */
   private final Map<List<String>, Integer> timeouts = new HashMap<>();
 
+  private final List<Call> timedOut = new ArrayList<>();
   private final Recorder recorder;
   private final Supplier<Cluster> cluster;
   private Function<Call, Pace> pacing = _ -> Pace.QUICK;
@@ -128,6 +131,11 @@ final class RecordedAgents implements AgentScript {
     return Optional.of(takes);
   }
 
+  /** The monitors that have timed out within their tolerance. */
+  Stream<Call> timedOut() {
+    return timedOut.stream();
+  }
+
   /** Whether a monitor that has found its resource before is to time out, within its tolerance. */
   private boolean stumbles(Call call) {
     List<String> place = List.of(call.node(), call.resource());
@@ -149,6 +157,7 @@ final class RecordedAgents implements AgentScript {
     boolean found = call.is("monitor") && (code == OcfExitCode.OK || code == OcfExitCode.PROMOTED);
     if (found && stumbles) {
       recorder.noteOfMonitor(call + " times out");
+      timedOut.add(call);
       return SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes);
     }
     if (found) {

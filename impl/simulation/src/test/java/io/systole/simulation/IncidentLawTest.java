@@ -12,9 +12,9 @@ import com.google.common.collect.TreeRangeSet;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.incidents.Incidents;
 import io.systole.admin.timeline.Timeline;
-import io.systole.cib.options.FailurePolicy;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.simulation.RecordedAgents.Pace;
+import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
@@ -73,6 +73,11 @@ class IncidentLawTest {
     private final Draws draws;
     private List<String> ids = List.of();
     private final List<Long> failedStarts = new ArrayList<>();
+
+    /** By the end of a failed start, the end of the start that has followed it at once. */
+    private final Map<Long, Long> secondTries = new TreeMap<>();
+
+    private Optional<Call> justFailed = Optional.empty();
     private boolean failsStart;
     private long from;
 
@@ -92,9 +97,11 @@ class IncidentLawTest {
       cluster
           .agents()
           .pace(call -> {
+            noteSecondTry(call);
             boolean fails = failsStart && call.is("start") && call.resource().equals(Layout.APP);
             if (fails) {
               failsStart = false;
+              justFailed = Optional.of(call);
               failedStarts.add(call.begin() + AGENT.toMillis());
             }
             return call.is("probe") || call.is("monitor")
@@ -111,6 +118,17 @@ class IncidentLawTest {
         failsStart = false;
         events.settle();
         judge(fault, planned ? from : mended);
+      }
+    }
+
+    private void noteSecondTry(Call call) {
+      if (call.resource().equals(Layout.APP)
+          && justFailed.map(Call::node).equals(Optional.of(call.node()))) {
+        if (call.is("start")) {
+          secondTries.put(
+              justFailed.orElseThrow().begin() + AGENT.toMillis(), call.begin() + AGENT.toMillis());
+        }
+        justFailed = Optional.empty();
       }
     }
 
@@ -244,13 +262,11 @@ class IncidentLawTest {
 
     /** A start that is tried again has no stop in between, so the world shows no second outage. */
     private Range<Long> withSecondTry(Range<Long> span) {
-      boolean triedAgain =
-          layout.has(Feature.TOLERANT, Feature.ESCALATES)
-              && span.hasUpperBound()
-              && failedStarts.stream()
-                  .anyMatch(end -> Math.abs(end - span.upperEndpoint()) <= TOLERANCE_MILLIS);
-      long more = FailurePolicy.PAUSE.plus(AGENT).toMillis();
-      return triedAgain ? Range.closed(span.lowerEndpoint(), span.upperEndpoint() + more) : span;
+      return secondTries.entrySet().stream()
+          .filter(one -> Math.abs(one.getKey() - span.upperEndpoint()) <= TOLERANCE_MILLIS)
+          .map(one -> Range.closed(span.lowerEndpoint(), one.getValue()))
+          .findFirst()
+          .orElse(span);
     }
 
     private Supplier<@Nullable String> story(String finding, Timeline timeline) {

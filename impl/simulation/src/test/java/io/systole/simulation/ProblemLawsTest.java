@@ -104,10 +104,15 @@ final class ProblemLawsTest {
       return breaches.stream().limit(1).toList();
     }
 
-    /** The monitors of such a layout do time out. */
+    /** Whether the notice names a monitor that has timed out in the world. */
     private boolean isTolerated(Problem problem) {
       return problem.kind() == Problem.Kind.TOLERATED
-          && layout.has(Feature.TOLERANT, Feature.ESCALATES);
+          && cluster
+              .agents()
+              .timedOut()
+              .map(call ->
+                  "The monitor of " + call.resource() + " has failed on " + call.node() + ",")
+              .anyMatch(problem.summary()::startsWith);
     }
 
     private void play() {

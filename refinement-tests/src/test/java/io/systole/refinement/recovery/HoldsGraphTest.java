@@ -13,7 +13,7 @@ import io.systole.refinement.manifest.Manifest;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.preferences.FailedPrimaries;
+import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -70,7 +70,7 @@ class HoldsGraphTest {
       String name = Stream.of("up", "history", "duty", "ban").map(value).toList().toString();
       assertEquals(
           variable(graph, after(graph, state, "Stores").orElse(state), "duty"),
-          Tla.of(duty(FailedPrimaries.duties(plan.cluster()))),
+          Tla.of(duty(Preferences.of(plan.cluster()).dutiesOfPrimaries())),
           name);
       if (!value.apply("history").equals(Tla.of("unknown"))) {
         assertEquals(after(graph, state, "Starts").isPresent(), starts(plan), name);

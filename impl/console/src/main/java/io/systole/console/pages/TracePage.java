@@ -14,26 +14,36 @@ final class TracePage {
 
   static Page page(Visit visit) throws AdminException {
     String id = visit.request().segment("id");
-    AgentTrace trace = visit.request().trace(id, Optional.empty(), 1);
-    Html answer =
+    return Page.fixed("Trace of " + id, content(visit, id));
+  }
+
+  /** Nodes that do not answer are a finding of the page, as on the page of incidents. */
+  private static Html content(Visit visit, String id) throws AdminException {
+    Html buttons =
+        all(
+            Parts.button(Links.trace(id), "Trace the next call"),
+            Parts.button(Links.service(id), "Back to " + id));
+    AgentTrace trace;
+    try {
+      trace = visit.request().trace(id, Optional.empty(), 1);
+    } catch (AdminException e) {
+      if (e.kind() != AdminException.Kind.UNAVAILABLE) {
+        throw e;
+      }
+      return Parts.answer(Tone.WARNING, Parts.sentence(e.getMessage()), e.remedy(), buttons);
+    }
+    return all(
         Parts.answer(
             trace.calls().isEmpty() ? Tone.WARNING : Tone.NEUTRAL,
             trace.calls().isEmpty()
                 ? "No call of " + id + " has ended in time."
                 : "This is the next call of " + id + ", without secrets.",
             String.join(". ", trace.untraced()),
-            all(
-                Parts.button(Links.trace(id), "Trace the next call"),
-                Parts.button(Links.service(id), "Back to " + id)));
-    return Page.fixed(
-        "Trace of " + id,
-        all(
-            answer,
-            trace.calls().stream()
-                .map(call ->
-                    Parts.card(
-                        call.heading(),
-                        Parts.scroll(
-                            call.heading(), tag("pre", String.join("\n", call.lines())))))));
+            buttons),
+        trace.calls().stream()
+            .map(call ->
+                Parts.card(
+                    call.heading(),
+                    Parts.scroll(call.heading(), tag("pre", String.join("\n", call.lines()))))));
   }
 }

@@ -10,7 +10,9 @@ import io.systole.cib.resources.PrimaryHold;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -21,12 +23,19 @@ import java.util.function.BooleanSupplier;
  */
 final class HoldKeeper implements AutoCloseable {
 
-  /** The pause between attempts. The cluster may take no change of the configuration yet. */
+  /** The wait for an answer, and for the CIB that has the constraint. */
   private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /**
+   * The wait after a refusal. A change of the CIB ends it, since quorum and fencings show there.
+   */
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private final RoleContext context;
   private final CibClient manager;
   private final BooleanSupplier isDc;
+  private final Set<PrimaryHold> warnedOf = new HashSet<>();
+  private boolean awaitsAnswer;
   private Optional<EventLoop.Timer> pause = Optional.empty();
   private Cib cib = Cib.empty();
 
@@ -38,7 +47,7 @@ final class HoldKeeper implements AutoCloseable {
 
   void cibChanged(Cib changed) {
     cib = changed;
-    if (pause.isEmpty()) {
+    if (!awaitsAnswer) {
       write();
     }
   }
@@ -51,22 +60,45 @@ final class HoldKeeper implements AutoCloseable {
   private void write() {
     ImmutableList<PrimaryHold> missing =
         isDc.getAsBoolean() ? PrimaryHold.owed(cib) : ImmutableList.of();
-    pause = Optional.empty();
-    if (missing.isEmpty()) {
-      return;
+    warnedOf.retainAll(missing);
+    close();
+    awaitsAnswer = !missing.isEmpty();
+    if (awaitsAnswer) {
+      writeAgainAfter(RETRY);
+      missing.forEach(this::propose);
     }
-    pause = Optional.of(context.loop().after(RETRY, "holds", this::write));
-    for (PrimaryHold hold : missing) {
-      CibChange change =
-          CibChange.of(ImmutableList.of(new CibEdit.Create("constraints", hold.constraint())));
-      manager.change(
-          CibEditCodec.write(change.from(Author.Simple.CLUSTER)),
-          () ->
-              context
-                  .log()
-                  .warning(
-                      hold.resource() + " has failed as a primary, and is held on " + hold.node()),
-          () -> {});
+  }
+
+  private void propose(PrimaryHold hold) {
+    Cib basis = cib;
+    CibChange change =
+        CibChange.of(ImmutableList.of(new CibEdit.Create("constraints", hold.constraint())));
+    manager.change(
+        CibEditCodec.write(change.from(Author.Simple.CLUSTER)),
+        () -> context.log().warning(sentence(hold)),
+        () -> refused(hold, basis));
+  }
+
+  private void refused(PrimaryHold hold, Cib basis) {
+    if (warnedOf.add(hold)) {
+      context
+          .log()
+          .warning(
+              sentence(hold)
+                  + ". The configuration takes no change now, so only the status has the hold");
     }
+    if (basis.version().equals(cib.version())) {
+      awaitsAnswer = false;
+      writeAgainAfter(AFTER_REFUSAL);
+    }
+  }
+
+  private void writeAgainAfter(Duration wait) {
+    close();
+    pause = Optional.of(context.loop().after(wait, "holds", this::write));
+  }
+
+  private static String sentence(PrimaryHold hold) {
+    return hold.resource() + " has failed as a primary, and is held on " + hold.node();
   }
 }

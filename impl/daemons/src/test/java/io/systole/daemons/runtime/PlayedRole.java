@@ -91,9 +91,13 @@ public final class PlayedRole {
     for (Map.Entry<String, CompletableFuture<Element>> request : open) {
       Optional.ofNullable(answers.get(request.getKey())).ifPresent(request.getValue()::complete);
       Optional.ofNullable(refusals.get(request.getKey()))
-          .ifPresent(code -> request.getValue().completeExceptionally(failure(code)));
+          .ifPresent(code -> request.getValue().completeExceptionally(refusal(code)));
     }
     open.removeIf(request -> request.getValue().isDone());
+  }
+
+  private static IpcException refusal(String code) {
+    return new IpcException(IpcException.Kind.REFUSED, new IpcError(code, code, "none"));
   }
 
   private static IpcException failure(String code) {

@@ -8,6 +8,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.actions.Action;
@@ -72,6 +73,10 @@ final class Agenda {
 
   Duties duties() {
     return graph.actions.preferences().duties();
+  }
+
+  List<Duty> dutiesOfPrimaries() {
+    return graph.actions.preferences().dutiesOfPrimaries();
   }
 
   List<Order> orders() {

@@ -118,7 +118,7 @@ final class DutyStatement {
   /** A primary's duty ends with its demotion, since its node may leave before the plan ends. */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
-    for (Duty duty : FailedPrimaries.duties(agenda.cluster)) {
+    for (Duty duty : agenda.dutiesOfPrimaries()) {
       List<Action> demotions = duty.task() == Duty.Task.RESIGN ? demotions(duty) : List.of();
       if (demotions.isEmpty()) {
         lasting.put(duty.id(), duty);

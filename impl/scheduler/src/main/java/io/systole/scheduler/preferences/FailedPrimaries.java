@@ -46,7 +46,7 @@ public final class FailedPrimaries {
   }
 
   /** The duties to resign, which name primitives, and the duties to hold, which name clones. */
-  public static List<Duty> duties(ClusterState cluster) {
+  static List<Duty> duties(ClusterState cluster) {
     FailedPrimaries found = new FailedPrimaries(cluster);
     if (cluster.isForLivePlan()) {
       Duties.stored(cluster).forEach(found::follow);
@@ -68,7 +68,7 @@ public final class FailedPrimaries {
 
   /** Each hold counts at once, and later by its constraint. */
   static void ban(PreferenceBuilder builder) {
-    for (Duty duty : duties(builder.cluster)) {
+    for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
       Node node = builder.cluster.node(duty.node().value());
       if (duty.task() == Duty.Task.HOLD && clone != null && node != null) {

@@ -3,6 +3,7 @@ package io.systole.scheduler.preferences;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Range;
+import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Ban;
 import io.systole.scheduler.state.ClusterState;
@@ -18,6 +19,7 @@ final class PreferenceBuilder {
   final ClusterState cluster;
   final Lookup lookup;
   final RecheckTime recheck;
+  final List<Duty> ofPrimaries;
   final List<Scores> scores = new ArrayList<>();
   final List<Contribution> contributions = new ArrayList<>();
   final ListMultimap<Resource, Preferences.LocationForRole> roleLocations = multimap();
@@ -34,6 +36,7 @@ final class PreferenceBuilder {
     this.cluster = cluster;
     this.lookup = new Lookup(cluster);
     this.recheck = new RecheckTime(cluster);
+    this.ofPrimaries = FailedPrimaries.duties(cluster);
   }
 
   private static <V> ListMultimap<Resource, V> multimap() {

@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Range;
+import io.systole.cib.history.Duty;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -36,6 +37,7 @@ public final class Preferences {
   private final long recheckBy;
   private final Range<Integer> sticky;
   private final Supplier<Duties> duties;
+  private final ImmutableList<Duty> ofPrimaries;
 
   /** A location constraint that counts only for one role. */
   public record LocationForRole(String id, Role role, Scores scores) {}
@@ -51,6 +53,7 @@ public final class Preferences {
     this.discovery = b.discovery;
     this.recheckBy = b.recheck.epochSeconds();
     this.sticky = b.sticky;
+    this.ofPrimaries = ImmutableList.copyOf(b.ofPrimaries);
     ClusterState cluster = b.cluster;
     this.duties =
         Suppliers.memoize(() ->
@@ -129,6 +132,11 @@ public final class Preferences {
   /** The steps that earlier plans still owe. Only a live plan has any. */
   public Duties duties() {
     return duties.get();
+  }
+
+  /** The duties that {@link FailedPrimaries} finds. */
+  public ImmutableList<Duty> dutiesOfPrimaries() {
+    return ofPrimaries;
   }
 
   /** When, in seconds since the epoch, time alone will change what is asked for; 0 if never. */
