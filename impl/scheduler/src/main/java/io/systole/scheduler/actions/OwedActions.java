@@ -1,10 +1,10 @@
 package io.systole.scheduler.actions;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import java.util.List;
 
 /**
  * Turns the stored duties into actions where the histories alone would ask for other ones.
@@ -12,6 +12,10 @@ import java.util.List;
  * <p>Spec: {@code Owed} of Duties.
  */
 record OwedActions(ActionsBuilder actions) {
+
+  /** The points of a group or clone through which orderings pass from stop to stop. */
+  private static final ImmutableList<String> STOP_POINTS =
+      ImmutableList.of("stop", "stopped", "post_notify_stopped", "confirmed-post_notify_stopped");
 
   /** Adds the steps whose reason an earlier step has removed. */
   void addUnshown() {
@@ -39,7 +43,7 @@ record OwedActions(ActionsBuilder actions) {
       stop.shownAlways = true;
       stop.cancelled = true;
       for (Resource above = step.resource().parent(); above != null; above = above.parent()) {
-        for (String task : List.of("stop", "stopped")) {
+        for (String task : STOP_POINTS) {
           actions.table.of(above, task, 0).forEach(point -> point.shownAlways = true);
         }
       }

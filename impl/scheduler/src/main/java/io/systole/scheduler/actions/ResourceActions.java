@@ -190,7 +190,9 @@ final class ResourceActions {
     }
     boolean owesStop = !stops && status.running().size() == 1 && owes(resource, Duty.Task.STOP);
     boolean owesDemotion =
-        actions.nextRole(resource) == Role.PROMOTED && owes(resource, Duty.Task.DEMOTE);
+        actions.nextRole(resource) == Role.PROMOTED
+            && !status.failed()
+            && owes(resource, Duty.Task.DEMOTE);
     if (owesDemotion) {
       actions.action(resource, "demote", next, false);
     }
@@ -212,8 +214,7 @@ final class ResourceActions {
     return actions.preferences.duties().owes(resource, task)
         && next != null
         && resource.status().running().contains(next)
-        && actions.assignment.managed(resource)
-        && !resource.status().failed();
+        && actions.assignment.managed(resource);
   }
 
   private void noteOwed(Resource resource) {

@@ -308,10 +308,15 @@ final class Assigner {
     return stays && running != null ? running : best;
   }
 
-  /** Of several active copies, the order of the status must not choose one for a live plan. */
+  /**
+   * Of several active copies, a live plan takes one that it does not fence. The order of the status
+   * must not choose among those.
+   */
   private @Nullable Node placeOfUnmanaged(Resource resource) {
     return cluster.isForLivePlan() && resource.status().running().size() > 1
-        ? Collections.min(resource.status().running(), Comparator.comparingInt(Node::index))
+        ? Collections.min(
+            resource.status().running(),
+            Comparator.comparing(Node::unclean).thenComparingInt(Node::index))
         : AssignmentBuilder.current(resource);
   }
 }

@@ -7,6 +7,7 @@ import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,11 @@ final class InstanceOrder {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    list.sort(this::compare);
+    // Which unmanaged instance counts for the limit must not change when a failure ends.
+    boolean live = assignment.cluster.isForLivePlan();
+    list.sort(
+        Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())
+            .thenComparing(this::compare));
     assignment.sorted[clone.index()] = list;
   }
 

@@ -45,6 +45,9 @@ final class Spreading {
     if (clone.isClone() && !clone.unique()) {
       instances.stream().filter(this::isUntouchable).forEach(untouchable::add);
     }
+    if (assignment.cluster.isForLivePlan()) {
+      untouchable.forEach(one -> reserveNodes(one, instances));
+    }
     for (Resource instance : instances) {
       if (given >= total) {
         break;
@@ -69,13 +72,23 @@ final class Spreading {
     }
   }
 
+  /** A failed instance is assigned last. If it cannot stop, no other one may get its node first. */
+  private void reserveNodes(Resource untouchable, List<Resource> instances) {
+    for (Node node : untouchable.status().running()) {
+      instances.stream()
+          .filter(other -> other != untouchable && !other.status().running().contains(node))
+          .forEach(other -> banTree(other, node.index()));
+    }
+  }
+
   private @Nullable Node stayingPlace(Resource clone, Resource instance, int share) {
     Duties duties = assignment.preferences.duties();
     if (duties.ends(instance) || duties.goal(instance).isPresent()) {
       return duties.goal(instance).orElse(null);
     }
     List<Node> running = instance.status().running();
-    if (running.isEmpty() || !assignment.provisional(instance) || failed(instance)) {
+    boolean stuck = assignment.cluster.isForLivePlan() && isUntouchable(instance);
+    if (running.isEmpty() || !assignment.provisional(instance) || (failed(instance) && !stuck)) {
       return null;
     }
     Node node = running.get(0);

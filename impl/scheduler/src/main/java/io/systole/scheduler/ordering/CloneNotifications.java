@@ -126,12 +126,26 @@ final class CloneNotifications {
       fenced.keySet().removeAll(announced);
       shared.duties.postpone(duties(task, fenced));
     }
-    shared.duties.postpone(
-        duties(
-            task,
-            Maps.filterKeys(
-                toBeFenced(task),
-                place -> !fenced.containsKey(place) && !announced.contains(place))));
+    Map<Place, String> unlisted =
+        Maps.filterKeys(
+            toBeFenced(task), place -> !fenced.containsKey(place) && !announced.contains(place));
+    shared.duties.postpone(duties(task, unlisted));
+    if (!announcements.isEmpty()) {
+      unlisted.keySet().stream()
+          .map(this::node)
+          // The fencing of a guest is the stop of its machine, which may wait for this clone.
+          .filter(node -> !node.isGuest())
+          .distinct()
+          .forEach(node -> agenda.order(planAfterFencing(node, task), announcements.stream()));
+    }
+  }
+
+  /** Only the plan after this fencing lists the node's instance, so it sends the notifications. */
+  private Action planAfterFencing(Node node, String task) {
+    return agenda.ledger.replan(
+        new NodeName(node.name()),
+        clone.id() + "_" + task + "_fenced_0",
+        agenda.on(node).filter(Action::isFencing).toList());
   }
 
   /** Whether an instance may be active that only a later plan can notify. */

@@ -181,10 +181,11 @@ final class DutyStatement {
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
-  /** A review must not interrupt the fencings, notifications and first monitors of a plan. */
+  /** A review must not interrupt a plan's fencings, notifications, reloads and first monitors. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
-        || (agenda.isOrder(action) && (action.is("notify") || action.interval() > 0));
+        || (agenda.isOrder(action)
+            && (action.is("notify") || action.is("reload-agent") || action.interval() > 0));
   }
 
   private boolean isUnplannedFencing(Duty duty) {

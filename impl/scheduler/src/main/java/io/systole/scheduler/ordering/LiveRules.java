@@ -70,6 +70,7 @@ final class LiveRules {
     claims.add();
     new OwedRestarts(agenda).order();
     holdPromotions();
+    agenda.all(this::reloadsInVain).forEach(agenda::skip);
     promoteBeforeReloads();
     holdSuccessors();
 
@@ -208,6 +209,20 @@ final class LiveRules {
           .filter(one -> one.node() != promote.node() && !earlier.contains(one))
           .forEach(one -> agenda.hold(List.of(one), Stream.of(promote)));
     }
+  }
+
+  /** A reload before a stop serves only a migration, which the ordering may have ruled out. */
+  private boolean reloadsInVain(Action action) {
+    if (!agenda.isOrder(action, "reload-agent")) {
+      return false;
+    }
+    List<Action> there =
+        agenda
+            .of(requireNonNull(action.resource()))
+            .filter(one -> one.node() == action.node())
+            .toList();
+    return there.stream().anyMatch(one -> agenda.isOrder(one, "stop"))
+        && there.stream().noneMatch(one -> agenda.isOrder(one, "migrate_to"));
   }
 
   /** The reload of a primary is recorded as a promotion, and would hide that another is owed. */

@@ -6,11 +6,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimaps;
-import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
-import com.google.common.collect.TreeMultiset;
 import io.systole.cib.PromotionAttributes;
-import io.systole.cib.history.Duty;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.ClusterState;
@@ -66,10 +63,6 @@ final class Grounds {
   String of(Families.Family family, Outcome outcome) {
     // The instances of an anonymous clone swap their numbers, so equal facts count once.
     Set<String> facts = new TreeSet<>(List.of(ofCluster, outcome.toString()));
-    Multiset<String> stops = TreeMultiset.create();
-    family.duties().stream()
-        .filter(one -> one.task() == Duty.Task.STOP)
-        .forEach(one -> stops.add(one.resource()));
     for (Resource member : family.members()) {
       Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
       if (!member.top().orphan()) {
@@ -77,11 +70,7 @@ final class Grounds {
         failures(member, fact);
       }
       if (!member.orphan()) {
-        // A resource that is active twice is banned everywhere until the first of its stops.
-        if (member.multipleActive() != Resource.MultipleActive.STOP_ONLY
-            || stops.count(member.nameOnNodes()) < 2) {
-          scores(member, fact);
-        }
+        scores(member, fact);
       }
     }
     return Digest.of(String.join("\n", facts).getBytes(UTF_8)).toString();

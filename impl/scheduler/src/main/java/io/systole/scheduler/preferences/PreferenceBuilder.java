@@ -2,7 +2,6 @@ package io.systole.scheduler.preferences;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import com.google.common.collect.Range;
 import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Ban;
@@ -10,6 +9,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,8 +29,8 @@ final class PreferenceBuilder {
   final List<OrderConstraint> orders = new ArrayList<>();
   final DiscoveryTable discovery = new DiscoveryTable();
 
-  /** The places of the contributions of stickiness. */
-  Range<Integer> sticky = Range.closedOpen(0, 0);
+  /** The places of the contributions that the steps of a plan may change. */
+  final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
     this.cluster = cluster;
@@ -61,22 +61,13 @@ final class PreferenceBuilder {
       scores.add(table);
     }
     new BundleRule(this).apply();
-    for (Ban ban : cluster.bans()) {
-      Node node = ban.node();
-      if (node != null) {
-        add(ban.resource(), node, ban.score(), "", ban.reason());
-      } else {
-        for (Node each : cluster.nodes()) {
-          add(ban.resource(), each, ban.score(), "", ban.reason());
-        }
-      }
-    }
+    cluster.bans().forEach(this::add);
     new HealthRule(cluster.options()).apply(this);
     ConstraintReader constraints = new ConstraintReader(this);
     constraints.read();
     int lasting = contributions.size();
     new StickinessRule(this).apply();
-    sticky = Range.closedOpen(lasting, contributions.size());
+    passing.set(lasting, contributions.size());
     new ThresholdRule(this).apply();
     FailedPrimaries.ban(this);
     new MembershipRule(this).apply();
@@ -84,6 +75,15 @@ final class PreferenceBuilder {
     new DiscoveryRule(this).apply();
     recheck.noteSets();
     return new Preferences(this, aim);
+  }
+
+  private void add(Ban ban) {
+    int first = contributions.size();
+    Node only = ban.node();
+    for (Node node : only == null ? cluster.nodes() : List.of(only)) {
+      add(ban.resource(), node, ban.score(), "", ban.reason());
+    }
+    passing.set(first, contributions.size(), ban.byResults());
   }
 
   private static void begin(Scores table, Resource resource, Node replica) {

@@ -3,15 +3,16 @@ package io.systole.scheduler.preferences;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
-import com.google.common.collect.Range;
 import io.systole.cib.history.Duty;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The scores and constraints that follow from configuration and history. The result of the second
@@ -35,7 +36,7 @@ public final class Preferences {
   private final ImmutableList<Contribution> contributions;
   private final DiscoveryTable discovery;
   private final long recheckBy;
-  private final Range<Integer> sticky;
+  private final BitSet passing;
   private final Supplier<Duties> duties;
   private final ImmutableList<Duty> ofPrimaries;
 
@@ -52,7 +53,7 @@ public final class Preferences {
     this.contributions = ImmutableList.copyOf(b.contributions);
     this.discovery = b.discovery;
     this.recheckBy = b.recheck.epochSeconds();
-    this.sticky = b.sticky;
+    this.passing = b.passing;
     this.ofPrimaries = ImmutableList.copyOf(b.ofPrimaries);
     ClusterState cluster = b.cluster;
     this.duties =
@@ -121,12 +122,12 @@ public final class Preferences {
     return contributions;
   }
 
-  /** The contributions that do not depend on where the resources run. */
+  /** The contributions that no step of a plan changes. */
   List<Contribution> lastingContributions() {
-    return ImmutableList.<Contribution>builder()
-        .addAll(contributions.subList(0, sticky.lowerEndpoint()))
-        .addAll(contributions.subList(sticky.upperEndpoint(), contributions.size()))
-        .build();
+    return IntStream.range(0, contributions.size())
+        .filter(place -> !passing.get(place))
+        .mapToObj(contributions::get)
+        .toList();
   }
 
   /** The steps that earlier plans still owe. Only a live plan has any. */

@@ -151,9 +151,14 @@ final class Activity {
       }
       case BAN ->
           cluster.bans.add(
-              new Ban(
-                  cluster.namesakes(resource), node, -Score.INFINITY, "a failure there bans it"));
-      case STOP -> status.nextRole = Role.STOPPED;
+              Ban.ofResults(cluster.namesakes(resource), node, "a failure there bans it"));
+      case STOP -> {
+        if (cluster.defersHalt(resource)) {
+          cluster.halts.put(resource, node);
+        } else {
+          status.nextRole = Role.STOPPED;
+        }
+      }
       case RESTART -> {
         if (active) {
           restart(resource, node);
@@ -254,8 +259,7 @@ final class Activity {
   private void handleMultiple(Resource resource) {
     switch (resource.multipleActive()) {
       case STOP_ONLY ->
-          cluster.bans.add(
-              new Ban(resource, null, -Score.INFINITY, "it was active on several nodes"));
+          cluster.bans.add(Ban.ofResults(resource, null, "it was active on several nodes"));
       case BLOCK -> {
         block(resource);
         Resource parent = resource.parent;

@@ -1,10 +1,23 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.values.Score;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A change of a resource's score that follows from its history.
  *
  * @param node null for all nodes
+ * @param byResults whether results of operations are the cause. A step of a plan may end such a
+ *     ban: a stop, or the shutdown of a node
  */
-public record Ban(Resource resource, @Nullable Node node, int score, String reason) {}
+public record Ban(
+    Resource resource, @Nullable Node node, int score, String reason, boolean byResults) {
+
+  Ban(Resource resource, @Nullable Node node, int score, String reason) {
+    this(resource, node, score, reason, false);
+  }
+
+  static Ban ofResults(Resource resource, @Nullable Node node, String reason) {
+    return new Ban(resource, node, -Score.INFINITY, reason, true);
+  }
+}

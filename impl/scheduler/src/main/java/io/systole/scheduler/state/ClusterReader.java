@@ -55,6 +55,10 @@ final class ClusterReader {
   final Map<String, Resource> resourcesById = new LinkedHashMap<>();
   final Map<String, ClusterState.Ticket> tickets = new LinkedHashMap<>();
   final List<Ban> bans = new ArrayList<>();
+
+  /** The nodes on which a resource has had a failure with {@code on-fail=stop}. */
+  final SetMultimap<Resource, Node> halts = LinkedHashMultimap.create();
+
   final Map<String, ClusterState.FailCount> clearedFailCounts = new LinkedHashMap<>();
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
   final Set<String> unfencingDevices = new LinkedHashSet<>();
@@ -104,6 +108,7 @@ final class ClusterReader {
     new NodeReader(this).readConfigured();
     new ResourceReader(this).readConfigured();
     new StatusReader(this).read();
+    applyHalts();
     new ShutdownLocks(this).apply();
     new TicketReader(this, heedsTickets).read();
     holdGuests();
@@ -111,6 +116,30 @@ final class ClusterReader {
     nodes.forEach(Node::freeze);
     resources.forEach(Resource::freeze);
     return new ClusterState(this);
+  }
+
+  /** Whether a failure's {@code on-fail=stop} waits until all nodes to fence are known. */
+  boolean defersHalt(Resource resource) {
+    return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
+  }
+
+  /** A fencing erases the failures of its node, so the next plan would start the resource again. */
+  private void applyHalts() {
+    halts
+        .asMap()
+        .forEach((resource, failedOn) -> {
+          if (!failedOn.stream().allMatch(node -> node.unclean && canFence(node))) {
+            resource.status.nextRole = Role.STOPPED;
+            forbid(resource);
+          }
+        });
+  }
+
+  /** Bans a failed resource from all nodes. */
+  void forbid(Resource resource) {
+    Resource top = resource.top();
+    Resource banned = top.isClone() && !top.unique() ? top : resource;
+    bans.add(Ban.ofResults(banned, null, "a failure forbids it"));
   }
 
   private void holdGuests() {

@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
@@ -431,13 +430,16 @@ final class ResultReader {
     } else {
       activateIfLess(outcome);
     }
+    if (configured == OnFail.STOP && cluster.defersHalt(resource)) {
+      cluster.halts.put(resource, outcome.node);
+      return;
+    }
     Role after = roleAfter(outcome, entry, configured);
     if (after != Role.STARTED && resource.status.nextRole.compareTo(after) < 0) {
       outcome.nextRole(after);
     }
     if (after == Role.STOPPED) {
-      Resource top = resource.top();
-      ban(top.isClone() && !top.unique() ? top : resource, null, "a failure forbids it");
+      cluster.forbid(resource);
     }
   }
 
@@ -458,7 +460,7 @@ final class ResultReader {
   }
 
   private void ban(Resource resource, @Nullable Node node, String reason) {
-    cluster.bans.add(new Ban(resource, node, -Score.INFINITY, reason));
+    cluster.bans.add(Ban.ofResults(resource, node, reason));
   }
 
   /** Instances of an anonymous clone fail alike. Unique ones and members of a group do not. */

@@ -64,9 +64,10 @@ class PlanLawsTest {
   @ParameterizedTest
   @MethodSource("hardSeeds")
   void holdForHardClusters(String generator, long seed) {
-    check(
-        ImmutableMap.of(
-            generator + "#" + seed, requireNonNull(GENERATORS.get(generator)).draw(seed)));
+    String plain = generator.replace("+", "");
+    Map<String, Element> cib =
+        ImmutableMap.of(plain + "#" + seed, requireNonNull(GENERATORS.get(plain)).draw(seed));
+    check(plain.equals(generator) ? cib : escalating(cib));
   }
 
   static Stream<Arguments> hardSeeds() throws IOException {
@@ -85,13 +86,13 @@ class PlanLawsTest {
 
   @Test
   void holdWithFewDrawnEscalations() {
-    check(escalating(Seeds.range(8, 60)));
+    check(escalating(drawn(Seeds.range(8, 60))));
   }
 
   @Test
   @Tag("slow")
   void holdForDrawnClustersWithEscalations() {
-    check(escalating(Seeds.range(40, 300)));
+    check(escalating(drawn(Seeds.range(40, 300))));
   }
 
   @Test
@@ -113,24 +114,23 @@ class PlanLawsTest {
   }
 
   /** The same clusters with drawn defaults for the failures of operations. */
-  private static Map<String, Element> escalating(LongStream seeds) {
+  private static Map<String, Element> escalating(Map<String, Element> drawn) {
     Map<String, Element> cibs = new TreeMap<>();
-    drawn(seeds)
-        .forEach((name, cib) -> {
-          Random random = new Random(name.hashCode());
-          String escalation = ESCALATIONS.get(random.nextInt(ESCALATIONS.size()));
-          Element defaults =
-              Element.of("meta_attributes", "id", "escalation")
-                  .plus(pair("max-fail-ignore", Integer.toString(random.nextInt(3))))
-                  .plus(pair("max-fail-restart", Integer.toString(random.nextInt(3))))
-                  .plus(pair("fail-escalation", escalation));
-          cibs.put(
-              name + " with " + escalation,
-              StatusHistories.changed(
-                  cib,
-                  "configuration",
-                  all -> StatusHistories.changed(all, "op_defaults", own -> own.plus(defaults))));
-        });
+    drawn.forEach((name, cib) -> {
+      Random random = new Random(name.hashCode());
+      String escalation = ESCALATIONS.get(random.nextInt(ESCALATIONS.size()));
+      Element defaults =
+          Element.of("meta_attributes", "id", "escalation")
+              .plus(pair("max-fail-ignore", Integer.toString(random.nextInt(3))))
+              .plus(pair("max-fail-restart", Integer.toString(random.nextInt(3))))
+              .plus(pair("fail-escalation", escalation));
+      cibs.put(
+          name + " with " + escalation,
+          StatusHistories.changed(
+              cib,
+              "configuration",
+              all -> StatusHistories.changed(all, "op_defaults", own -> own.plus(defaults))));
+    });
     return cibs;
   }
 
