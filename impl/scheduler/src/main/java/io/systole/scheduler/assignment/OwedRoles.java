@@ -2,6 +2,7 @@ package io.systole.scheduler.assignment;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Duties;
@@ -28,6 +29,9 @@ final class OwedRoles {
   /** The families in which a resource has got another node or role than the owed one. */
   private final Set<Resource> diverted = new LinkedHashSet<>();
 
+  /** The families in which a goal has been kept open against a mandatory colocation. */
+  private final Set<Resource> enforced = new LinkedHashSet<>();
+
   OwedRoles(AssignmentBuilder assignment) {
     this.assignment = assignment;
     this.duties = assignment.preferences.duties();
@@ -43,6 +47,9 @@ final class OwedRoles {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
     Scores table = assignment.scores(primitive);
     if (table.get(goal.index()) < 0 && (onCourse || !isBanned(primitive, goal))) {
+      if (isBanned(primitive, goal)) {
+        enforced.add(duties.family(primitive));
+      }
       Scores seen = assignment.snapshot(primitive);
       table.set(goal.index(), 0);
       assignment.recordChange(primitive, seen, "", "a recovery that has begun sends it there");
@@ -58,8 +65,11 @@ final class OwedRoles {
     // A resource whose copies cannot stop has no goal, and so cannot miss it.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Task.STOP);
+    // A start that is not owed is withheld, so it takes no node from the others.
+    boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral
+        && !isIdle
         && assignment.managed(primitive)
         && !duties.goal(primitive).equals(Optional.ofNullable(assignment.location(primitive)))) {
       diverted.add(duties.family(primitive));
@@ -89,7 +99,7 @@ final class OwedRoles {
             .filter(one -> one.isPrimitive() && assignment.location(one) != null)
             .toList();
     placed.forEach(one -> planned.add(one, node(one), isPromoted(one)));
-    Set<Resource> served = duties.servedBy(planned);
+    Set<Resource> served = Sets.union(duties.servedBy(planned), enforced);
     placed.stream()
         .filter(one -> assignment.managed(one) && served.contains(duties.family(one)))
         .forEach(one -> limit(one, duties.outcome(one)));

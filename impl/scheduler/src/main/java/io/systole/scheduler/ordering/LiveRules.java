@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
@@ -13,6 +14,7 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -321,7 +323,21 @@ final class LiveRules {
               .filter(one -> one.call().performer().value().equals(node.name()))
               .map(ledger::begun),
           shutdown);
+      agenda.order(activationsBeside(node), shutdown);
     }
+  }
+
+  /** The starts and promotions that may rely on an unmanaged resource which a node takes along. */
+  private Stream<Action> activationsBeside(Node leaving) {
+    List<Resource> left =
+        leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();
+    if (left.isEmpty()) {
+      return Stream.empty();
+    }
+    Families families = Families.of(agenda.cluster, agenda.ordered.actions().preferences());
+    Set<Resource> heads = left.stream().map(families::representative).collect(toImmutableSet());
+    return agenda.all(one -> one.activates() && agenda.isOrder(one)).stream()
+        .filter(one -> heads.contains(families.representative(requireNonNull(one.resource()))));
   }
 
   /** Another site or partition may start these resources, so their stops can't wait for a place. */

@@ -52,7 +52,7 @@ final class StuckRoles {
           && resource != null
           && node != null
           && !resource.operations().isEmpty()
-          && !resource.status().failed()
+          && (!resource.status().failed() || recoversByDemotion(ordered, resource))
           && resource.status().running().equals(List.of(node))
           && ordered.actions().conditions().clean(node)) {
         boolean demoted = ordered.isPlanned(resource, "demote");
@@ -61,5 +61,9 @@ final class StuckRoles {
       }
     }
     return found;
+  }
+
+  private static boolean recoversByDemotion(OrderedActions ordered, Resource failed) {
+    return !failed.status().stopFirst() && ordered.isPlanned(failed, "demote");
   }
 }

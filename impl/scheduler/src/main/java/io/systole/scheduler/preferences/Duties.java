@@ -431,7 +431,9 @@ public final class Duties {
         free.remove(own.get());
         instance.primitives().forEach(one -> sendTo(one, own, outcome));
         sendTo(instance, own, outcome);
-      } else if (!instance.orphan() && instance.primitives().noneMatch(Duties::isStuck)) {
+      } else if (instance.primitives().anyMatch(Duties::isStuck)) {
+        own.ifPresent(free::remove);
+      } else if (!instance.orphan()) {
         others.add(instance);
       }
     }

@@ -47,6 +47,7 @@ class PlanLawsTest {
           "COLD", Generators.COLD,
           "DISTURBED", Generators.DISTURBED,
           "TROUBLED", Generators.TROUBLED,
+          "CIRCULAR", Generators.CIRCULAR,
           "ELABORATE", Generators.ELABORATE,
           "ALL_TRAITS", Generators.ALL_TRAITS);
 

@@ -43,6 +43,16 @@ public final class Generators {
           .with(20, Trait.ORDERS, Trait.LOCATIONS)
           .with(9, Trait.FAILURES, Trait.COLOCATIONS, Trait.OPTIONAL_COLOCATIONS);
 
+  /** Few resources whose mandatory colocations form cycles, and often contradict each other. */
+  public static final CibGenerator CIRCULAR =
+      CibGenerator.of(Range.closed(2, 4), Range.closed(2, 3))
+          .with(100, Trait.COLOCATION_CYCLES, Trait.HISTORIES, Trait.LAST_RESULTS)
+          .with(70, Trait.INTERLEAVE, Trait.CLONES)
+          .with(60, Trait.COLOCATIONS)
+          .with(35, Trait.ANTI_COLOCATIONS, Trait.STICKINESS, Trait.MOVES, Trait.PRIORITIES)
+          .with(35, Trait.FAILURES, Trait.MONITORS, Trait.GROUPS, Trait.CLONED_GROUPS)
+          .with(20, Trait.LOCATIONS, Trait.PROMOTABLE, Trait.CLONE_MAX);
+
   /** Troubled clusters with passwords, whose plans depend on the time and on running operations. */
   public static final CibGenerator TIME_DEPENDENT =
       TROUBLED
