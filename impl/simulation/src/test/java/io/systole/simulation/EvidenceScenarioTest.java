@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cluster.inprocess.Fault;
 import io.systole.protocol.fencing.FencingAction;
+import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,26 @@ class EvidenceScenarioTest {
             .filter(line -> line.contains("fence-n2-b reports on"))
             .count(),
         "queries after pauses of 1, 2 and 4 s");
+  }
+
+  @Test
+  void aNodeBehindAClosedPortReportsThatAndStays() throws Exception {
+    ThreeNodes cluster = new ThreeNodes(Theme.EVIDENCE, "recovery-on-evidence=true", "");
+    assertEquals(List.of(), obstacles(cluster, cluster.n2));
+    assertTrue(cluster.run.cluster().datagrams().keySet().removeIf(one -> one.getPort() == 2));
+    cluster.run.runFor(Duration.ofSeconds(30));
+    assertEquals(List.of("no heartbeats arrive from n1, n3"), obstacles(cluster, cluster.n2));
+    assertEquals(List.of(), obstacles(cluster, cluster.n1));
+    assertEquals(0, cluster.world().fencings());
+  }
+
+  private static List<String> obstacles(ThreeNodes cluster, SimNode node) {
+    return cluster
+        .ask(node, Role.FENCER, Element.of("fence-devices"))
+        .children("evidence-obstacle")
+        .stream()
+        .map(one -> one.attribute("reason", ""))
+        .toList();
   }
 
   @Test

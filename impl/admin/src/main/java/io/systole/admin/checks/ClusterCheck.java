@@ -14,6 +14,7 @@ import io.systole.kernel.NodeName;
 import io.systole.node.access.CertificateFile;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.config.NodeConfiguration.EngineType;
+import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -168,6 +169,9 @@ public final class ClusterCheck {
   private static void ports(Session session, ClusterState cluster, PortChecks ports) {
     try {
       NodeConfiguration node = session.configuration();
+      if (EvidenceOption.isInEffect(cluster.options().values())) {
+        ports.heartbeats(session.cluster().fencer(Element.of("fence-devices")));
+      }
       if (node.remote().isPresent()) {
         ports.remoteAccess(NodeShell.local(NodeShell.BRIEF), cluster.cib());
       }

@@ -46,6 +46,17 @@ record PortChecks(Findings out) {
                 "see <coordination> in systole.xml"));
   }
 
+  /** Takes the fencer's answer {@code <known-devices>}. */
+  void heartbeats(Element devices) {
+    for (Element obstacle : devices.children("evidence-obstacle")) {
+      out.add(
+          Check.EVIDENCE_UNUSED,
+          "a failover waits for the token, since " + obstacle.attribute("reason", ""),
+          "heartbeats from all nodes",
+          obstacle.attribute("remedy", ""));
+    }
+  }
+
   /** For a node with {@code <remote>}. The root of the CIB names the ports. */
   void remoteAccess(Shell shell, Element cib) throws AdminException {
     for (ClusterOption option :

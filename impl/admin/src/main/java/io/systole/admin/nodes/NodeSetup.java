@@ -57,7 +57,7 @@ public record NodeSetup(Setup setup, Path root, Optional<Path> key, boolean forc
       if (isNew()) {
         steps.add(
             new Procedure.Step(
-                "give a new cluster the default " + NewCib.defaultsInWords(), this::markNew));
+                "give a new cluster the defaults " + NewCib.defaultsInWords(), this::markNew));
       }
       if (example && root.equals(Path.of("/"))) {
         steps.add(

@@ -39,6 +39,14 @@ final class PortChecksTest {
   }
 
   @Test
+  void missingHeartbeatsAreAWarning() {
+    checks.heartbeats(Element.of("known-devices"));
+    assertEquals("", found());
+    checks.heartbeats(Element.of("known-devices").plus(Element.of("evidence-obstacle")));
+    assertEquals("evidence-unused", found());
+  }
+
+  @Test
   void aMissingCertificateIsAnError() {
     checks.certificates(
         List.of(new CertificateFile("remote", folder.resolve("no"))), Instant.EPOCH);

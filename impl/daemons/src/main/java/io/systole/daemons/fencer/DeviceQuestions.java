@@ -38,9 +38,15 @@ final class DeviceQuestions {
 
   private final DeviceAgents agents;
   private final WatchdogPermits watchdogs;
+  private final FencerEvidence evidence;
   private final Supplier<FencingState> state;
 
-  DeviceQuestions(DeviceAgents agents, WatchdogPermits watchdogs, Supplier<FencingState> state) {
+  DeviceQuestions(
+      DeviceAgents agents,
+      WatchdogPermits watchdogs,
+      FencerEvidence evidence,
+      Supplier<FencingState> state) {
+    this.evidence = evidence;
     this.agents = agents;
     this.watchdogs = watchdogs;
     this.state = state;
@@ -68,6 +74,7 @@ final class DeviceQuestions {
               .attribute("node", state.get().self().value())
               .children(all.stream().map(device -> described(device).build()).toList())
               .children(watchdogs.report())
+              .children(evidence.report())
               .build());
       return;
     }

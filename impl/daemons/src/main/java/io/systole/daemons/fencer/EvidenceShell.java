@@ -1,5 +1,6 @@
 package io.systole.daemons.fencer;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
@@ -46,6 +47,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
 
   private volatile Optional<Heartbeats> heartbeats = Optional.empty();
   private EvidenceState state;
+  private Optional<String> failure = Optional.empty();
 
   EvidenceShell(RoleContext context, PowerQueries queries, Executor worker, EventJournal journal) {
     this.context = context;
@@ -61,6 +63,23 @@ final class EvidenceShell implements EvidenceLink.Listener {
   Runnable fencingBegins(NodeName target) {
     Optional<Heartbeats> ofThisView = heartbeats;
     return () -> ofThisView.ifPresent(beats -> beats.fenced(target));
+  }
+
+  /** The {@code <evidence-obstacle>} that keeps this node from getting evidence. */
+  Optional<Element> obstacle() {
+    return failure
+        .map(reason -> obstacle(reason, "mend that, and restart Systole on this node"))
+        .or(() ->
+            heartbeats
+                .filter(beats -> !beats.missing().isEmpty())
+                .map(beats ->
+                    obstacle(
+                        "no heartbeats arrive from " + Joiner.on(", ").join(beats.missing()),
+                        "allow UDP port " + beats.port() + " between the nodes")));
+  }
+
+  private static Element obstacle(String reason, String remedy) {
+    return Element.of("evidence-obstacle", "reason", reason, "remedy", remedy);
   }
 
   boolean isClosed() {
@@ -98,6 +117,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
   @Override
   public void failed(String reason) {
     context.log().warning("recovery on evidence does not work on this node: " + reason);
+    failure = Optional.of(reason);
     close();
   }
 

@@ -113,10 +113,10 @@ final class Fencer {
             this::perform);
     this.agents = DeviceAgents.of(context, this::local);
     this.watchdog = new FencerWatchdog(context, this::sendToWatchdogs, this::watchdogFinished);
-    this.questions = new DeviceQuestions(agents, watchdog.permits(), this::state);
     this.evidence =
         new FencerEvidence(
             context, new PowerQueries(agents, this::state, () -> abilities, context.log()));
+    this.questions = new DeviceQuestions(agents, watchdog.permits(), evidence, this::state);
     this.peers = new FencerPeers(context, this::asked, this::askPeers);
     this.requests = new FenceRequests(context, peers, new OwnRounds());
     this.valid = new ValidFencings(context, this::sendToFencers, this::ages);

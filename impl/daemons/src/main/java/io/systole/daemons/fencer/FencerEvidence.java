@@ -44,6 +44,11 @@ final class FencerEvidence {
     }
   }
 
+  /** For the answer {@code <known-devices>}. */
+  List<Element> report() {
+    return shell.flatMap(EvidenceShell::obstacle).stream().toList();
+  }
+
   /** Corosync can gain and lose links while it runs. */
   private void followLinks() {
     List<String> before = links;

@@ -37,6 +37,9 @@ final class Heartbeats {
 
   private static final int FIRST_HEARTBEAT_TICKS = 100;
 
+  /** After so many ticks of silence, a question about the heartbeats names a peer. */
+  private static final int REPORTED_TICKS = 20;
+
   // A heartbeat's note is the name of a fenced node, or one of these and the id of a request.
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
@@ -95,7 +98,7 @@ final class Heartbeats {
     return InetAddresses.toAddrString(socket.address().getAddress());
   }
 
-  private int port() {
+  int port() {
     return sockets.getFirst().address().getPort();
   }
 
@@ -148,6 +151,13 @@ final class Heartbeats {
   /** An upper bound for the age of the node's last heartbeat, or else of the view. */
   Duration silenceOf(NodeName node) {
     return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
+  }
+
+  /** The peers that have announced heartbeats, of which none has arrived lately. */
+  List<NodeName> missing() {
+    return senders.keySet().stream()
+        .filter(node -> ticks - lastTicks.getOrDefault(node, 0L) > REPORTED_TICKS)
+        .toList();
   }
 
   void end() {

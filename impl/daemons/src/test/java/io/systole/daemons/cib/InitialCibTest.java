@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.StoredCib;
+import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.node.disk.Checkpoints;
 import io.systole.node.disk.LocalDisk;
 import io.systole.node.disk.NewCib;
+import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only the first start of a new cluster has a stickiness of Systole's choice. */
+/** Only the first start of a new cluster has settings of Systole's choice. */
 final class InitialCibTest {
 
   @TempDir private Path copies;
@@ -32,6 +34,8 @@ final class InitialCibTest {
     NewCib.request(folder);
     StoredCib first = start(StoredCib.NOTHING);
     assertTrue(Xml.write(first.cib().configuration()).contains("resource-stickiness"));
+    assertTrue(
+        EvidenceOption.isInEffect(ResolvedConfiguration.of(first.cib().root(), 0).options()));
     assertEquals(List.of(), CibSchemas.shared().judge(first.cib().root()));
     assertEquals(StoredCib.BEFORE_ALL, first.term());
     assertEquals(Optional.of(first), ((LoadResult.Loaded) store().load()).stored());

@@ -1,15 +1,21 @@
 package io.systole.node.disk;
 
+import static com.google.common.collect.ImmutableMap.toImmutableMap;
+
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
+import io.systole.cib.history.StatusHistories;
+import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The first CIB of a cluster that {@code systole cluster setup} has made. The command leaves a mark
@@ -26,7 +32,9 @@ public final class NewCib {
       ImmutableMap.of(
           ResourceOption.RESOURCE_STICKINESS, "100", ResourceOption.MONITOR_ON_EVIDENCE, "true");
 
-  private static final String SET = "rsc_defaults-meta_attributes";
+  /** The setup writes knet and no quorum device, so recovery on evidence can take effect. */
+  private static final ImmutableMap<ClusterOption, String> OPTIONS =
+      ImmutableMap.of(ClusterOption.RECOVERY_ON_EVIDENCE, "true");
 
   private NewCib() {}
 
@@ -43,23 +51,29 @@ public final class NewCib {
     Files.deleteIfExists(folder.resolve(FILE));
   }
 
-  /** Its resource defaults, for a sentence. */
+  /** Its settings, for a sentence. */
   public static String defaultsInWords() {
-    return DEFAULTS.entrySet().stream()
-        .map(pair -> pair.getKey().word() + "=" + pair.getValue())
-        .collect(Collectors.joining(" and "));
+    Joiner.MapJoiner pairs = Joiner.on(", ").withKeyValueSeparator('=');
+    return pairs.join(words(DEFAULTS, ResourceOption::word))
+        + " and "
+        + pairs.join(words(OPTIONS, ClusterOption::word));
   }
 
   public static Cib cib() {
-    Element.Builder set = Element.builder("meta_attributes").attribute("id", SET);
-    DEFAULTS.forEach((option, value) ->
-        set.child(
-            Element.of(
-                "nvpair", "id", SET + "-" + option.word(), "name", option.word(), "value", value)));
-    Element defaults = Element.of("rsc_defaults").plus(set.build());
+    Element options =
+        set("cluster_property_set", "cib-bootstrap-options", words(OPTIONS, ClusterOption::word));
+    Element defaults =
+        set(
+            "meta_attributes",
+            "rsc_defaults-meta_attributes",
+            words(DEFAULTS, ResourceOption::word));
     Element empty = Cib.empty().root();
     Element configuration =
-        Cib.empty().configuration().withoutChildren(old -> old.is("rsc_defaults")).plus(defaults);
+        StatusHistories.changed(
+            StatusHistories.changed(
+                Cib.empty().configuration(), "crm_config", old -> old.plus(options)),
+            "rsc_defaults",
+            old -> old.plus(defaults));
     try {
       return Cib.of(
           empty
@@ -68,5 +82,18 @@ public final class NewCib {
     } catch (CibException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static <T> ImmutableMap<String, String> words(
+      Map<T, String> values, Function<T, String> word) {
+    return values.entrySet().stream()
+        .collect(toImmutableMap(one -> word.apply(one.getKey()), Map.Entry::getValue));
+  }
+
+  private static Element set(String kind, String id, Map<String, String> values) {
+    Element.Builder set = Element.builder(kind).attribute("id", id);
+    values.forEach((name, value) ->
+        set.child(Element.of("nvpair", "id", id + "-" + name, "name", name, "value", value)));
+    return set.build();
   }
 }
