@@ -384,10 +384,14 @@ final class PromotionRule {
     return byRole != 0 ? byRole : order.compare(a, b);
   }
 
-  /** All of a cloned group must be where it can be promoted. */
+  /**
+   * All of a cloned group must be where it can be promoted. A group that an earlier plan has chosen
+   * does without the members whose stops that plan owes.
+   */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {
-      if (!mayBePromoted(clone, child, perNode)) {
+      boolean spared = assignment.preferences.duties().ends(child) && isChosenAlready(part);
+      if (!spared && !mayBePromoted(clone, child, perNode)) {
         return false;
       }
     }
