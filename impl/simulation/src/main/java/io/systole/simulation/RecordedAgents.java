@@ -136,14 +136,18 @@ final class RecordedAgents implements AgentScript {
     return timedOut.stream();
   }
 
-  /** Whether a monitor that has found its resource before is to time out, within its tolerance. */
+  /**
+   * Whether a monitor that has found its resource before is to time out, within its tolerance. The
+   * monitor after the end of a process has no tolerance.
+   */
   private boolean stumbles(Call call) {
     List<String> place = List.of(call.node(), call.resource());
     if (!call.is("monitor")) {
       timeouts.remove(place);
       return false;
     }
-    int tolerated = Integer.parseInt(call.parameters().getOrDefault(IGNORED, "0"));
+    boolean alarmed = cluster.get().world().falseAlarms().remove(place);
+    int tolerated = alarmed ? 0 : Integer.parseInt(call.parameters().getOrDefault(IGNORED, "0"));
     boolean stumbles =
         timeouts.getOrDefault(place, tolerated) < tolerated
             && cluster.get().draws(RandomStream.AGENTS).chance(TIMEOUTS_PER_MILLE);
@@ -155,7 +159,7 @@ final class RecordedAgents implements AgentScript {
   private AgentResult ended(Call call, OcfExitCode code, boolean stumbles, Duration takes) {
     List<String> place = List.of(call.node(), call.resource());
     boolean found = call.is("monitor") && (code == OcfExitCode.OK || code == OcfExitCode.PROMOTED);
-    if (found && stumbles) {
+    if (found && stumbles && !cluster.get().world().falseAlarms().contains(place)) {
       recorder.noteOfMonitor(call + " times out");
       timedOut.add(call);
       return SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes);

@@ -4,6 +4,7 @@ import io.systole.agents.watch.Watcher;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -16,14 +17,24 @@ record SimulatedWatcher(Cluster cluster, NodeName node, Consumer<Runnable> carri
     implements Watcher {
 
   private static final int FALSE_ALARMS_PER_MILLE = 300;
+  private static final String ENDED = "a process has ended";
 
   @Override
   public void watch(String resource, AgentName agent, Listener listener) {
-    Runnable report = () -> carrier.accept(() -> listener.ended("a process has ended"));
+    Runnable report = () -> carrier.accept(() -> listener.ended(ENDED));
     cluster.world().watch(node, resource, report);
     Draws draws = cluster.draws(RandomStream.AGENTS);
     if (draws.chance(FALSE_ALARMS_PER_MILLE)) {
-      cluster.network().time().after(draws.between(Duration.ZERO, Duration.ofMinutes(2)), report);
+      cluster
+          .network()
+          .time()
+          .after(
+              draws.between(Duration.ZERO, Duration.ofMinutes(2)),
+              () ->
+                  carrier.accept(() -> {
+                    cluster.world().falseAlarms().add(List.of(node.value(), resource));
+                    listener.ended(ENDED);
+                  }));
     }
   }
 

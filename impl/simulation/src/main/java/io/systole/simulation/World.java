@@ -5,8 +5,10 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Service;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,6 +29,7 @@ final class World {
   private final List<Limit> limits;
   private final Promises promises;
   private final Story story;
+  private final Set<List<String>> falseAlarms = new HashSet<>();
   private final Map<NodeName, SortedSet<String>> held = new TreeMap<>();
   private final Map<NodeName, SortedSet<String>> suspected = new TreeMap<>();
   private final Map<NodeName, SortedSet<String>> running = new TreeMap<>();
@@ -165,6 +168,11 @@ final class World {
   /** Runs an action when the resource ceases to work there, in place of any earlier one. */
   void watch(NodeName node, String resource, Runnable ended) {
     watches.put(node + " " + resource, ended);
+  }
+
+  /** The instances, as node and resource, with an ended process that no monitor has looked at. */
+  Set<List<String>> falseAlarms() {
+    return falseAlarms;
   }
 
   boolean isRunning(NodeName node, String resource) {
