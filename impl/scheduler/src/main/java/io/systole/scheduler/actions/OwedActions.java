@@ -5,6 +5,8 @@ import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Turns the stored duties into actions where the histories alone would ask for other ones.
@@ -71,11 +73,35 @@ record OwedActions(ActionsBuilder actions) {
           && action.optional
           && !actions.assignment.managed(resource)) {
         action.cancelled = action.activates();
-        if (action.activates()
-            && resource.status().mayLack(action.is("promote") ? Role.PROMOTED : Role.STARTED)) {
+        Role role = action.is("promote") ? Role.PROMOTED : Role.STARTED;
+        if (action.activates() && (resource.status().mayLack(role) || isUnproven(resource))) {
           action.runnable = false;
         }
       }
     }
+  }
+
+  /**
+   * A clean-up replaces a failed start by a failed probe. That is no ground to start a dependent,
+   * and none to stop those that run.
+   */
+  private boolean isUnproven(Resource base) {
+    return base.status().hasFailedProbe()
+        && dependents(base)
+            .flatMap(Resource::primitives)
+            .noneMatch(one ->
+                !one.status().running().isEmpty() || actions.preferences.duties().stops(one));
+  }
+
+  private Stream<Resource> dependents(Resource base) {
+    Resource parent = base.parent();
+    List<Resource> members = parent != null && parent.isGroup() ? parent.children() : List.of(base);
+    return Stream.concat(
+        members.stream().skip(members.indexOf(base) + 1L),
+        actions.preferences.orders().stream()
+            .filter(order -> order.first().task().matches("start|promote"))
+            .filter(order ->
+                order.first().resource() != null && base.isWithin(order.first().resource()))
+            .flatMap(order -> Stream.ofNullable(order.then().resource())));
   }
 }

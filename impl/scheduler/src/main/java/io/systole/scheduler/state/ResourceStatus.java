@@ -222,6 +222,15 @@ public final class ResourceStatus {
                     || (task.equals("promote") && goal == Role.PROMOTED));
   }
 
+  /** Whether it counts as active on a node only because its probe has failed there. */
+  public boolean hasFailedProbe() {
+    return failed
+        && running.stream()
+            .flatMap(node -> lastCall(node).stream())
+            .anyMatch(last ->
+                last.isProbe() && last.status() != OperationRecord.PENDING && !last.isClean());
+  }
+
   public boolean maintenance() {
     return maintenance;
   }
