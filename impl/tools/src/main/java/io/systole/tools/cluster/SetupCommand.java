@@ -16,6 +16,7 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -77,14 +78,15 @@ final class SetupCommand implements Command {
       Procedures.conclude(terminal, line, "");
       return ExitCode.OK;
     }
+    boolean makesKey = node.key().isEmpty() && !Files.exists(node.keyFile());
     procedure.run(_ -> {});
     terminal.line("node " + setup.self() + " of cluster " + setup.cluster() + " is set up");
-    if (setup.nodes().size() > 1) {
+    if (makesKey && setup.nodes().size() > 1) {
       terminal.line("the other nodes need the same key; to copy it:");
-    }
-    for (Setup.Place place : setup.nodes()) {
-      if (!place.node().equals(setup.self())) {
-        terminal.line("    scp -p " + node.keyFile() + " " + place.node() + ":/etc/corosync/");
+      for (Setup.Place place : setup.nodes()) {
+        if (!place.node().equals(setup.self())) {
+          terminal.line("    scp -p " + node.keyFile() + " " + place.node() + ":/etc/corosync/");
+        }
       }
     }
     terminal.line("then: systole cluster check, systole cluster start");

@@ -65,6 +65,15 @@ final class SetupCommandTest {
   }
 
   @Test
+  void aNodeThatHasGotTheKeyIsNotAskedToCopyItBack() throws Exception {
+    Files.createDirectories(key.getParent());
+    Files.writeString(key, "the key of another node");
+    String text = setUp().text();
+    assertTrue(text.contains("is set up"), text);
+    assertFalse(text.contains("scp"), text);
+  }
+
+  @Test
   void aDryRunPrintsTheFilesAndWritesNone() throws Exception {
     Invocation.Answer answer = setUp("--dry-run");
     assertTrue(answer.text().contains("ring0_addr: 10.0.0.2"), answer::text);
