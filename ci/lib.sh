@@ -144,3 +144,8 @@ run_tests() {
   umask 022
   cd "$top" && exec python3 -m "$@"
 }
+
+# Ends a benchmark whose arguments $@ name a page to write, unless the machine is idle.
+need_idle() {
+  [[ " $* " != *" --page"[\ =]* ]] || python3 -B "$top/lab/harness/idle.py"
+}

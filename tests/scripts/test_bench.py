@@ -15,7 +15,7 @@ import cluster_page
 import large_cluster_page
 import profile_failover
 import readme_figures
-from harness import corosync_log, figures
+from harness import corosync_log, figures, idle
 
 STEPS = [
     ("controller", "00.100", "view 7: [node1, node3]"),
@@ -98,6 +98,22 @@ class BenchTest(unittest.TestCase):
         page.write_text("text\n")
         with self.assertRaisesRegex(SystemExit, "no table"):
             figures.publish("| a |\n", page)
+
+
+class IdleTest(unittest.TestCase):
+    def test_waiting_is_no_work_and_stolen_time_is(self):
+        tick = os.sysconf("SC_CLK_TCK")
+        stat = f"cpu {tick} {tick} {tick} {50 * tick} {9 * tick} 0 0 {2 * tick} 0 0\ncpu0 1 2 3"
+        self.assertEqual(5, idle.busy_seconds(stat))
+
+    def test_a_machine_may_come_to_rest(self):
+        samples = iter([1.5, 0.4, 0.05, 2])
+        idle.require(samples.__next__)
+        self.assertEqual([2], list(samples))
+
+    def test_lasting_work_is_refused(self):
+        with self.assertRaisesRegex(SystemExit, "not idle: other work uses 0.30 processors"):
+            idle.require(lambda: 0.3)
 
 
 if __name__ == "__main__":

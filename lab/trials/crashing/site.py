@@ -36,7 +36,9 @@ class Site(Cluster[Namespaces]):
             try:
                 if os.readlink(process / "ns/pid") == namespace:
                     found.append(process)
-            except FileNotFoundError:  # it has just ended
+            except (FileNotFoundError, ProcessLookupError):  # it has just ended
+                continue
+            except PermissionError:  # it belongs to the machine, since root may read a node's
                 continue
         return found
 
