@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rules for the calls of agents. docs/measurements/simulation.md lists their exceptions. */
+/** The rules for the calls of agents. docs/develop/simulation.md lists their exceptions. */
 public enum Rule {
   /** A resource starts only after the one that it is ordered after. */
   START_ORDER,
