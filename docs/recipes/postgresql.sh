@@ -13,7 +13,8 @@ systole resource create db ocf:heartbeat:pgsql rep_mode=sync 'node_list=node1 no
   logfile=/var/log/postgresql/postgresql-15-main.log \
   --op 'monitor interval=6s timeout=60s max-fail-ignore=1' \
   --op 'monitor interval=5s timeout=60s role=Promoted max-fail-ignore=1' \
-  --promotable --meta notify=true
+  --promotable --meta notify=true --meta migration-threshold=1 \
+  --meta runbook=/usr/share/doc/systole/recipes/postgresql.md
 
 systole resource create db-address ocf:heartbeat:IPaddr2 ip=192.0.2.100
 systole constraint add colocation db-address with db-clone with-rsc-role=Promoted

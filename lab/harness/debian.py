@@ -59,7 +59,9 @@ class Node(Machine):
         for file in files:
             shutil.copy(file, self.tree / "root")
         (self.tree / "etc/hostname").write_text(f"{self.name}\n", encoding="utf-8")
-        (self.tree / "etc/hosts").write_text("127.0.0.1 localhost\n", encoding="utf-8")
+        # Debian's installer gives the machine's own name a loopback address.
+        (self.tree / "etc/hosts").write_text(f"127.0.0.1 localhost\n127.0.1.1 {self.name}\n",
+                                             encoding="utf-8")
 
     def begin(self) -> None:
         boot = [NODE_TOOL, "boot", str(self.tree), self.name, f"{self.address}/24", self.network]

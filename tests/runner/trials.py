@@ -79,6 +79,7 @@ def on_debian() -> list[Stage]:
         ("ansible", "ansible", 900),
         ("recipe-haproxy", "follow-recipes haproxy", 360),
         ("recipe-postgresql", "follow-recipes postgresql", 600),
+        ("recipe-patroni", "follow-recipes patroni", 1200),
         ("recipe-galera", "follow-recipes galera", 600),
         ("recipe-virtual-machine", "follow-recipes virtual-machine", 600),
         ("recipe-nfs", "own-kernels --slow nfs", 1800),

@@ -55,6 +55,8 @@ def run(site: RecipeSite) -> None:
         database.check_rows(client)
         lose_process(site, client)
         database.check_rows(client)
+        lose_last_primary(site, client)
+        database.check_rows(client)
 
 
 def split(site: RecipeSite) -> None:
@@ -104,7 +106,14 @@ def crash_node(site: RecipeSite, client: Client) -> None:
 
 
 def lose_process(site: RecipeSite, client: Client) -> None:
-    """The lock file keeps the crashed primary down, so the replica has to take over."""
+    """The replica takes over at once."""
     with site.fencing(), client.outage("postgresql, the primary's process is killed"):
         site.script("node2", "kill -9 $(head -n 1 /var/lib/postgresql/15/main/postmaster.pid)")
         site.until("crm_mon -1 | grep -w 'Promoted.*node1'")
+
+
+def lose_last_primary(site: RecipeSite, client: Client) -> None:
+    """The server of node2 is still down from its crash."""
+    with client.outage("postgresql, both nodes lose their power"):
+        site.power_cycle_all()
+        site.follow("Start the last primary")

@@ -48,6 +48,13 @@ class RecipeSite(WebCluster, Steps[Machines]):
         return in_namespace(self.backend.network, lambda: request(
             port, "chroot", str(self.debian), *command, host=host, seconds=REQUEST_SECONDS))
 
+    def power_cycle_all(self) -> None:
+        for verb in ("off", "on"):
+            for node in self.nodes:
+                node.power(verb)
+        for node in self.nodes:
+            node.await_boot()
+
     def with_address(self) -> list[str]:
         return [node.name for node in self.nodes if node.has_address(WEB)]
 

@@ -12,13 +12,13 @@ import pytest
 from harness.debian import Machines
 from harness.machines import table
 from harness.plugin import use
-from recipes import galera, haproxy, postgresql, virtual_machine
+from recipes import galera, haproxy, patroni, postgresql, virtual_machine
 from recipes.page import Page
 from recipes.site import RecipeSite
 
 # The number of nodes, and the steps.
 TRIALS = {"haproxy": (3, haproxy.run), "postgresql": (2, postgresql.run), "galera": (3, galera.run),
-          "virtual-machine": (2, virtual_machine.run)}
+          "patroni": (2, patroni.run), "virtual-machine": (2, virtual_machine.run)}
 
 
 def test_recipe(request: pytest.FixtureRequest, disk: Path, name: str) -> None:

@@ -102,6 +102,17 @@ final class RecipesTest {
   }
 
   @Test
+  void theAddressOfPatroniFollowsTheLeaderAndStaysWithoutOne() throws Exception {
+    apply("patroni");
+    attribute("db-leader", 0, 1);
+    assertInOrder(act(), "db-address start on node2");
+    attribute("db-leader", 0, 0);
+    assertEquals(List.of(), act());
+    attribute("db-leader", 1, 0);
+    assertEquals(List.of("db-address stop on node2", "db-address start on node1"), act());
+  }
+
+  @Test
   void theAddressOfGaleraWaitsForTheFirstServerAndIgnoresTheNext() throws Exception {
     apply("galera");
     assertFalse(act().toString().contains("db-address start"));
