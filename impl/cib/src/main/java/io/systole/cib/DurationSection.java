@@ -3,11 +3,13 @@ package io.systole.cib;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How long the last successful operations and fencings of one node took. It is a {@code
@@ -65,6 +67,12 @@ public record DurationSection(
         .map(DurationSection::read)
         .forEach(one -> all.put(one.node, one));
     return all.buildKeepingLast();
+  }
+
+  /** The element with the section of a node, if a status has one. */
+  public static Stream<Element> elementOf(Element status, String node) {
+    return status.children(ELEMENT).stream()
+        .filter(one -> NodeName.same(one.id(), ID_PREFIX + node));
   }
 
   /** The edit that stores this section in place of the node's last one. */

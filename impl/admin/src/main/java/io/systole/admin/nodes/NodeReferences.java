@@ -2,6 +2,8 @@ package io.systole.admin.nodes;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.DurationSection;
+import io.systole.cib.history.ClaimSection;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
@@ -39,7 +41,8 @@ public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String>
                 entries(configuration, "constraints", "node", node),
                 entries(configuration, "fencing-topology", "target", node),
                 entries(configuration, "nodes", "uname", node),
-                entries(cib, "status", "uname", node))
+                entries(cib, "status", "uname", node),
+                records(cib, node).map(one -> new Entry("status", one)).toList())
             .flatMap(List::stream)
             .collect(ImmutableList.toImmutableList());
     Set<Element> gone = Set.copyOf(deleted.stream().map(Entry::element).toList());
@@ -52,6 +55,14 @@ public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String>
       }
     }
     return new NodeReferences(deleted, kept.build());
+  }
+
+  /** The elements of the status that a node has beside its state. */
+  public static Stream<Element> records(Element cib, String node) {
+    return cib.child("status").stream()
+        .flatMap(status ->
+            Stream.concat(
+                DurationSection.elementOf(status, node), ClaimSection.emptyHolder(status, node)));
   }
 
   private static List<Entry> entries(Element parent, String section, String key, String node) {

@@ -49,6 +49,20 @@ final class NodeReferencesTest {
   }
 
   @Test
+  void itsDurationsGoAndAClaimStays() throws Exception {
+    Element cib =
+        Xml.parse(
+            """
+            <cib><status><durations id="durations-n1"/><durations id="durations-n10"/>
+              <ledger><claims><holder id="n1"/><holder id="n10"><claim id="db"/></holder></claims></ledger>
+            </status></cib>
+            """);
+    assertEquals(
+        "[durations durations-n1, holder n1]", NodeReferences.of(cib, "n1").deleted().toString());
+    assertEquals("[durations durations-n10]", NodeReferences.of(cib, "n10").deleted().toString());
+  }
+
+  @Test
   void aNodeThatIsExpectedUpStays() throws Exception {
     List<Element> states = Xml.parse(CIB).child("status").orElseThrow().children();
     assertThrows(AdminException.class, () -> NodeRemoval.checkDown(states, "n1"));

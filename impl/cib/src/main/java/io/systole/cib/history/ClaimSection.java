@@ -59,6 +59,12 @@ public final class ClaimSection {
     return claims.build();
   }
 
+  /** The element that is left of a node when all its claims have ended. */
+  public static Stream<Element> emptyHolder(Element status, String node) {
+    return section(status).children(HOLDER).stream()
+        .filter(holder -> NodeName.same(holder.id(), node) && holder.children().isEmpty());
+  }
+
   /** The DC that has written last; empty if the status has no claims of any DC. */
   public static Optional<NodeName> writer(Element status) {
     return section(status).attribute("dc").flatMap(ClaimSection::node);

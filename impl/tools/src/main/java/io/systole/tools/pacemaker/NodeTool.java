@@ -2,6 +2,7 @@ package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.nodes.NodeReferences;
 import io.systole.admin.nodes.NodeRemoval;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
@@ -9,6 +10,7 @@ import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -115,10 +117,9 @@ final class NodeTool implements PacemakerCommand {
     }
     String given = line.getOptionValue("remove");
     CibAccess access = context.cib();
+    Element cib = access.query("");
     List<Element> entries =
-        access
-            .query("")
-            .descendants()
+        cib.descendants()
             .filter(entry -> entry.is("node") || entry.is("node_state"))
             .filter(entry ->
                 entry.id().equals(given) || NodeName.same(entry.attribute("uname", ""), given))
@@ -126,7 +127,9 @@ final class NodeTool implements PacemakerCommand {
     NodeRemoval.checkDown(entries, given);
     if (!entries.isEmpty()) {
       access.edit(
-          entries.stream()
+          Stream.concat(
+                  entries.stream(),
+                  NodeReferences.records(cib, entries.getFirst().attribute("uname", given)))
               .map(entry ->
                   Element.of("delete", "section", entry.is("node") ? "nodes" : "status")
                       .plus(Element.of(entry.name(), "id", entry.id())))
