@@ -89,6 +89,8 @@ def lose_gateway(site: RecipeSite, client: Client) -> None:
 
 def lose_node(site: RecipeSite, client: Client) -> None:
     site.follow("Prepare the loss of a node")
+    site.settle()
+    expect(site.with_address(), ["node2"], "the proxy's node before its loss")
     with site.fencing("node2"), client.outage("haproxy, failover"):
         site.switch("cut", "node2")
         site.follow("Lose a node")
