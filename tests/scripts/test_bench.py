@@ -101,17 +101,17 @@ class BenchTest(unittest.TestCase):
 
 
 class IdleTest(unittest.TestCase):
-    def test_waiting_is_no_work_and_stolen_time_is(self):
+    def test_waiting_is_no_work_and_stolen_time_is(self) -> None:
         tick = os.sysconf("SC_CLK_TCK")
         stat = f"cpu {tick} {tick} {tick} {50 * tick} {9 * tick} 0 0 {2 * tick} 0 0\ncpu0 1 2 3"
         self.assertEqual(5, idle.busy_seconds(stat))
 
-    def test_a_machine_may_come_to_rest(self):
+    def test_a_machine_may_come_to_rest(self) -> None:
         samples = iter([1.5, 0.4, 0.05, 2])
         idle.require(samples.__next__)
         self.assertEqual([2], list(samples))
 
-    def test_lasting_work_is_refused(self):
+    def test_lasting_work_is_refused(self) -> None:
         with self.assertRaisesRegex(SystemExit, "not idle: other work uses 0.30 processors"):
             idle.require(lambda: 0.3)
 
