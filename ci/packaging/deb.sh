@@ -47,7 +47,7 @@ make_main_deb() {
   build_deb "$tree" systole "$main_version" <<X
 Architecture: $architecture
 Depends: $(deb_dependencies "$1")
-Recommends: resource-agents, fence-agents | fence-agents-common, python3, openssh-client
+Recommends: resource-agents, fence-agents | fence-agents-common, openssh-client
 Description: cluster resource manager
 $(sed 's/^/ /' "$parts/description.txt")
 X

@@ -11,7 +11,8 @@ lay_out() {
   rm -rf "$home/archive"
   find "$home/lib/late/jni" "$home/lib/zstd/linux" -mindepth 1 -maxdepth 1 \
     ! -name "$processor-Linux" ! -name "$processor" ! -name "$architecture" -exec rm -r {} +
-  chmod 644 "$home/bin/systole-jvm.sh" "$home/libexec/systole-relay.py" "$home"/agents/lib/*
+  chmod 644 "$home/bin/systole-jvm.sh" "$home"/agents/lib/*
+  make_relay "$home/libexec/systole-relay"
   keep_earlier_library_paths "$home"
   [ -z "$bundled" ] || make_runtime "$home/runtime"
   link_commands "$root" "$home/rootfs"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # ci/package sets the variables
-# The Java runtime of a package, and what the package's native code needs of the system.
+# The Java runtime and the relay of a package, and what the package's native code needs of the system.
 
 own_architecture() {
   case $(uname -m) in
@@ -61,10 +61,21 @@ make_runtime() {
   chmod -R u+w "$1"
 }
 
+# Compiles the relay $1 for the package's architecture.
+make_relay() {
+  local compiler=${CC:-cc} packages=(gcc libc6-dev)
+  if [ "$architecture" != "$(own_architecture)" ]; then
+    compiler=$processor-linux-gnu-gcc packages=("gcc-${processor/_/-}-linux-gnu" "libc6-dev-$architecture-cross")
+  fi
+  command -v "$compiler" >/dev/null || install_package "${packages[@]}" || true # compile reports a missing compiler
+  rm -f "$1"
+  CC=$compiler "$top/impl/dist/src/native/compile" "$1"
+}
+
 # Prints each text that matches $2 in the native code below $1, once.
 named_by_native_code() {
-  find "$1" -type f \( -name '*.so' -o -path '*/runtime/bin/*' -o -name jspawnhelper \) -exec env LC_ALL=C grep -ahoE "$2" {} + |
-    sort -uV
+  find "$1" -type f \( -name '*.so' -o -path '*/runtime/bin/*' -o -name jspawnhelper -o -name systole-relay \) \
+    -exec env LC_ALL=C grep -ahoE "$2" {} + | sort -uV
 }
 
 # Prints the oldest glibc that has all symbols of the native code below $1.

@@ -84,6 +84,10 @@
                   </classpath>
                   <arg value="${project.build.directory}/systole/rootfs"/>
                 </java>
+                <exec executable="sh" failonerror="true">
+                  <arg value="${project.basedir}/src/native/compile"/>
+                  <arg value="${project.build.directory}/systole/libexec/systole-relay"/>
+                </exec>
                 <delete file="${project.build.directory}/systole/build-id"/>
                 <checksum algorithm="SHA-256" totalproperty="image.digest">
                   <fileset dir="${project.build.directory}/systole"/>

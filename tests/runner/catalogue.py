@@ -67,7 +67,7 @@ class Catalogue:
         """The tests with installed programs, at another date, for another user, on the image."""
         future = replace(self, whole=False).tests("future", "^impl/", "quick-and-slow", 1500)
         return [replace(self.tests("java-lab", ".", "lab", 480), lock=LAB),
-                Stage("scripts-lab", [INSTALL, "curl,iproute2,python3-pytest",
+                Stage("scripts-lab", [INSTALL, "curl,gcc,iproute2,libc6-dev,python3-pytest",
                                       "tests/runner/scripts", "--pattern", "lab_*.py"], 30),
                 on_image("file-cases-lab",
                          f"{INSTALL} fence-agents,cluster-glue {FILE_CASES} lab", 10),

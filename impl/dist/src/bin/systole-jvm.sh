@@ -219,8 +219,8 @@ run_tool() {
 # Runs Pacemaker's command $1. For agents and scripts a daemon of their own user runs it, if it can: that saves the start of a JVM.
 run_command() {
   daemon_socket=${SYSTOLE_RUN:-/run/systole}/scheduler.sock
-  if [ ! -t 1 ] && [ -S "$daemon_socket" ] && [ -x /usr/bin/python3 ]; then
-    /usr/bin/python3 -IS "$systole_home/libexec/systole-relay.py" "$daemon_socket" "$systole_home" "$@"
+  if [ ! -t 1 ] && [ -S "$daemon_socket" ] && [ -x "$systole_home/libexec/systole-relay" ]; then
+    "$systole_home/libexec/systole-relay" "$daemon_socket" "$systole_home" "$@"
     relayed=$?
     [ "$relayed" = 199 ] || exit "$relayed"
   fi

@@ -13,7 +13,7 @@ Requires: libcpg.so.4()(64bit), libquorum.so.5()(64bit), libcmap.so.4()(64bit), 
 Requires: coreutils, findutils, grep, sed, util-linux >= 2.33
 Requires(post): coreutils, findutils, grep, sed, systemd, /usr/sbin/groupadd, /usr/sbin/useradd
 Requires(preun): coreutils, findutils, grep, systemd, util-linux
-Recommends: resource-agents, python3, openssh-clients
+Recommends: resource-agents, openssh-clients
 %if ! 0%{?bundled}
 Requires: java-%{java}-openjdk-headless
 %endif
