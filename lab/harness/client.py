@@ -56,10 +56,6 @@ class Client:
         times = [when for _, when in list(self.answers)]
         return [(last, this) for last, this in itertools.pairwise(times) if this > since]
 
-    def gap_around(self, moment: float) -> float:
-        last, this = self.gaps(moment)[0]
-        return this - last
-
     @contextmanager
     def outage(self, what: str) -> Iterator[None]:
         """Prints the longest time between two answers. The service must answer before and after."""

@@ -1,6 +1,5 @@
 """The steps of ci/services: list the packages, and print the table of the trials."""
 import argparse
-import json
 import sys
 from pathlib import Path
 
@@ -8,10 +7,14 @@ from harness.figures import publish, spread, table
 from services.trial import SERVICES
 
 
+def seconds(file: Path) -> dict[str, float]:
+    rows = (row.split("\t") for row in file.read_text(encoding="utf-8").splitlines())
+    return {name: float(end) - float(begin) for name, begin, end in rows}
+
+
 def outages(folders: list[Path]) -> str:
     """A folder is named after its stack, and has a folder for each repeat."""
-    columns = [[json.loads(file.read_text()) for file in folder.glob("*/outages.json")]
-               for folder in folders]
+    columns = [[seconds(file) for file in folder.glob("*/windows.tsv")] for folder in folders]
     return table(["service", *(folder.name for folder in folders)],
                  [[SERVICES[name].title,
                    *(spread([run[name] for run in runs], 2) for runs in columns)]

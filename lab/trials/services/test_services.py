@@ -1,7 +1,5 @@
 """Each service loses its node. ci/services starts the nodes, for one manager at a time."""
-import json
 from argparse import ArgumentParser, Namespace
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -17,25 +15,22 @@ pytestmark = pytest.mark.steps
 
 
 def add_options(parser: ArgumentParser) -> None:
-    parser.add_argument("--out", type=Path, default=TOP / "target", help="gets outages.json")
+    parser.add_argument("--out", type=Path, default=TOP / "target", help="gets windows.tsv")
+    parser.add_argument("--power", action="store_true", help="the node loses its power")
 
 
 @pytest.fixture(scope="module")
-def cluster(request: pytest.FixtureRequest) -> Cluster[Namespaces]:
+def cluster(request: pytest.FixtureRequest, options: Namespace) -> Cluster[Namespaces]:
     made = Cluster(use(request, Namespaces(3)))
     made.set_up()
+    if options.power:  # as `cluster setup` does; Pacemaker has no such option, and ignores it
+        made.option("recovery-on-evidence", "true")
     return made
 
 
-@pytest.fixture(scope="module")
-def outages(options: Namespace) -> Iterator[dict[str, float]]:
-    seconds: dict[str, float] = {}
-    yield seconds
-    (options.out / "outages.json").write_text(json.dumps(seconds))
-
-
-def test_service(cluster: Cluster[Namespaces], name: str, outages: dict[str, float]) -> None:
-    result = Trial(SERVICES[name](cluster)).run()
-    outages[name] = result.outage
-    print(f"outage {result.outage:.1f} s, {result.acknowledged} requests acknowledged,"
-          " none lost, never twice", flush=True)
+def test_service(cluster: Cluster[Namespaces], name: str, options: Namespace) -> None:
+    result = Trial(SERVICES[name](cluster), options.power).run()
+    with open(options.out / "windows.tsv", "a", encoding="utf-8") as windows:
+        print(name, result.last_answer, result.first_answer, sep="\t", file=windows)
+    print(f"outage {result.first_answer - result.last_answer:.1f} s,"
+          f" {result.acknowledged} requests acknowledged, none lost, never twice", flush=True)

@@ -18,18 +18,19 @@ SERVICES: dict[str, type[Service]] = {
     "mariadb": MariaDb, "redis": Redis, "paf": Paf}
 WRITES = 50  # before the loss, and again after it
 LOOK_PAUSE = 0.2
-TOKEN = 1.0  # Corosync misses a node no sooner; answers that were on their way have come by then
+IN_FLIGHT = 0.3  # no node is missed sooner; answers that were on their way have come by then
 
 
 @dataclass(frozen=True)
 class Result:
-    outage: float  # seconds from the old node's last answer to the new node's first
+    last_answer: float  # of the old node
+    first_answer: float  # of the new one
     acknowledged: int
 
 
 class Trial:
-    def __init__(self, service: Service) -> None:
-        self.service = service
+    def __init__(self, service: Service, loses_power: bool) -> None:
+        self.service, self.loses_power = service, loses_power
         self.cluster = service.cluster
         self.client = Client(service.write)
 
@@ -46,7 +47,7 @@ class Trial:
             self.cluster.clear()
             if left := self.service.servers():
                 raise Failure(f"the service was stopped and still runs on {left}")
-        return Result(self.client.gap_around(down), len(written))
+        return Result(*self.client.gaps(down)[0], len(written))
 
     def start(self, cleanup: ExitStack) -> None:
         self.service.create(cleanup)
@@ -79,12 +80,15 @@ class Trial:
         self.cluster.settle()
 
     def fail_over(self) -> float:
-        """Cuts off the node that serves, which runs on. Returns a moment within the outage."""
+        """The node that serves loses its cable or power. Returns a moment within the outage."""
         self.await_writes("writes before the loss")
         victim = self.service.servers()[0]
         first = self.cluster.backend.pid(victim)
+        # Also without power: a node of the lab keeps its addresses, and its kernel answers.
         self.cluster.backend.switch("cut", victim)
         cut = time.time()
+        if self.loses_power:
+            self.cluster.backend.switch("kill", victim)
         wait_until(lambda: self.cluster.backend.pid(victim) not in (None, first), LIMIT,
                    f"{victim} to be fenced")
         # A node of the lab keeps its addresses without power, unlike a machine.
@@ -96,4 +100,4 @@ class Trial:
         self.cluster.wait_until_online()
         self.cluster.settle()
         self.await_writes(f"writes after the return of {victim}")
-        return cut + TOKEN
+        return cut + IN_FLIGHT
