@@ -167,9 +167,10 @@ public class Session implements AutoCloseable {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       requireOwnCluster();
     }
+    NodeConfiguration node = configuration();
     ClusterClient client =
-        new ClusterClient(configuration().run(), caller.command(), user())
-            .onRemoteNode(configuration().engine().type() == NodeConfiguration.EngineType.REMOTE);
+        new ClusterClient(node.run(), caller.command(), user())
+            .onRemoteNode(node.engine().type() == NodeConfiguration.EngineType.REMOTE);
     client.holdChanges(changeTimeout, caller);
     clients.add(client);
     return client;

@@ -228,21 +228,19 @@ final class ChangeQueue {
     Cib cib = state.copy().cib();
     Element signature =
         isSignable(result.cib())
-            ? date().toBuilder()
+            ? dated(nowMillis.getAsLong()).toBuilder()
                 .attribute("update-origin", state.self().value())
                 .attribute("update-client", client)
                 .attribute("update-user", user)
                 .build()
-            : date();
+            : dated(nowMillis.getAsLong());
     List<CibEdit> record = Authors.edits(cib.root(), result.cib().root(), change.author());
     CibChange signed = change.signed(cib, result.cib(), record, signature);
     return new Signed(signed, record.isEmpty() ? result : signed.applyTo(cib));
   }
 
-  private Element date() {
+  static Element dated(long millis) {
     return Element.of(
-        "cib",
-        "cib-last-written",
-        WRITTEN.get().format(Instant.ofEpochMilli(nowMillis.getAsLong())));
+        "cib", "cib-last-written", WRITTEN.get().format(Instant.ofEpochMilli(millis)));
   }
 }

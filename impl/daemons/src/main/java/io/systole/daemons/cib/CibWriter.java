@@ -18,6 +18,7 @@ final class CibWriter implements AutoCloseable {
   private final Platform.Worker thread;
   private final Optional<CheckpointKeeper> copies;
   private final AsideKeeper aside;
+  private final ChangeWarmUp warmUp;
 
   /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
   private boolean failing;
@@ -30,6 +31,7 @@ final class CibWriter implements AutoCloseable {
     this.store = store;
     this.thread = context.platform().worker("cib-store");
     this.aside = new AsideKeeper(context, store.aside(), thread, asideChanged);
+    this.warmUp = new ChangeWarmUp(context.platform()::warmUp);
   }
 
   AsideKeeper aside() {
@@ -60,6 +62,7 @@ final class CibWriter implements AutoCloseable {
         }
         failing = false;
         copies.ifPresent(keeper -> keeper.stored(stored.cib()));
+        warmUp.stored(stored.cib());
         yield new CibEvent.Stored(stored);
       }
       case SaveResult.Failed failed -> {

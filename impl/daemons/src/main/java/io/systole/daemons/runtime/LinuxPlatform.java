@@ -64,6 +64,15 @@ public record LinuxPlatform(RoleContext context) implements Platform {
   }
 
   @Override
+  public void warmUp(Runnable work) {
+    Thread.ofVirtual()
+        .name("warm-up")
+        .uncaughtExceptionHandler(
+            (_, cause) -> context.log().log(Level.WARNING, "a warm-up has failed", cause))
+        .start(work);
+  }
+
+  @Override
   public void aside(String name, Runnable work) {
     Thread.ofVirtual()
         .name(name)

@@ -39,6 +39,9 @@ public interface Platform {
   /** Runs work that may block, beside the event loop. */
   void aside(String name, Runnable work);
 
+  /** Runs work whose only effect is that later work is faster. A simulation leaves it out. */
+  default void warmUp(Runnable work) {}
+
   /** A place for work that may block and has to keep its order. */
   Worker worker(String name);
 

@@ -36,6 +36,16 @@ public final class ClassArchiveTraining {
           + "<op id='r1-monitor' name='monitor' interval='10s' timeout='20s'/></operations>"
           + "</primitive>";
 
+  /** The failover of a database needs promotions and notifications. */
+  private static final String CLONE =
+      "<clone id='c1'><meta_attributes id='c1-meta'>"
+          + "<nvpair id='c1-promotable' name='promotable' value='true'/>"
+          + "<nvpair id='c1-notify' name='notify' value='true'/></meta_attributes>"
+          + "<primitive id='s1' class='ocf' provider='systole' type='Stateful'><operations>"
+          + "<op id='s1-promoted' name='monitor' interval='10s' role='Promoted'/>"
+          + "<op id='s1-unpromoted' name='monitor' interval='11s' role='Unpromoted'/>"
+          + "</operations></primitive></clone>";
+
   private static final String DEVICE =
       "<primitive id='device' class='stonith' type='fence_rehearsal'/>";
 
@@ -45,6 +55,8 @@ public final class ClassArchiveTraining {
               "cibadmin", "--modify", "--allow-create", "-o", "crm_config", "-X", OPTIONS),
           ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", RESOURCE),
           ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", DEVICE),
+          ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", CLONE),
+          ImmutableList.of("crm_attribute", "-N", "alone", "-n", "master-s1", "-v", "1"),
           ImmutableList.of("crm_resource", "--wait", "--timeout", "900"),
           ImmutableList.of("crm_mon", "-1"),
           ImmutableList.of("crm_mon", "-1", "--output-as=xml"),

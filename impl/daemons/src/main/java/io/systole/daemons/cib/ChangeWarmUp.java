@@ -1,0 +1,44 @@
+package io.systole.daemons.cib;
+
+import io.systole.cib.Cib;
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.schema.CibSchemas;
+import io.systole.xml.Element;
+import java.util.function.Consumer;
+
+/**
+ * Prepares this process for its first change of the configuration, which compiles the schema and
+ * loads the calendar. Agents of databases make such a change in a promotion, and {@code pgsql}
+ * sleeps for a second if the change takes over 0.1 s. A cluster without a promotable clone saves
+ * the memory. For the event loop alone.
+ */
+final class ChangeWarmUp {
+  private final Consumer<Runnable> background;
+  private boolean begun;
+
+  ChangeWarmUp(Consumer<Runnable> background) {
+    this.background = background;
+  }
+
+  void stored(Cib cib) {
+    if (!begun && hasPromotableClone(cib)) {
+      begun = true;
+      background.accept(() -> {
+        var _ = CibSchemas.shared().judge(cib.withoutStatus().root());
+        var _ = ChangeQueue.dated(0);
+      });
+    }
+  }
+
+  private static boolean hasPromotableClone(Cib cib) {
+    return cib.configuration().child("resources").stream()
+        .flatMap(resources -> resources.children().stream())
+        .anyMatch(top -> top.is("master") || (top.is("clone") && namesPromotable(top)));
+  }
+
+  private static boolean namesPromotable(Element clone) {
+    return clone.children("meta_attributes").stream()
+        .flatMap(set -> set.children().stream())
+        .anyMatch(pair -> pair.attribute("name", "").equals(ResourceOption.PROMOTABLE.word()));
+  }
+}
