@@ -1,17 +1,16 @@
 #!/usr/bin/python3
-"""Writes the page of `tests/bench/cluster`.
+"""Prints the tables of `tests/bench/cluster`.
 
-    cluster_page.py LAB_HOME REPEATS TOKEN STACK...    the others are compared with the first stack
+    cluster_page.py LAB_HOME STACK...    the others are compared with the first stack
 
 It needs lab in PYTHONPATH.
 """
-import os
 import sys
 from pathlib import Path
 
 from harness.figures import ranged, table
 
-FIGURES = [
+TIMES = [
     ("failover", "started_s", "node killed until its resource runs elsewhere"),
     ("failover", "membership_s", "of that, until the view"),
     ("failover", "view_to_request_s", "of that, from the view to the fence request"),
@@ -27,12 +26,22 @@ FIGURES = [
     ("join", "online_s", "daemon start on a stopped node until online"),
     ("join", "clone_started_s", "the same until its clone instance has started"),
     ("first-start", "online_s", "first start of the whole cluster"),
-    ("idle", "dc_pss_kb", "idle DC, proportional memory (MB)"),
-    ("idle", "other_pss_kb", "idle other node, proportional memory (MB)"),
-    ("idle", "dc_cpu_s", "idle DC, own CPU in 60 s"),
-    ("idle", "other_cpu_s", "idle other node, own CPU in 60 s"),
-    ("idle", "dc_child_cpu_s", "idle DC, its agents' CPU in 60 s"),
 ]
+IDLE = [
+    ("idle", "dc_pss_kb", "DC, proportional memory (MB)"),
+    ("idle", "other_pss_kb", "other node, proportional memory (MB)"),
+    ("idle", "dc_cpu_s", "DC, own CPU in 60 s"),
+    ("idle", "other_cpu_s", "other node, own CPU in 60 s"),
+    ("idle", "dc_child_cpu_s", "DC, its agents' CPU in 60 s"),
+]
+COMMANDS = [(experiment, f"{name}_{figure}_ms", f"{title}{when}, {share}")
+            for experiment, when in (("commands", ""), ("commands-failover", " in a failover"))
+            for name, title in (("crm_node", "`crm_node -n`"), ("crm_mon", "`crm_mon`"),
+                                ("transient", "transient `crm_attribute`"),
+                                ("permanent", "permanent `crm_attribute`"))
+            for figure, share in (("median", "median"), ("p99", "99th percentile"))]
+TABLES = {"event": TIMES, "idle node": IDLE,
+          "command": [*COMMANDS, ("commands-failover", "failed", "calls that fail in a failover")]}
 
 
 # Median, minimum, maximum and how often it was measured.
@@ -71,55 +80,34 @@ def cell(figure: Figure | None, key: str) -> str:
         return "not measured"
     scale = 1024 if key.endswith("_kb") else 1
     median, least, most = (value / scale for value in figure[:3])
-    return ranged(median, least, most, 0 if scale > 1 else 2)
+    return ranged(median, least, most, 2 if key.endswith("_s") else 0)
 
 
 def show(header: list[str], lines: list[list[str]]) -> None:
     print(f"\n{table(header, lines)}", end="")
 
 
-def comparison(stacks: list[str], known: dict[str, dict[tuple[str, str], Figure]]) -> None:
-    lines = []
-    for experiment, key, what in FIGURES:
+def comparison(subject: str, known: dict[str, dict[tuple[str, str], Figure]]) -> None:
+    lines, stacks = [], list(known)
+    for experiment, key, what in TABLES[subject]:
         cells = [known[stack].get((experiment, key)) for stack in stacks]
         if not any(cells):
             continue
         base, others = cells[0], [other for other in cells[1:] if other]
         ratios = [f"{other[0] / base[0]:.2f}" for other in others] if base and base[0] else []
         lines.append([what, *(cell(figure, key) for figure in cells), ", ".join(ratios)])
-    show(["figure", *stacks, "ratio"], lines)
+    if lines:
+        show([subject, *stacks, "ratio"], lines)
 
 
 def main() -> None:
-    home, repeats, token, stacks = Path(sys.argv[1]), sys.argv[2], sys.argv[3], sys.argv[4:]
+    home, stacks = Path(sys.argv[1]), sys.argv[2:]
     known = {stack: summary(home / stack) for stack in stacks}
-    idle = [100 * figure[0] for figures in known.values()
-            for (_, key), figure in figures.items() if key == "host_idle"]
-    print(f"""# Clusters, side by side
-
-Made by `ci/bench cluster` in one run on {os.cpu_count()} processors: the lab's three nodes, the
-same corosync.conf (knet, token {token} ms), the same resources and fence agent, one stack after the
-other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is
-`systoled node`, as installed. *pacemaker* is Debian's {os.environ.get('PEER', 'package')}.""")
-    if "evidence" in stacks:
-        print("*evidence* is Systole with `recovery-on-evidence`.")
-    if idle:
-        print(f"""
-The machine was idle for {min(idle):.0f} to {max(idle):.0f} % of the second before a measurement
-(medians). A low value means that other programs were running. Then all figures are too large.""")
-    comparison(stacks, known)
-    print("""
-The ratio compares the other stacks with the first one. Below 1 is faster or smaller. [What limits
-the figures](README.md#what-limits-the-figures-of-a-cluster).""")
+    for subject in TABLES:
+        comparison(subject, known)
     profiles = {stack: profile(home / stack / "profile.tsv") for stack in stacks}
     profiles = {stack: phases for stack, phases in profiles.items() if phases}
     if profiles:
-        print("""
-## Where the time of a failover goes
-
-From Corosync's ring without the lost node to its resource's start, as the daemons logged it.
-Medians in milliseconds (minimum to maximum). Before it Corosync waits for its token and consensus
-timeouts, which are the same for all stacks.""")
         show(["until", *profiles],
              [[phase, *(phases.get(phase, "not seen") for phases in profiles.values())]
               for phase in next(iter(profiles.values()))])

@@ -11,13 +11,16 @@ import statistics
 import sys
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from brief_commands import time_commands
 from harness.namespaces import lab, state_file
 from harness.waiting import Failure
 from measured_cluster import MeasuredCluster, idle_share, poll
 
 IDLE_SECONDS = 60
+IDLE_ROUNDS, FAILOVER_ROUNDS = 100, 15  # of commands
 AGENT = "/usr/lib/ocf/resource.d/pacemaker/Dummy"
 # Covers the agent on one node until its reboot. The file `failure.state` has the time of the stop.
 FAIL_STOPS = f"""cp {AGENT} /tmp/agent
@@ -42,6 +45,28 @@ def failover(cluster: MeasuredCluster, of_dc: bool) -> Row:
            "membership_s": cluster.ring_formed_at(others[0], begun) - begun,
            "fence_req_s": cluster.switchings(victim, begun)[0].time - begun, "host_idle": idle}
     poll(lambda: cluster.online(others[0]) == set(cluster.names), f"the return of {victim}")
+    return row
+
+
+def commands_in_failover(cluster: MeasuredCluster) -> Row:
+    dc = cluster.coordinator()
+    caller, victim = [node for node in cluster.names if node != dc][:2]
+    cluster.place("r1", victim)
+    idle_share()
+    with ThreadPoolExecutor(1) as pool:
+        begun, timing = time.time(), pool.submit(time_commands, cluster, caller, FAILOVER_ROUNDS)
+        cluster.backend.switch("kill", victim)
+        cluster.started_at("r1", [dc, caller], begun)
+        row = timing.result()
+    poll(lambda: cluster.online(dc) == set(cluster.names), f"the return of {victim}")
+    return row
+
+
+def commands(cluster: MeasuredCluster) -> Row:
+    dc = cluster.coordinator()
+    row = time_commands(cluster, next(node for node in cluster.names if node != dc), IDLE_ROUNDS)
+    if row["failed"]:
+        raise Failure("a command has failed on an idle node")
     return row
 
 
@@ -118,6 +143,7 @@ EXPERIMENTS: dict[str, Callable[[MeasuredCluster], Row]] = {
     "fence": lambda cluster: fence(cluster, "--reboot"),
     "off": lambda cluster: fence(cluster, "--fence"),
     "on": lambda cluster: fence(cluster, "--unfence"),
+    "commands": commands, "commands-failover": commands_in_failover,
     "failed-stop": failed_stop, "join": join, "idle": idle}
 
 

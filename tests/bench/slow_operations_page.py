@@ -1,6 +1,6 @@
-"""Writes the page of `ci/bench slow-operations`, and checks the goal if Systole was measured.
+"""Publishes the table of `ci/bench slow-operations`, and checks the goal if Systole was measured.
 
-    slow_operations_page.py FOLDER PAGE [MEASURED_STACK...]
+    slow_operations_page.py FOLDER PAGES [MEASURED_STACK...]      PAGES may be empty
 """
 import sys
 from collections.abc import Sequence
@@ -9,36 +9,13 @@ from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
+from harness.figures import publish
+
 SLOW_SECONDS = 60
 GOAL_SECONDS = 0.5
 NOTHING = "nothing"
 FAULTS = {"monitor": "a monitor fails", "node": "a node is lost", "dc": "the DC is lost"}
 OPERATIONS = {NOTHING: NOTHING, "start": "a start", "stop": "a stop", "migrate_to": "a migration"}
-PAGE = """# Recovery beside slow operations
-
-How much does an operation of {slow} s add to the recovery of a service that does not depend on it?
-Systole's goal is at most {goal} s. This command measures it and writes this page:
-
-    ci/bench slow-operations --page docs/measurements/slow-operations.md
-
-{table}
-
-Figures are seconds: the median, with minimum and maximum. "Added" is the difference from the median
-with nothing under way.
-
-{conditions}
-
-## Method
-
-- Three nodes of [the lab](../../lab/README.md) share [one machine](README.md), with Debian 13 and
-  Pacemaker 3.0. Corosync's token time is 1 s.
-- The fault comes 1 s after the operation has begun, on a node that has no part in it.
-- The time runs from the end of the failed monitor, or from Corosync's ring without the lost node,
-  to the end of the service's start. It includes the fencing.
-- The operation is released as soon as the service runs again.
-- `--stacks systole` measures only Systole, and takes Pacemaker's samples from the last run.
-  `--only 'dc|nothing'` measures only those rows again.
-"""
 
 
 class Sample(NamedTuple):
@@ -87,13 +64,7 @@ def table(ours: Sequence[Sample], theirs: Sequence[Sample]) -> str:
 
 def main() -> None:
     ours, theirs = (read(Path(sys.argv[1], f"{name}.tsv")) for name in ("systole", "pacemaker"))
-    conditions = "\n".join(
-        f"{name} has {len(samples)} samples. The machine's median load average was"
-        f" {median(each.load for each in samples):.1f}."
-        for name, samples in (("Systole", ours), ("Pacemaker", theirs)) if samples)
-    Path(sys.argv[2]).write_text(PAGE.format(
-        slow=SLOW_SECONDS, goal=GOAL_SECONDS, table=table(ours, theirs), conditions=conditions))
-    print(table(ours, theirs))
+    publish(table(ours, theirs) + "\n", Path(sys.argv[2]) if sys.argv[2] else None)
     if "systole" in sys.argv[3:] and misses(ours):
         sys.exit(f"FAILS: more than {GOAL_SECONDS} s are added if " + "; ".join(misses(ours)))
 

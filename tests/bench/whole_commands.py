@@ -51,7 +51,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="ci/bench commands", description=__doc__)
     parser.add_argument("--image", type=Path, required=True)
     parser.add_argument("--repeats", type=int, default=3)
-    parser.add_argument("--page", type=Path, help="its first table is replaced")
+    parser.add_argument("--page", type=Path)
     options = parser.parse_args()
     if not PACEMAKER.exists():
         parser.error(f"there is no {PACEMAKER}; install Debian's pacemaker-cli-utils")

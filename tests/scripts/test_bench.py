@@ -11,6 +11,7 @@ from datetime import datetime
 from pathlib import Path
 from unittest import mock
 
+import brief_commands
 import cluster_page
 import large_cluster_page
 import profile_failover
@@ -49,7 +50,7 @@ class BenchTest(unittest.TestCase):
             (stack / "profile.tsv").write_text(out)
             (stack / "summary.tsv").write_text("failover\tstarted_s\t5\t2.5\t2.0\t3.0\n")
             page = io.StringIO()
-            arguments = ["page", folder, "5", "1000", "systole", "compact"]
+            arguments = ["page", folder, "systole", "compact"]
             with mock.patch.object(sys, "argv", arguments), contextlib.redirect_stdout(page):
                 cluster_page.main()
         self.assertIn("| **2.50** (2.00 to 3.00) | not measured |", page.getvalue())
@@ -88,16 +89,28 @@ class BenchTest(unittest.TestCase):
             [["bare", "6,000", "**3.0** (2.0 to 9.0)", "**1.00** (1.00 to 1.00)", "", "", ""]],
             large_cluster_page.rows(samples))
 
-    def test_only_the_first_table_of_a_page_is_replaced(self) -> None:
+    def test_only_a_table_with_the_same_subject_is_replaced(self) -> None:
         page = Path(self.enterContext(tempfile.TemporaryDirectory()), "page.md")
         self.enterContext(contextlib.redirect_stdout(io.StringIO()))
-        page.write_text("text\n| old |\n| 1 |\n\n| second |\n")
-        figures.publish(figures.table(["a", "b"], [["\\1", ""]]), page)
-        self.assertEqual("text\n| a | b |\n| --- | --- |\n| \\1 | |\n\n| second |\n",
-                         page.read_text())
-        page.write_text("text\n")
-        with self.assertRaisesRegex(SystemExit, "no table"):
-            figures.publish("| a |\n", page)
+        for place in (page, page.parent):
+            page.write_text("| first |\n\ntext\n| a | old |\n| 1 |\n")
+            figures.publish(figures.table(["a", "b"], [["\\1", ""]]), place)
+            self.assertEqual("| first |\n\ntext\n| a | b |\n| --- | --- |\n| \\1 | |\n",
+                             page.read_text())
+            with self.assertRaisesRegex(SystemExit, "no table"):
+                figures.publish("| other |\n", place)
+
+    def test_no_two_tables_of_the_pages_have_one_subject(self) -> None:
+        subjects = [figures.subject(table)
+                    for page in (readme_figures.TOP / "docs/measurements").glob("*.md")
+                    for table in figures.TABLE.findall(page.read_text(encoding="utf-8"))]
+        self.assertEqual(sorted(set(subjects)), sorted(subjects))
+
+    def test_the_times_of_commands_become_percentiles(self) -> None:
+        lines = "".join(f"a {int(millis == 7)} 1 {1 + millis / 1e3}\n" for millis in range(1, 201))
+        self.assertEqual({"failed": 1, "a_median_ms": 100.5, "a_p99_ms": 198},
+                         {key: round(value, 3)
+                          for key, value in brief_commands.figures(lines).items()})
 
 
 class IdleTest(unittest.TestCase):

@@ -17,15 +17,13 @@ import java.util.Optional;
  * @param runs how often each workload is measured, after it has been warmed up
  * @param peerLimitSeconds how long one run of Pacemaker's tool may take; where it takes longer,
  *     greater rungs are not tried
- * @param page a page in Markdown whose last part is replaced by what was measured
  */
 record BenchOptions(
     Optional<Path> suite,
     Optional<Path> generator,
     ImmutableList<Ladder.Rung> rungs,
     int runs,
-    long peerLimitSeconds,
-    Optional<Path> page) {
+    long peerLimitSeconds) {
 
   private static final String RUNGS =
       "8x100-cold,16x200-cold,32x1000-cold,64x2000-cold,"
@@ -35,19 +33,18 @@ record BenchOptions(
   private static final String USAGE =
       """
       usage: ci/bench scheduler [--suite FOLDER] [--generator FILE] [--rungs RUNG,...]
-                                [--runs N] [--peer-limit SECONDS] [--page FILE]
+                                [--runs N] [--peer-limit SECONDS]
         --suite       measure the CIBs in FOLDER/xml in one pass
         --generator   a program that makes the CIBs of the ladder
         --rungs       NODESxRESOURCES-MODE from small to great, MODE cold, running or nodefail
         --runs        how often each is measured when it is warm (5)
         --peer-limit  how long one run of Pacemaker's tool may take (60)
-        --page        write the result into this page too
       """;
 
   static BenchOptions parse(String... arguments) {
     Deque<String> rest = new ArrayDeque<>(List.of(arguments));
     BenchOptions options =
-        new BenchOptions(Optional.empty(), Optional.empty(), rungs(RUNGS), 5, 60, Optional.empty());
+        new BenchOptions(Optional.empty(), Optional.empty(), rungs(RUNGS), 5, 60);
     while (!rest.isEmpty()) {
       String option = rest.pop();
       if (rest.isEmpty()) {
@@ -61,18 +58,12 @@ record BenchOptions(
   private BenchOptions with(String option, String value) {
     return switch (option) {
       case "--suite" ->
-          new BenchOptions(
-              Optional.of(Path.of(value)), generator, rungs, runs, peerLimitSeconds, page);
+          new BenchOptions(Optional.of(Path.of(value)), generator, rungs, runs, peerLimitSeconds);
       case "--generator" ->
-          new BenchOptions(suite, Optional.of(Path.of(value)), rungs, runs, peerLimitSeconds, page);
-      case "--rungs" ->
-          new BenchOptions(suite, generator, rungs(value), runs, peerLimitSeconds, page);
-      case "--runs" ->
-          new BenchOptions(suite, generator, rungs, positive(value), peerLimitSeconds, page);
-      case "--peer-limit" -> new BenchOptions(suite, generator, rungs, runs, positive(value), page);
-      case "--page" ->
-          new BenchOptions(
-              suite, generator, rungs, runs, peerLimitSeconds, Optional.of(Path.of(value)));
+          new BenchOptions(suite, Optional.of(Path.of(value)), rungs, runs, peerLimitSeconds);
+      case "--rungs" -> new BenchOptions(suite, generator, rungs(value), runs, peerLimitSeconds);
+      case "--runs" -> new BenchOptions(suite, generator, rungs, positive(value), peerLimitSeconds);
+      case "--peer-limit" -> new BenchOptions(suite, generator, rungs, runs, positive(value));
       default -> throw new IllegalArgumentException("unknown option '" + option + "'\n" + USAGE);
     };
   }

@@ -11,8 +11,6 @@ import io.systole.cib.EditResult;
 import io.systole.cib.Patchset;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,8 +21,7 @@ import java.util.Locale;
  * checks, and the new CIB's digest is taken; the patchset for subscribers is measured beside. Times
  * are CPU time of the whole process, collecting garbage and compiling included.
  *
- * <p>Options: {@code --page FILE} puts the table in place of the one that ends the page; {@code
- * --seconds N} measures each row N seconds.
+ * <p>The option {@code --seconds N} measures each row N seconds.
  */
 public final class CibBench {
 
@@ -79,24 +76,18 @@ public final class CibBench {
     }
   }
 
-  public static void main(String[] args) throws IOException, CibException {
-    Path page = null;
+  public static void main(String[] args) throws CibException {
     double seconds = 3;
     for (int i = 0; i < args.length; i += 2) {
       if (i + 1 == args.length) {
         throw new IllegalArgumentException(args[i] + " has no value");
       }
       switch (args[i]) {
-        case "--page" -> page = Path.of(args[i + 1]);
         case "--seconds" -> seconds = Double.parseDouble(args[i + 1]);
         default -> throw new IllegalArgumentException("there is no option " + args[i]);
       }
     }
-    String table = table(measure(seconds));
-    System.out.print(table);
-    if (page != null) {
-      MeasuredPage.write(page, table);
-    }
+    System.out.print(table(measure(seconds)));
   }
 
   static List<Row> measure(double seconds) throws CibException {

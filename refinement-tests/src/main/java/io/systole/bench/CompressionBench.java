@@ -17,8 +17,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 
 /**
  * How much smaller messages and CIBs become, and how fast: plain, by bzip2, by Zstandard with our
- * dictionary. Arguments: a file of messages, one a line, a folder of CIBs, and perhaps a page that
- * ends with the table.
+ * dictionary. Arguments: a file of messages, one a line, and a folder of CIBs.
  */
 public final class CompressionBench {
 
@@ -79,8 +78,8 @@ public final class CompressionBench {
 
   /** Exits with status 64 if the arguments are wrong. */
   public static void main(String[] args) throws IOException {
-    if (args.length != 2 && args.length != 3) {
-      System.err.println("arguments: MESSAGES CIBS [PAGE]");
+    if (args.length != 2) {
+      System.err.println("arguments: MESSAGES CIBS");
       System.exit(64);
     }
     StringBuilder table = new StringBuilder();
@@ -89,9 +88,6 @@ public final class CompressionBench {
     rows("messages", messages(Path.of(args[0])), table);
     rows("CIBs", cibs(Path.of(args[1])), table);
     System.out.print(table);
-    if (args.length == 3) {
-      MeasuredPage.write(Path.of(args[2]), table.toString());
-    }
   }
 
   private static List<byte[]> messages(Path file) throws IOException {

@@ -62,11 +62,7 @@ public final class SchedulerBench {
       return;
     }
     SchedulerBench bench = new SchedulerBench(options, System.err);
-    String result = bench.run();
-    System.out.print(result);
-    if (options.page().isPresent()) {
-      MeasuredPage.write(options.page().get(), result);
-    }
+    System.out.print(bench.run());
   }
 
   private String run() throws IOException, InterruptedException, XmlException, CibException {
