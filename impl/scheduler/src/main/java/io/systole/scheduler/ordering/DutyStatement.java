@@ -83,7 +83,7 @@ final class DutyStatement {
         inherited.restated(
             agenda.cluster, agenda.ordered.actions().preferences(), List.copyOf(steps.values())));
     askForEarlyReviews(duties, actions);
-    agenda.all(Action::isFencing).forEach(fencing -> ofGuest(fencing).forEach(duties::add));
+    endedGuests().flatMap(DutyStatement::ofGuest).forEach(duties::add);
     List<Duty> stored = Duties.stored(agenda.cluster);
     boolean owesAny = !duties.isEmpty();
     last.addAll(agenda.all(this::completesSteps));
@@ -195,15 +195,36 @@ final class DutyStatement {
         && machine != null
         && host != null
         && machine.status().running().contains(host)
-        && Duties.lastCall(machine, host).equals(duty.lastCall());
+        && Duties.lastCall(machine, host).equals(duty.lastCall())
+        && agenda.cluster.nodes().stream().noneMatch(guest -> isConnected(guest, machine));
+  }
+
+  private static boolean isConnected(Node guest, Resource machine) {
+    return guest.machine().equals(Optional.of(machine))
+        && guest.online()
+        && !requireNonNull(guest.connection()).status().failed();
+  }
+
+  /** An empty guest has no action for its fencing. Its failed connection stops its machine. */
+  private Stream<Node> endedGuests() {
+    ImmutableSet<Resource> stopped =
+        agenda.all(one -> one.is("stop") && agenda.isOrder(one)).stream()
+            .map(one -> requireNonNull(one.resource()))
+            .filter(one -> !one.status().mustStopOn().isEmpty())
+            .collect(ImmutableSet.toImmutableSet());
+    return Stream.concat(
+            agenda.all(Action::isFencing).stream().map(one -> requireNonNull(one.node())),
+            agenda.cluster.nodes().stream()
+                .filter(guest -> guest.machine().filter(stopped::contains).isPresent())
+                .filter(guest -> requireNonNull(guest.connection()).status().failed()))
+        .distinct();
   }
 
   /**
-   * The duties to fence a guest, which end with any later call of its machine. A guest may only
-   * seem lost, since a clean-up has hidden the connection to its host.
+   * The duties to fence a guest, which end with any later call of its machine, or with a sound
+   * connection. A guest may only seem lost, since a clean-up has hidden the connection to its host.
    */
-  private static Stream<Duty> ofGuest(Action fencing) {
-    Node guest = requireNonNull(fencing.node());
+  private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()
         .flatMap(machine ->
             machine.status().running().stream()

@@ -1,9 +1,5 @@
 package io.systole.scheduler.state;
 
-import static java.util.Objects.requireNonNull;
-
-import io.systole.cib.history.Duty;
-import io.systole.cib.history.DutySection;
 import io.systole.cib.values.Score;
 import java.util.List;
 
@@ -116,17 +112,7 @@ final class Activity {
         && !node.remoteRequiresReset
         && host.online
         && !host.unclean
-        && !isOwedFencing(requireNonNull(machine), host);
-  }
-
-  /** The stop of a failed connection hides the failure for which its guest has to be fenced. */
-  private boolean isOwedFencing(Resource machine, Node host) {
-    return DutySection.read(cluster.status).stream()
-        .filter(
-            duty -> duty.task() == Duty.Task.FENCE && duty.resource().equals(machine.nameOnNodes()))
-        .anyMatch(duty ->
-            duty.lastCall()
-                .equals(machine.status.lastCall(host).map(HistoryEntry::call).orElse("")));
+        && !node.isOwedFencing;
   }
 
   private void recover(Resource resource, Node node, OnFail onFail) {

@@ -35,6 +35,7 @@ public final class Node {
   boolean remoteMaintenance;
   boolean remoteWasFenced;
   boolean reconnects;
+  boolean isOwedFencing;
   boolean hasForgotten;
   boolean remoteRequiresReset;
   boolean shutdown;

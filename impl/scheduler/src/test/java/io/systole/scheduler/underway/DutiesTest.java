@@ -210,10 +210,39 @@ class DutiesTest {
         .ran("g", "db", "start=0");
     assertEquals(
         List.of("g stop n1", "vm stop n1", "vm start n1", "g start n1", "db start g"),
-        ended(after("g stop n1").replanned()).stream()
-            .map(Ordered::name)
-            .filter(one -> !one.startsWith("dev "))
-            .toList());
+        withoutDevice(ended(after("g stop n1").replanned())));
+  }
+
+  @Test
+  void anEmptyGuestIsFencedAlsoAfterACause() {
+    PlayedCluster cluster = afterTheStopOfAFailedConnection(primitive("vm", "remote-node=g"));
+    cib.constraints(at("vm", "n2", "1"));
+    assertEquals(
+        List.of("g stop n1", "vm stop n1", "vm start n1", "g start n1"),
+        withoutDevice(ended(cluster.configured(cib.build()))));
+  }
+
+  @Test
+  void aGuestThatIsConnectedAgainIsOwedNoFencing() {
+    PlayedCluster cluster =
+        afterTheStopOfAFailedConnection(
+            primitive("vm"),
+            "<primitive id='g' class='ocf' provider='pacemaker' type='remote'>"
+                + "<meta_attributes id='g-meta'><nvpair id='g-vm' name='container' value='vm'/>"
+                + "</meta_attributes></primitive>");
+    PlayedCluster held = cluster.configured(cib.set("vm", "is-managed=false").build());
+    assertEquals(List.of("g stop n1", "g start n1"), withoutDevice(ended(held)));
+    assertEquals(List.of(), DutySection.read(held.cib().child("status").orElseThrow()));
+  }
+
+  private PlayedCluster afterTheStopOfAFailedConnection(String... resources) {
+    cib.fencing().resources(resources).constraints(at("vm", "n1"));
+    cib.ran("n1", "vm", "start=0").connected("n1", "g", "start=0 monitor/30000=1!");
+    return after("g stop n1");
+  }
+
+  private static List<String> withoutDevice(List<Ordered> calls) {
+    return calls.stream().map(Ordered::name).filter(one -> !one.startsWith("dev ")).toList();
   }
 
   @Test

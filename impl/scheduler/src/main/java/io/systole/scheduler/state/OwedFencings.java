@@ -1,0 +1,43 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.Duty;
+import io.systole.cib.history.DutySection;
+
+/**
+ * The stop of a failed connection hides the failure for which its guest has to be fenced. A duty
+ * keeps that reason, whatever runs in the guest.
+ */
+final class OwedFencings {
+  private OwedFencings() {}
+
+  /** Needs the histories of the hosts, and comes before those of unreachable guests. */
+  static void read(ClusterReader cluster) {
+    if (!cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        || cluster.nodes.stream().noneMatch(Node::isGuest)) {
+      return;
+    }
+    ImmutableList<Duty> duties =
+        DutySection.read(cluster.status).stream()
+            .filter(duty -> duty.task() == Duty.Task.FENCE)
+            .collect(ImmutableList.toImmutableList());
+    for (Node guest : cluster.nodes) {
+      if (duties.stream().anyMatch(duty -> isOpen(duty, guest))) {
+        guest.isOwedFencing = true;
+        cluster.fence(guest, FenceCause.CONNECTION_FAILED);
+      }
+    }
+  }
+
+  private static boolean isOpen(Duty duty, Node guest) {
+    Resource connection = guest.connection;
+    Resource machine = connection == null ? null : connection.container;
+    Node host = machine == null ? null : machine.status.onlyRunning();
+    return connection != null
+        && machine != null
+        && host != null
+        && connection.status.role == Role.STOPPED
+        && duty.resource().equals(machine.nameOnNodes())
+        && duty.lastCall().equals(machine.status.lastCall(host).map(HistoryEntry::call).orElse(""));
+  }
+}
