@@ -16,7 +16,8 @@ class Cell(NamedTuple):
 
 class Figure(NamedTuple):
     title: str
-    page: str
+    page: str  # with an anchor
+    subject: str  # the first cell of the table's head
     ours: Cell
     theirs: Cell
     unit: str = "s"
@@ -27,35 +28,40 @@ def beside(*row: str, suffix: str = "") -> tuple[Cell, Cell]:
     return Cell(row, f"systole{suffix}"), Cell(row, f"pacemaker{suffix}")
 
 
+POSTGRESQL, REDIS = ("PostgreSQL (`pgsql`), synchronous replication",
+                     "Redis (`redis`), replication with `WAIT`")
 FIGURES = [
-    Figure("a crashed nginx answers again; monitor every 30 s", "crashes.md",
-           *beside("nginx as a unit")),
-    Figure("a lost node's service runs again; token of 10 s, `recovery-on-evidence`",
-           "evidence.md", *beside("loss of power until the resource runs elsewhere")),
+    Figure("PostgreSQL's node loses its cable; token of 1 s", "failover.md#real-services",
+           "cut cable", *beside(POSTGRESQL)),
+    Figure("Redis's node loses its cable; token of 1 s", "failover.md#real-services",
+           "cut cable", *beside(REDIS)),
+    Figure("a crashed nginx answers again; monitor every 30 s, `monitor-on-evidence`",
+           "failover.md#a-crashed-service", "crashed service", *beside("nginx as a unit")),
     Figure("a failed service runs again while another one needs 60 s to start",
-           "slow-operations.md", *beside("a monitor fails", "a start")),
-    Figure("600 new resources run", "large-clusters.md",
+           "failover.md#beside-a-slow-operation", "fault", *beside("a monitor fails", "a start")),
+    Figure("600 new resources run", "scale.md#many-resources", "stack",
            Cell(("systole", "600"), "load, s"), Cell(("pacemaker", "600"), "load, s")),
-    Figure("CPU time of a whole `crm_simulate` for 400 resources", "commands.md",
-           *beside("16 nodes, 400 resources", suffix=", cpu")),
-    Figure("memory of an idle node", "cluster.md",
-           *beside("idle other node, proportional memory (MB)"), "MB"),
+    Figure("`crm_simulate` for 20 resources", "cost.md#crm_simulate", "cluster",
+           *beside("3 nodes, 20 resources")),
+    Figure("memory of an idle node", "cost.md#an-idle-node", "idle node",
+           *beside("other node, proportional memory (MB)"), "MB"),
 ]
 
 
-def find(page: str, cell: Cell) -> str | None:
+def find(page: str, subject: str, cell: Cell) -> str | None:
     """The text of a cell. The case of the column's head does not count."""
     for table in re.findall(r"(?:^\|.*\n)+", page, re.M):
         head, *rows = ([text.strip() for text in line.strip("|").split("|")]
                        for line in table.splitlines())
         for row in rows:
-            if tuple(row[:len(cell.row)]) == cell.row:
+            if head[0] == subject and tuple(row[:len(cell.row)]) == cell.row:
                 return dict(zip(map(str.lower, head), row)).get(cell.column)
     return None
 
 
 def median(folder: Path, figure: Figure, cell: Cell) -> str:
-    text = find((folder / figure.page).read_text(encoding="utf-8"), cell)
+    page = (folder / figure.page.partition("#")[0]).read_text(encoding="utf-8")
+    text = find(page, figure.subject, cell)
     if text is None:
         raise SystemExit(f"{figure.page} has no column '{cell.column}' in a row"
                          f" '{' | '.join(cell.row)}', which the README shows")

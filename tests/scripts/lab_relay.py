@@ -144,7 +144,8 @@ class RelayTest(unittest.TestCase):
             cib = random.Random(size).randbytes(size)
             self.assertEqual((0, b"own set -1\n" + cib, b""), self.answered(
                 frame(b"<reply><declined/></reply>"),
-                lambda: self.start("crm_mon", "-1", piped=cib, variables={"CIB_file": "/dev/stdin"})))
+                lambda: self.start("crm_mon", "-1", piped=cib,
+                                   variables={"CIB_file": "/dev/stdin"})))
             if size < MAX_PIPED_BYTES:
                 self.assertEqual([cib], [value(file) for file in self.sent("cib-file")])
 

@@ -69,16 +69,17 @@ class BenchTest(unittest.TestCase):
         self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         shutil.copytree(readme_figures.TOP / "docs/measurements", top / "docs/measurements")
         (top / "README.md").write_text("before\n| what | Systole | other |\n| old |\nafter\n")
-        page = top / "docs/measurements/crashes.md"
-        page.write_text("| service | Pacemaker | Systole |\n| nginx as a unit | - | **0.5** |\n")
+        page = top / "docs/measurements/failover.md"
+        figures.publish("| crashed service | Pacemaker | Systole |\n"
+                        "| nginx as a unit | - | **0.5** |\n", page)
         self.assertEqual(1, readme_figures.main(top, write=False))
         readme_figures.main(top, write=True)
         self.assertEqual(0, readme_figures.main(top, write=False))
         self.assertRegex((top / "README.md").read_text(),
-                         r"(?s)^before\n.*crashes.md\) \| 0.5 s \| not measured \|.*\nafter\n$")
-        page.write_text(page.read_text().replace("0.5", "0.6"))
+                         r"(?s)^before\n.*-service\) \| 0.5 s \| not measured \|.*\nafter\n$")
+        page.write_text(page.read_text().replace("**0.5**", "**0.6**"))
         self.assertEqual(1, readme_figures.main(top, write=False))
-        page.write_text("| service | systole |\n| nginx as a unit | 0.5 |\n")
+        figures.publish("| crashed service | systole |\n| nginx as a unit | 0.5 |\n", page)
         with self.assertRaisesRegex(SystemExit, "no column 'pacemaker'"):
             readme_figures.main(top, write=False)
 
