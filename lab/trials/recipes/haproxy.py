@@ -121,6 +121,7 @@ def lose_gateway_everywhere(site: RecipeSite, client: Client) -> None:
     def started() -> list[str]:
         return site.each("systemctl show --property ActiveEnterTimestampMonotonic haproxy")
 
+    await_attribute(1000)  # the first value of a node that has just booted starts `dampen`, too
     before = started()
     with site.fencing():
         call("ip", "-n", site.backend.network, "link", "set", PORT, "nomaster")

@@ -77,16 +77,10 @@ public final class CibBench {
   }
 
   public static void main(String[] args) throws CibException {
-    double seconds = 3;
-    for (int i = 0; i < args.length; i += 2) {
-      if (i + 1 == args.length) {
-        throw new IllegalArgumentException(args[i] + " has no value");
-      }
-      switch (args[i]) {
-        case "--seconds" -> seconds = Double.parseDouble(args[i + 1]);
-        default -> throw new IllegalArgumentException("there is no option " + args[i]);
-      }
+    if (args.length != 0 && !(args.length == 2 && args[0].equals("--seconds"))) {
+      throw new IllegalArgumentException("usage: ci/bench cib [--seconds N]");
     }
+    double seconds = args.length == 0 ? 3 : Double.parseDouble(args[1]);
     System.out.print(table(measure(seconds)));
   }
 
