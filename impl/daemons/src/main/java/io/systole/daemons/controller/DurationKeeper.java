@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /**
  * Measures the operations and fencings that this node runs, and stores their durations in the
  * status, with the fence devices that it has used. It writes only after a pause in that work, and
- * only if a value has changed.
+ * only if a value has changed or a resource was deleted.
  */
 final class DurationKeeper implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -89,9 +89,10 @@ final class DurationKeeper implements AutoCloseable {
   void received(ControllerEvent event) {
     switch (event) {
       case ControllerEvent.CibChanged changed -> {
+        Optional<Element> resources = cib.configuration().child("resources");
         cib = changed.cib();
         cibSeconds = changed.nowSeconds();
-        if (refused) {
+        if (refused || !resources.equals(cib.configuration().child("resources"))) {
           refused = false;
           postpone();
         }
@@ -168,13 +169,13 @@ final class DurationKeeper implements AutoCloseable {
     measured.keySet().removeIf(task -> !isConfigured(task, ids));
     devices.keySet().retainAll(ids);
     DurationSection stored = DurationSection.of(cib.root(), context.node().value());
+    Map<Task, Long> millis = Maps.filterKeys(stored.millis(), task -> isConfigured(task, ids));
+    ImmutableMap<String, Use> uses =
+        merged(Maps.filterKeys(stored.devices(), ids::contains), devices);
     if (measured.entrySet().stream().anyMatch(one -> differs(one, stored.millis()))
-        || !stored.devices().entrySet().containsAll(devices.entrySet())) {
-      DurationSection next =
-          new DurationSection(
-              stored.node(),
-              merged(Maps.filterKeys(stored.millis(), task -> isConfigured(task, ids)), measured),
-              merged(Maps.filterKeys(stored.devices(), ids::contains), devices));
+        || millis.size() < stored.millis().size()
+        || !uses.equals(stored.devices())) {
+      DurationSection next = new DurationSection(stored.node(), merged(millis, measured), uses);
       CibChange change = CibChange.of(ImmutableList.of(next.storedIn(cib.root())));
       manager.change(
           CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> refused = true);
