@@ -1,7 +1,6 @@
 package io.systole.daemons.cib;
 
 import io.systole.cib.Cib;
-import io.systole.cib.options.ResourceOption;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.xml.Element;
 import java.util.function.Consumer;
@@ -30,15 +29,12 @@ final class ChangeWarmUp {
     }
   }
 
+  /** The monitor for a role shows that, and needs no evaluation of rules. */
   private static boolean hasPromotableClone(Cib cib) {
     return cib.configuration().child("resources").stream()
         .flatMap(resources -> resources.children().stream())
-        .anyMatch(top -> top.is("master") || (top.is("clone") && namesPromotable(top)));
-  }
-
-  private static boolean namesPromotable(Element clone) {
-    return clone.children("meta_attributes").stream()
-        .flatMap(set -> set.children().stream())
-        .anyMatch(pair -> pair.attribute("name", "").equals(ResourceOption.PROMOTABLE.word()));
+        .filter(top -> top.is("clone") || top.is("master"))
+        .flatMap(Element::descendants)
+        .anyMatch(part -> part.is("op") && part.has("role"));
   }
 }

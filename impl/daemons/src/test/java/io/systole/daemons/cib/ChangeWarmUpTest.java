@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChangeWarmUpTest {
   @ParameterizedTest
-  @CsvSource({"clone,promotable,1", "master,notify,1", "clone,notify,0", "group,promotable,0"})
-  void onlyAPromotableCloneCausesItAndOnlyOnce(String kind, String option, int expected)
+  @CsvSource({"clone,role,1", "master,role,1", "clone,description,0", "group,role,0"})
+  void onlyAPromotableCloneCausesItAndOnlyOnce(String kind, String key, int expected)
       throws Exception {
     Cib cib =
         Cib.of(
@@ -20,11 +20,11 @@ final class ChangeWarmUpTest {
                 """
                 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">
                 <configuration><crm_config/><nodes/><resources><%1$s id="c">
-                <meta_attributes id="m"><nvpair id="n" name="%2$s" value="true"/></meta_attributes>
-                <primitive id="db" class="ocf" provider="heartbeat" type="pgsql"/>
+                <primitive id="db" class="ocf" provider="heartbeat" type="pgsql"><operations>
+                <op id="m" name="monitor" interval="3s" %2$s="Promoted"/></operations></primitive>
                 </%1$s></resources><constraints/></configuration><status/></cib>
                 """
-                    .formatted(kind, option)));
+                    .formatted(kind, key)));
     List<Runnable> work = new ArrayList<>();
     ChangeWarmUp warmUp = new ChangeWarmUp(work::add);
 
