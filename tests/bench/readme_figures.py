@@ -31,6 +31,10 @@ def beside(*row: str, suffix: str = "") -> tuple[Cell, Cell]:
 POSTGRESQL, REDIS = ("PostgreSQL (`pgsql`), synchronous replication",
                      "Redis (`redis`), replication with `WAIT`")
 FIGURES = [
+    Figure("PostgreSQL's node loses its power; token of 5 s", "failover.md#real-services",
+           "loss of power", *beside(POSTGRESQL)),
+    Figure("nginx's node loses its power; token of 5 s", "failover.md#real-services",
+           "loss of power", *beside("nginx behind `IPaddr2`")),
     Figure("PostgreSQL's node loses its cable; token of 1 s", "failover.md#real-services",
            "cut cable", *beside(POSTGRESQL)),
     Figure("Redis's node loses its cable; token of 1 s", "failover.md#real-services",
