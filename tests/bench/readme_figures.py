@@ -23,9 +23,9 @@ class Figure(NamedTuple):
     unit: str = "s"
 
 
-def beside(*row: str, suffix: str = "") -> tuple[Cell, Cell]:
+def beside(*row: str) -> tuple[Cell, Cell]:
     """The cells of a table that has a column for each manager."""
-    return Cell(row, f"systole{suffix}"), Cell(row, f"pacemaker{suffix}")
+    return Cell(row, "systole"), Cell(row, "pacemaker")
 
 
 POSTGRESQL, REDIS = ("PostgreSQL (`pgsql`), synchronous replication",

@@ -109,6 +109,16 @@ class RelayTest(unittest.TestCase):
         self.server.setblocking(False)
         self.assertRaises(BlockingIOError, self.server.accept)
 
+    @unittest.skipUnless(os.geteuid() == 0, "another user needs root")
+    def test_another_user_sends_nothing_to_the_daemon(self) -> None:
+        self.folder.chmod(0o755)
+        (self.folder / "socket").chmod(0o777)
+        done = subprocess.run([self.folder / "relay", self.folder / "socket", "/", "crm_node"],
+                              user="nobody", env={"ASAN_OPTIONS": "detect_leaks=0"},
+                              timeout=SECONDS)
+        with self.server.accept()[0] as caller:
+            self.assertEqual((DECLINED, b""), (done.returncode, caller.recv(1)))
+
     def test_nothing_is_sent_without_a_welcome(self) -> None:
         for greeting in (b"", frame(b"<refused/>"), b"\0\0\0\0", b"\xff" * 4):
             self.assertEqual((DECLINED, b"", b""),

@@ -18,6 +18,7 @@ SERVICES: dict[str, type[Service]] = {
     "mariadb": MariaDb, "redis": Redis, "paf": Paf}
 WRITES = 50  # before the loss, and again after it
 LOOK_PAUSE = 0.2
+POWER_OFF = 3.0  # less than the token time, so no fencing for the cut cable can be the cause
 IN_FLIGHT = 0.3  # no node is missed sooner; answers that were on their way have come by then
 
 
@@ -89,6 +90,8 @@ class Trial:
         cut = time.time()
         if self.loses_power:
             self.cluster.backend.switch("kill", victim)
+            wait_until(lambda: self.cluster.backend.pid(victim) != first, POWER_OFF,
+                       f"{victim} to be off", pause=0.02)
         wait_until(lambda: self.cluster.backend.pid(victim) not in (None, first), LIMIT,
                    f"{victim} to be fenced")
         # A node of the lab keeps its addresses without power, unlike a machine.
