@@ -5,6 +5,8 @@ import java.util.function.Supplier;
 
 /** A client as its server sees it, from the hello until its connection ends. */
 public interface Peer {
+  /** The {@link #role} of the connection on which an agent's command pauses its timeout. */
+  String WAITING_AGENT = "waiting-agent";
 
   /** Differs between any two connections to one server. */
   long number();

@@ -9,6 +9,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
+import io.systole.ipc.Peer;
 import io.systole.ipc.ServerOptions;
 import io.systole.xml.Element;
 import java.nio.file.Path;
@@ -122,6 +123,7 @@ final class ClusterClientTest {
     }
 
     assertEquals(Element.of("pause-timeout", "rsc", "db"), pauses.element().body());
+    assertEquals(Peer.WAITING_AGENT, pauses.element().peer().role());
     assertEquals(List.of("Waiting up to 86400 s: n2 is not fenced."), notices);
     assertEquals(1, changes.get());
   }

@@ -9,6 +9,7 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.ipc.Peer;
 import io.systole.protocol.attributes.Publication;
 import io.systole.xml.Element;
 import java.nio.file.Files;
@@ -136,7 +137,8 @@ public final class ClusterClient implements AutoCloseable {
    */
   Element pauseTimeout(String resource, Runnable ended) throws IpcException {
     String role = Files.exists(socket("executor")) ? "executor" : "remote";
-    return listen(role, _ -> {}, ended).request(Element.of("pause-timeout", "rsc", resource));
+    return listen(role, options(role, Peer.WAITING_AGENT), _ -> {}, ended)
+        .request(Element.of("pause-timeout", "rsc", resource));
   }
 
   /**
@@ -436,17 +438,19 @@ public final class ClusterClient implements AutoCloseable {
       throws AdminException {
     try {
       Consumer<Element> present = first -> watcher.accept(Element.of("cib-changed").plus(first));
-      listen(role, watcher, closed).subscribe(request, role.equals("cib") ? present : _ -> {});
+      listen(role, options(role), watcher, closed)
+          .subscribe(request, role.equals("cib") ? present : _ -> {});
     } catch (IpcException e) {
       throw failed(role, e);
     }
   }
 
-  private IpcClient listen(String role, Consumer<Element> watcher, Runnable closed)
+  private IpcClient listen(
+      String role, ClientOptions options, Consumer<Element> watcher, Runnable closed)
       throws IpcException {
     IpcClient client =
         IpcClient.connect(
-            options(role),
+            options,
             new ClientListener() {
               @Override
               public void event(Element body) {
@@ -465,7 +469,11 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private ClientOptions options(String role) {
-    ClientOptions own = ClientOptions.of(socket(role), command, Version.build());
+    return options(role, command);
+  }
+
+  private ClientOptions options(String role, String ownRole) {
+    ClientOptions own = ClientOptions.of(socket(role), ownRole, Version.build());
     ClientOptions plain = user.map(own::onBehalfOf).orElse(own);
     // On one machine it costs more than it saves, but the socket may be forwarded to another.
     return Caller.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;

@@ -36,8 +36,12 @@ public final class MessageGrammar implements MessageCheck {
   private static final String STRICT = "strict";
   private static final int LONGEST_QUOTE = 600;
 
-  /** The daemons that send requests. */
-  private static final ImmutableSet<String> DAEMONS = ImmutableSet.of("controller", "supervisor");
+  /**
+   * The clients whose requests contain no input of a user. An executor usually has no others, and
+   * so never compiles its grammar. That would take 0.15 s at the first change by an agent.
+   */
+  private static final ImmutableSet<String> OWN_CLIENTS =
+      ImmutableSet.of("controller", "supervisor", Peer.WAITING_AGENT);
 
   private final String role;
   private final String build;
@@ -64,9 +68,11 @@ public final class MessageGrammar implements MessageCheck {
   @Override
   public boolean concerns(Peer client) {
     return strict
-        || !DAEMONS.contains(client.role())
-        || !client.build().equals(build)
-        || !client.credentials().user().equals(System.getProperty("user.name"));
+        || !isOwn(client.role(), client.build().equals(build), client.credentials().user());
+  }
+
+  static boolean isOwn(String role, boolean sameBuild, String user) {
+    return OWN_CLIENTS.contains(role) && sameBuild && user.equals(System.getProperty("user.name"));
   }
 
   private ImmutableList<Finding> faults(Element message) {

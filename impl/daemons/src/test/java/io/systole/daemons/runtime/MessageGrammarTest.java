@@ -1,6 +1,7 @@
 package io.systole.daemons.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.RoleNode;
 import io.systole.xml.Element;
@@ -80,6 +82,16 @@ final class MessageGrammarTest {
       Element request = Element.of("schedule", "now", "2").plus(cib);
       assertEquals("transition_graph", node.ask(request).name());
     }
+  }
+
+  @Test
+  void onlyOwnClientsOfThisBuildAndUserGoUnchecked() {
+    String user = System.getProperty("user.name");
+    assertTrue(MessageGrammar.isOwn("controller", true, user));
+    assertTrue(MessageGrammar.isOwn(Peer.WAITING_AGENT, true, user));
+    assertFalse(MessageGrammar.isOwn("crm_attribute", true, user));
+    assertFalse(MessageGrammar.isOwn(Peer.WAITING_AGENT, false, user));
+    assertFalse(MessageGrammar.isOwn(Peer.WAITING_AGENT, true, user + "2"));
   }
 
   private RoleNode start() throws Exception {
