@@ -16,7 +16,6 @@ COLUMNS = 110
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 CODE = re.compile(r"^```.*?^```|^ {4,}.*?$|`[^`\n]+`", re.MULTILINE | re.DOTALL)
 MANUAL = ("README", "ARCHITECTURE", "CONTRIBUTING", "docs/")
-GENERATED = ("docs/reference/ipc/", "docs/reference/output/")
 LIMITS = "docs/reference/limits.md"
 CLASSES = ["Assumptions about the world", "Choices of the administrator",
            "Upgrades from an older release"]
@@ -74,7 +73,7 @@ def faults(top: Path) -> list[str]:
                 found.append(f"{name}: {link} leads nowhere")
             elif anchor and target.suffix == ".md" and anchor not in anchors(target):
                 found.append(f"{name}: {link}: there is no such heading")
-        if name.startswith(MANUAL) and not name.startswith(GENERATED):
+        if name.startswith(MANUAL):
             for number, line in enumerate(text.splitlines(), 1):
                 if len(line) > COLUMNS and not line.startswith(("|", "    ")):
                     found.append(f"{name}:{number}: {len(line)} columns, allowed are {COLUMNS}")

@@ -16,7 +16,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /**
- * How much smaller messages and CIBs become, and how fast: plain, by bzip2, by Zstandard with our
+ * How much smaller messages and CIBs become, and how fast: by bzip2, and by Zstandard with our
  * dictionary. Arguments: a file of messages, one a line, and a folder of CIBs.
  */
 public final class CompressionBench {
@@ -32,20 +32,6 @@ public final class CompressionBench {
 
     InputStream unpack(byte[] packed) throws IOException;
 
-    /** As it was written. */
-    record Plain() implements Way {
-      @Override
-      public byte[] pack(byte[] plain) {
-        return plain.clone();
-      }
-
-      @Override
-      public InputStream unpack(byte[] packed) {
-        return new ByteArrayInputStream(packed);
-      }
-    }
-
-    /** Bzip2, with which Pacemaker compresses its messages. */
     record Bzip2() implements Way {
       @Override
       public byte[] pack(byte[] plain) throws IOException {
@@ -117,7 +103,6 @@ public final class CompressionBench {
       if (!some.isEmpty()) {
         String name =
             what + " from " + size(from) + (to == Integer.MAX_VALUE ? "" : " to " + size(to));
-        table.append(row(name, some, "plain", new Way.Plain()));
         table.append(row(name, some, "bzip2", new Way.Bzip2()));
         table.append(row(name, some, "Zstandard", new Way.Zstandards(Zstandard.shared())));
       }

@@ -15,22 +15,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The reference pages of messages and output match their grammars, and each example on them is
- * valid. With {@code -Dsystole.pages.write=true} the pages are written anew.
+ * Each message and each output is explained by its grammar and a valid example. With {@code
+ * -Dsystole.pages.write=true} the page of {@code systole.xml} is written anew.
  */
 final class SchemaPagesTest {
 
   private static final Path TOP = Path.of("../..");
   private static final String WORDS = "words";
-  private static final Pattern INCLUDE = Pattern.compile("include \"([a-z-]+\\.rnc)\"");
+
 
   static Stream<String> conversations() throws IOException {
     return exampled("ipc");
@@ -52,7 +50,7 @@ final class SchemaPagesTest {
 
   @ParameterizedTest
   @MethodSource("conversations")
-  void aConversationsPageIsItsGrammar(String role) throws Exception {
+  void eachMessageHasACommentAndAValidExample(String role) throws Exception {
     String file = "schemas/ipc/" + role + ".rnc";
     SchemaText schema = schema(file);
     ImmutableList<Element> examples = examples("ipc", role);
@@ -66,25 +64,23 @@ final class SchemaPagesTest {
               .filter(d -> d.name().equals(entry.getValue()))
               .filter(d -> !d.element().isEmpty())
               .findFirst();
-      definition.ifPresent(d ->
-          assertTrue(
-              SchemaPage.example(entry.getKey(), d, examples).isPresent(),
-              () -> "no example of " + d.name() + " in " + entry.getKey() + " of " + role));
+      definition.ifPresent(d -> {
+        String frame = entry.getKey().replace("-body", "");
+        assertFalse(d.told().isEmpty(), () -> "no comment on " + d.name() + " of " + role);
+        assertTrue(
+            examples.stream().anyMatch(one -> one.is(frame) && one.child(d.element()).isPresent()),
+            () -> "no example of " + d.name() + " in " + entry.getKey() + " of " + role);
+      });
     }
-    String page =
-        role.equals(WORDS)
-            ? SchemaPage.ofDocuments(file, schema, examples)
-            : SchemaPage.ofConversation(file, schema, examples);
-    assertPage("ipc/" + role, page);
+    assertLinked("ipc", "ipc", role);
   }
 
   @ParameterizedTest
   @MethodSource("outputs")
-  void aProgramsPageIsItsGrammar(String program) throws Exception {
-    String file = "schemas/output/" + program + ".rnc";
+  void eachOutputHasAValidExample(String program) throws Exception {
     ImmutableList<Element> examples = examples("output", program);
     assertAllValid(MessageGrammars.shared().ofOutput(program).orElseThrow(), examples);
-    assertPage("output/" + program, SchemaPage.ofDocuments(file, schemaWithParts(file), examples));
+    assertLinked("xml-output", "output", program);
   }
 
   @Test
@@ -108,16 +104,10 @@ final class SchemaPagesTest {
     return SchemaText.parse(Files.readString(TOP.resolve(file)));
   }
 
-  /** A program's grammar with what it includes, since its page stands alone. */
-  private static SchemaText schemaWithParts(String file) throws IOException {
-    StringBuilder whole = new StringBuilder(Files.readString(TOP.resolve(file)));
-    Matcher include = INCLUDE.matcher(whole);
-    while (include.find()) {
-      String part = Files.readString(TOP.resolve("schemas/output").resolve(include.group(1)));
-      whole.append("\n\n").append(part);
-      include = INCLUDE.matcher(whole).region(include.end(), whole.length());
-    }
-    return SchemaText.parse(whole.toString());
+  private static void assertLinked(String page, String folder, String name) throws IOException {
+    String text = Files.readString(TOP.resolve("docs/reference/" + page + ".md"));
+    assertTrue(text.contains(folder + "/" + name + ".rnc)"), name);
+    assertTrue(text.contains(folder + "/examples/" + name + ".xml)"), name);
   }
 
   private static ImmutableList<Element> examples(String folder, String name)
