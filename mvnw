@@ -2,7 +2,7 @@
 # Runs the Maven that .mvn/wrapper/maven-wrapper.properties names, and fetches it the first time.
 #
 # The repository to fetch from is the first of: MVNW_REPOURL, the mirror of Maven Central in the
-# user's settings.xml. Without either, Debian's package is installed where that can be done.
+# user's settings.xml. Without either, the Maven on PATH runs.
 # Why no address stands here: docs/adr/0006-maven-without-an-address.md
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/ci/lib.sh"
@@ -56,11 +56,11 @@ if [ ! -x "$home/bin/mvn" ]; then
   from=$(repository || true)
   if [ -n "$from" ]; then
     fetch "$from" "$home"
-  elif command -v mvn >/dev/null || install_package maven; then
+  elif command -v mvn >/dev/null; then
     need_jdk
     exec mvn "$@"
   else
-    die "Systole is built with Maven: install Maven 3.8 or later, or set MVNW_REPOURL to the address" \
+    die "Systole is built with Maven: install Maven 3.10 or later, or set MVNW_REPOURL to the address" \
       "of a Maven repository (Maven Central or a mirror of it) from which mvnw may fetch it."
   fi
 fi

@@ -51,7 +51,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>${version.protobuf-maven-plugin}</version>
         <configuration>
-          <protocVersion>${version.protobuf}</protocVersion>
+          <protoc>${version.protobuf}</protoc>
           <ignoreProjectDependencies>true</ignoreProjectDependencies>
         </configuration>
         <executions>

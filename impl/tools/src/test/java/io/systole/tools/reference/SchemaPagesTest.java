@@ -29,7 +29,6 @@ final class SchemaPagesTest {
   private static final Path TOP = Path.of("../..");
   private static final String WORDS = "words";
 
-
   static Stream<String> conversations() throws IOException {
     return exampled("ipc");
   }
