@@ -316,6 +316,13 @@
         <groupId>org.alloytools</groupId>
         <artifactId>org.alloytools.alloy.dist</artifactId>
         <version>${version.alloy}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only Alloy's language server needs it. Its version ranges would make the build depend on the day. -->
+            <groupId>org.eclipse.lsp4j</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

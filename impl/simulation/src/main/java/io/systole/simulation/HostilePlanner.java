@@ -235,9 +235,11 @@ final class HostilePlanner implements Sabotage, Trace {
             .filter(one -> suits.test(one) && samples.containsKey(one.id()))
             .map(Service::id)
             .toList();
-    return ids.isEmpty()
-        ? Optional.empty()
-        : Optional.of(ids.get(Math.min(draws.below(ids.size()), draws.below(ids.size()))));
+    if (ids.isEmpty()) {
+      return Optional.empty();
+    }
+    int first = draws.below(ids.size());
+    return Optional.of(ids.get(Math.min(first, draws.below(ids.size()))));
   }
 
   private String anyNode() {

@@ -164,7 +164,7 @@ public final class CommandExport {
     } else if (!settings.isEmpty()) {
       edits.add(new UpdateResource(resource.id(), settings, force));
     }
-    return edits;
+    return List.copyOf(edits);
   }
 
   /** A shell would read a colocation with fillers as a chain, and drop the quotes of a value. */

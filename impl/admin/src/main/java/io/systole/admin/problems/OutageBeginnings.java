@@ -59,7 +59,7 @@ public final class OutageBeginnings {
             .filter(one -> one.state() == Incident.State.STILL_DOWN)
             .forEach(one -> begun.putIfAbsent(one.service(), one.since()));
       }
-      return begun;
+      return Map.copyOf(begun);
     } catch (AdminException e) {
       // A user with access lists may not read the journals.
       return Map.of();

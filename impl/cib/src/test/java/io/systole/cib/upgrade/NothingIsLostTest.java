@@ -350,7 +350,7 @@ final class NothingIsLostTest {
       silent.add(here.id());
     }
     here.children().forEach(child -> silent.addAll(silent(child, there, told)));
-    return silent;
+    return List.copyOf(silent);
   }
 
   private static ImmutableSet<String> ids(Element tree) {

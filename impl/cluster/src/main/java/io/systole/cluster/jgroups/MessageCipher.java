@@ -103,7 +103,7 @@ final class MessageCipher {
     for (ClusterKey accepted : key.accepted()) {
       all.add(accepted.session(cluster, sessionSalt));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /** Only keys that opened something are kept, so that a stranger can't fill the memory. */

@@ -182,7 +182,7 @@ final class EventRecorder implements AutoCloseable {
               operations.follow(loss.interrupted()),
               during));
     }
-    return events;
+    return List.copyOf(events);
   }
 
   private ClusterEvent fencing(Cib known, Element result) {

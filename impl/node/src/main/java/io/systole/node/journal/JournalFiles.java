@@ -96,7 +96,7 @@ public final class JournalFiles {
       return List.of();
     }
     files.sort(Comparator.reverseOrder());
-    return files;
+    return List.copyOf(files);
   }
 
   /** Keeps the newest lines that fit, and parses only those. */

@@ -242,7 +242,12 @@ public final class Action {
             : ImmutableMap.<String, String>builder().putAll(meta).putAll(more).buildKeepingLast();
   }
 
-  /** Cheaper than the hash of its identity. It equals itself alone all the same. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /** Cheaper than the identity hash. */
   @Override
   public int hashCode() {
     return index;

@@ -160,7 +160,7 @@ public final class Duties {
         restated.add(new Duty(first.resource(), first.node(), Duty.Task.REVIEW, "", digest));
       }
     }
-    return restated;
+    return List.copyOf(restated);
   }
 
   /** The binding duties that have not begun. */

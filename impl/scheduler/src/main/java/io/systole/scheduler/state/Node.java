@@ -271,7 +271,12 @@ public final class Node {
     utilization = ImmutableMap.copyOf(utilization);
   }
 
-  /** Cheaper than the hash of its identity. It equals itself alone all the same. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /** Cheaper than the identity hash. */
   @Override
   public int hashCode() {
     return index;

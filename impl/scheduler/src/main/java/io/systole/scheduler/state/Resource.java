@@ -457,7 +457,12 @@ public final class Resource {
     return false;
   }
 
-  /** Cheaper than the hash of its identity. It equals itself alone all the same. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /** Cheaper than the identity hash. */
   @Override
   public int hashCode() {
     return index;

@@ -48,14 +48,11 @@ final class ResourceReader {
   private Resource read(
       Definition definition, @Nullable Resource parent, int instance, boolean orphan) {
     Resource resource = add(new Resource.Draft(definition, parent, instance, orphan));
-    if (definition.kind == Resource.Kind.GROUP) {
-      for (Definition member : definition.parts) {
-        read(member, resource, instance, orphan);
-      }
-    } else if (definition.kind == Resource.Kind.CLONE) {
-      layOut(resource);
-    } else if (definition.kind == Resource.Kind.BUNDLE) {
-      BundleSpec.of(definition.xml).ifPresent(bundle -> layOut(resource, bundle));
+    switch (definition.kind) {
+      case GROUP -> definition.parts.forEach(member -> read(member, resource, instance, orphan));
+      case CLONE -> layOut(resource);
+      case BUNDLE -> BundleSpec.of(definition.xml).ifPresent(bundle -> layOut(resource, bundle));
+      case PRIMITIVE -> {}
     }
     return resource;
   }

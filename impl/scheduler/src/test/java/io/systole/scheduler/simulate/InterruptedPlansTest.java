@@ -66,7 +66,7 @@ class InterruptedPlansTest {
       String running = calls.get(i);
       breach(first, running).ifPresent(text -> found.add("during " + running + ", " + text));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static Optional<String> breach(InterruptedPlan first, String call) {

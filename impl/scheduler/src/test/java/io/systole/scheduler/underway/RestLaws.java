@@ -106,7 +106,7 @@ final class RestLaws {
             }
           }
         });
-    return breaches;
+    return List.copyOf(breaches);
   }
 
   /** The places whose last call is a failed monitor. */

@@ -30,7 +30,7 @@ public record ProblemText(Terminal terminal) {
         one.runbook().ifPresent(text -> lines.add(INDENT + "Runbook: " + PlainText.line(text)));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static boolean hasNoSection(Problem problem) {
