@@ -139,6 +139,14 @@ class RelayTest(unittest.TestCase):
                 self.assertEqual(status, self.answered(
                     ran(0, b"a"), lambda: self.start("crm_node", out=out))[0])
 
+    def test_unwanted_output_and_a_lost_message_keep_the_status(self) -> None:
+        for redirection in (">&-", "2>&-", "2>/dev/full"):
+            command = f'"$0"/relay "$0"/socket "$0" crm_node {redirection}'
+            done = self.answered(ran(105, b"a", b"b"), lambda: (subprocess.run(
+                ["sh", "-c", command, self.folder], env={"ASAN_OPTIONS": "detect_leaks=0"},
+                capture_output=True, timeout=SECONDS).returncode, b"", b""))
+            self.assertEqual(105, done[0], redirection)
+
     def test_only_a_small_plain_document_replaces_its_name(self) -> None:
         file = self.folder / "document"
         for text, is_sent in ((b" \n<a/>", True), (b"<a>\xc3\xa4</a>", False), (b"<\0a\0", False),

@@ -146,14 +146,16 @@ static int relay(const struct call *call, const struct bytes *cib) {
   if (!ran) {
     return DECLINED;
   }
-  if (!write_all(STDOUT_FILENO, from_base64(attribute(ran, " out=\""))) ||
-      !write_all(STDERR_FILENO, from_base64(attribute(ran, " err=\"")))) {
+  /* A caller that has closed the descriptor wants only the status. */
+  if (!write_all(STDOUT_FILENO, from_base64(attribute(ran, " out=\""))) && errno != EBADF) {
     if (errno == EPIPE) {
       return BROKEN_PIPE;
     }
     fprintf(stderr, "%s: cannot write the output: %s\n", call->words[0], strerror(errno));
     return FAILED;
   }
+  /* A lost message must not hide the status, on which agents decide. */
+  (void)write_all(STDERR_FILENO, from_base64(attribute(ran, " err=\"")));
   return atoi(attribute(ran, " exit=\""));
 }
 
