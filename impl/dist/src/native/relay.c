@@ -7,9 +7,11 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/time.h>
@@ -252,6 +254,8 @@ int main(int count, char **arguments) {
     fputs("usage: systole-relay SOCKET IMAGE COMMAND [ARGUMENT...]\n", stderr);
     return DECLINED;
   }
+  /* A caller signals only the launcher. The end of the connection then cancels the command. */
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
   struct call call = {.socket_path = arguments[1], .image = arguments[2], .words = arguments + 3};
   bool piped = shows_piped_cib(call.words[0]);
   if (count_own_variables() > (piped ? 1 : 0) || !is_welcomed(&call)) {

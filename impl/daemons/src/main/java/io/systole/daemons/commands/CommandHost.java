@@ -8,6 +8,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
+import io.systole.ipc.Peer;
 import io.systole.node.Builds;
 import io.systole.posix.Threads;
 import io.systole.xml.Element;
@@ -18,9 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -38,6 +41,7 @@ public final class CommandHost {
 
   private final RoleContext context;
   private final Semaphore places = new Semaphore(MAX_RUNNING);
+  private final Map<Thread, Peer> callers = new ConcurrentHashMap<>();
   private final Supplier<Optional<HostedCommands>> commands =
       Suppliers.memoize(() -> ServiceLoader.load(HostedCommands.class).findFirst());
 
@@ -58,8 +62,22 @@ public final class CommandHost {
     }
   }
 
+  /** Ends the waits of the caller's commands, so that a cancelled change is not made later. */
+  public void closed(Peer peer) {
+    callers.forEach((thread, caller) -> {
+      if (caller.number() == peer.number()) {
+        thread.interrupt();
+      }
+    });
+  }
+
   private void run(IpcRequest request) {
+    callers.put(Thread.currentThread(), request.peer());
     try {
+      if (!request.peer().isOpen()) {
+        request.reply(DECLINED);
+        return;
+      }
       Element call = request.body();
       request.reply(IpcClient.withNeighbours(neighbours(call), () -> answer(call)));
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
@@ -68,6 +86,7 @@ public final class CommandHost {
       String why = "internal error; see the log of the scheduler\n";
       request.reply(ran(INTERNAL_ERROR, new byte[0], why.getBytes(StandardCharsets.UTF_8)));
     } finally {
+      callers.remove(Thread.currentThread());
       places.release();
     }
   }

@@ -114,6 +114,7 @@ public final class SchedulerRole implements Role {
 
   @Override
   public void closed(Peer peer) {
+    commands.ifPresent(host -> host.closed(peer));
     long client = peer.number();
     if (keepers.remove(client) && !stopped) {
       worker.orElseThrow().execute(() -> kept = kept.filter(cib -> !cib.isOf(client)));
