@@ -14,6 +14,7 @@ import io.systole.cib.DurationSection;
 import io.systole.cib.DurationSection.Task;
 import io.systole.cib.DurationSection.Use;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.resources.GuestConnections;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
@@ -23,12 +24,15 @@ import io.systole.protocol.controller.ControllerEvent;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Measures the operations and fencings that this node runs, and stores their durations in the
@@ -52,6 +56,10 @@ final class DurationKeeper implements AutoCloseable {
 
   private final Map<Task, Long> measured = new HashMap<>();
   private final Map<String, Use> devices = new HashMap<>();
+
+  /** The deleted resources that the stored section still names. A new one may have the id. */
+  private final Set<String> deleted = new HashSet<>();
+
   private Optional<Fenced> fenced = Optional.empty();
   private Optional<EventLoop.Timer> write = Optional.empty();
   private Cib cib = Cib.empty();
@@ -92,7 +100,11 @@ final class DurationKeeper implements AutoCloseable {
         Optional<Element> resources = cib.configuration().child("resources");
         cib = changed.cib();
         cibSeconds = changed.nowSeconds();
-        if (refused || !resources.equals(cib.configuration().child("resources"))) {
+        boolean reconfigured = !resources.equals(cib.configuration().child("resources"));
+        if (reconfigured) {
+          forgetDeleted();
+        }
+        if (refused || reconfigured) {
           refused = false;
           postpone();
         }
@@ -164,22 +176,51 @@ final class DurationKeeper implements AutoCloseable {
   private void store() {
     fenced.ifPresent(one -> measured.put(Task.FENCING, withoutDelay(one)));
     fenced = Optional.empty();
-    Set<String> ids =
-        cib.configuration().descendants().map(Element::id).collect(Collectors.toSet());
-    measured.keySet().removeIf(task -> !isConfigured(task, ids));
-    devices.keySet().retainAll(ids);
-    DurationSection stored = DurationSection.of(cib.root(), context.node().value());
-    Map<Task, Long> millis = Maps.filterKeys(stored.millis(), task -> isConfigured(task, ids));
+    forgetDeleted();
+    Set<String> gone = Set.copyOf(deleted);
+    DurationSection stored = stored();
+    Map<Task, Long> millis =
+        Maps.filterKeys(stored.millis(), task -> !gone.contains(task.resource()));
     ImmutableMap<String, Use> uses =
-        merged(Maps.filterKeys(stored.devices(), ids::contains), devices);
+        merged(Maps.filterKeys(stored.devices(), id -> !gone.contains(id)), devices);
     if (measured.entrySet().stream().anyMatch(one -> differs(one, stored.millis()))
         || millis.size() < stored.millis().size()
         || !uses.equals(stored.devices())) {
       DurationSection next = new DurationSection(stored.node(), merged(millis, measured), uses);
       CibChange change = CibChange.of(ImmutableList.of(next.storedIn(cib.root())));
       manager.change(
-          CibEditCodec.write(change.from(Author.Simple.CLUSTER)), () -> {}, () -> refused = true);
+          CibEditCodec.write(change.from(Author.Simple.CLUSTER)),
+          () -> deleted.removeAll(gone),
+          () -> refused = true);
     }
+  }
+
+  private DurationSection stored() {
+    return DurationSection.of(cib.root(), context.node().value());
+  }
+
+  private void forgetDeleted() {
+    Set<String> primitives = ids("primitive");
+    Set<String> bundles = ids("bundle");
+    Predicate<String> isGone = id -> !isConfigured(id, primitives, bundles);
+    measured.keySet().removeIf(task -> isGone.test(task.resource()));
+    devices.keySet().removeIf(isGone);
+    DurationSection stored = stored();
+    Set<String> named =
+        Stream.concat(
+                stored.millis().keySet().stream().map(Task::resource),
+                stored.devices().keySet().stream())
+            .collect(Collectors.toSet());
+    deleted.retainAll(named);
+    named.stream().filter(isGone).forEach(deleted::add);
+  }
+
+  private Set<String> ids(String kind) {
+    return cib.configuration().child("resources").stream()
+        .flatMap(all -> Stream.concat(all.descendants(), GuestConnections.of(all).stream()))
+        .filter(part -> part.is(kind))
+        .map(Element::id)
+        .collect(Collectors.toSet());
   }
 
   private static <K, V> ImmutableMap<K, V> merged(Map<K, V> old, Map<K, V> fresh) {
@@ -198,11 +239,10 @@ final class DurationKeeper implements AutoCloseable {
   }
 
   /** The parts of a bundle have its id, and an ending. */
-  private static boolean isConfigured(Task task, Set<String> ids) {
-    return task.equals(Task.FENCING)
-        || ids.contains(task.resource())
-        || ids.contains(
-            task.resource().replaceFirst("-((docker|podman|rkt)-\\d+|\\d+|ip-.*)$", ""));
+  private static boolean isConfigured(String id, Set<String> primitives, Set<String> bundles) {
+    return id.equals(Task.FENCING.resource())
+        || primitives.contains(id)
+        || bundles.contains(id.replaceFirst("-((docker|podman|rkt)-\\d+|\\d+|ip-.*)$", ""));
   }
 
   private static boolean differs(Map.Entry<Task, Long> one, Map<Task, Long> stored) {
