@@ -114,7 +114,7 @@ public final class ClassArchiveTraining {
     PacemakerCommands patient =
         new PacemakerCommands(PacemakerCommands.all(), terminal, Caller::ofProcess);
     long end = System.nanoTime() + LONGEST.toNanos();
-    while (patient.run(List.of("crmadmin", "-D", "--config", config)) != ExitCode.OK) {
+    while (!hasJoined(patient, config)) {
       if (System.nanoTime() - end > 0 || ProcessHandle.of(node).isEmpty()) {
         System.err.println("the node did not come up");
         return ExitCode.TIMEOUT;
@@ -135,6 +135,13 @@ public final class ClassArchiveTraining {
     }
     ExitCode simulated = simulate(new Terminal(nowhere, System.err, false), config);
     return simulated == ExitCode.OK ? Systole.rehearse(terminal, config) : simulated;
+  }
+
+  /** A DC answers before it has written the node's entry, which a permanent attribute needs. */
+  private static boolean hasJoined(PacemakerCommands commands, String config) {
+    return commands.run(List.of("crmadmin", "-D", "--config", config)) == ExitCode.OK
+        && commands.run(List.of("cibadmin", "-Q", "--xpath", "//nodes/node", "--config", config))
+            == ExitCode.OK;
   }
 
   /** The CIB of a file is also checked by the schema. */
