@@ -108,6 +108,13 @@ final class HostedCommandsTest {
   }
 
   @Test
+  void aFileAndATextExcludeEachOther() throws Exception {
+    String output =
+        shell("echo '<constraints/>' >one; cibadmin -M -o constraints -x one -X '<constraints/>'");
+    assertTrue(output.contains("exclude each other") && output.endsWith("status 64\n"), output);
+  }
+
+  @Test
   void anAgentSetsItsScore() throws Exception {
     assertEquals(
         "7\nstatus 0\n",

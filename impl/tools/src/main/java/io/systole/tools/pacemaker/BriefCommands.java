@@ -93,9 +93,15 @@ public final class BriefCommands implements HostedCommands {
 
   private static boolean isBrief(String command, CommandLine line) {
     return !hasAny(line, NEED_A_PROCESS)
+        && !hasTwoDocuments(line)
         && (COMMANDS.contains(command)
             || hasAny(line, ABOUT_THE_COMMAND)
             || hasAny(line, OPERATIONS.getOrDefault(command, ImmutableSet.of())));
+  }
+
+  /** The relay may have made one from a file. Only the original arguments show that conflict. */
+  private static boolean hasTwoDocuments(CommandLine line) {
+    return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;
   }
 
   private static boolean hasAny(CommandLine line, ImmutableSet<String> options) {
