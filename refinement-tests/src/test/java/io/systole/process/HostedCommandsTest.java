@@ -114,6 +114,14 @@ final class HostedCommandsTest {
     assertTrue(output.contains("exclude each other") && output.endsWith("status 64\n"), output);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cibadmin -Q", "TZ=UTC cibadmin -Q", "systole status", "crm_simulate -h"})
+  void aLostResultIsAFailureUnlessNobodyWantsIt(String command) throws Exception {
+    String output = shell(command + " >/dev/full");
+    assertTrue(output.contains("cannot write the output") && output.endsWith("status 1\n"), output);
+    assertTrue(shell(command + " >&-").endsWith("status 0\n"));
+  }
+
   @Test
   void anAgentSetsItsScore() throws Exception {
     assertEquals(

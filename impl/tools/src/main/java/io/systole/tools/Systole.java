@@ -36,12 +36,7 @@ public final class Systole {
 
   public static void main(String[] args) {
     ExitCode code = new Systole(CommandTable.all(), Terminal.ofProcess()).run(List.of(args));
-    System.out.flush();
-    if (System.out.checkError() && code == ExitCode.OK) {
-      // Nobody reads any more, as in "systole status | head": what was asked for was done.
-      System.exit(ExitCode.OK.status());
-    }
-    System.exit(code.status());
+    ProcessExit.with("systole", code);
   }
 
   /** Shows the status and the help, for the archive of classes that is made meanwhile. */

@@ -10,6 +10,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Help;
 import io.systole.tools.OutputFormat;
+import io.systole.tools.ProcessExit;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.attribute.AttributeTool;
@@ -62,8 +63,7 @@ public final class PacemakerCommands {
   public static void main(String[] args) {
     ExitCode code =
         new PacemakerCommands(all(), Terminal.ofProcess(), Caller::ofProcess).run(List.of(args));
-    System.out.flush();
-    System.exit(code.status());
+    ProcessExit.with(args.length > 0 ? args[0] : "systole", code);
   }
 
   /** All of them. */

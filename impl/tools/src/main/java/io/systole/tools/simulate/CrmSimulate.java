@@ -4,6 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Version;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.ProcessExit;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
 import java.io.PrintWriter;
@@ -31,8 +32,7 @@ public final class CrmSimulate {
 
   public static void main(String[] args) {
     ExitCode code = new CrmSimulate(Terminal.ofProcess()).run(List.of(args));
-    System.out.flush();
-    System.exit(code.status());
+    ProcessExit.with(NAME, code);
   }
 
   public ExitCode run(List<String> args) {

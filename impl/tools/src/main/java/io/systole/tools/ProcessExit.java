@@ -1,0 +1,33 @@
+package io.systole.tools;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+
+/** Ends the process of a command. A result that was not written whole is a failure. */
+public final class ProcessExit {
+  private static final Path OUTPUT = Path.of("/proc/self/fd/1");
+
+  private ProcessExit() {}
+
+  public static void with(String program, ExitCode code) {
+    if (System.out.checkError() && code == ExitCode.OK && isOutputWanted()) {
+      System.err.println(program + ": cannot write the output; the disk may be full");
+      System.exit(ExitCode.ERROR.status());
+    }
+    System.exit(code.status());
+  }
+
+  /** A closed descriptor wants no output, nor does a pipe whose reader has ended. */
+  private static boolean isOutputWanted() {
+    try {
+      return Files.readSymbolicLink(OUTPUT).isAbsolute()
+          && Files.getPosixFilePermissions(OUTPUT, LinkOption.NOFOLLOW_LINKS)
+              .contains(PosixFilePermission.OWNER_WRITE);
+    } catch (IOException unknown) {
+      return true;
+    }
+  }
+}
