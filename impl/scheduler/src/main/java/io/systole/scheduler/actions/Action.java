@@ -242,13 +242,9 @@ public final class Action {
             : ImmutableMap.<String, String>builder().putAll(meta).putAll(more).buildKeepingLast();
   }
 
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return this == other;
-  }
-
   /** Cheaper than the identity hash. */
   @Override
+  @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {
     return index;
   }

@@ -271,13 +271,9 @@ public final class Node {
     utilization = ImmutableMap.copyOf(utilization);
   }
 
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return this == other;
-  }
-
   /** Cheaper than the identity hash. */
   @Override
+  @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {
     return index;
   }

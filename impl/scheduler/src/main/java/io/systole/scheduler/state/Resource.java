@@ -457,13 +457,9 @@ public final class Resource {
     return false;
   }
 
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return this == other;
-  }
-
   /** Cheaper than the identity hash. */
   @Override
+  @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {
     return index;
   }
