@@ -246,7 +246,8 @@ class StoreSimulationTest {
     private void relist(ImmutableSet<NodeName> nodes) {
       if (hasJournal(nodes)) {
         stores.listed = nodes;
-        Sets.union(someNodes(), someNodes()).forEach(machine -> stores.list(machine, nodes));
+        Set<NodeName> first = someNodes();
+        Sets.union(first, someNodes()).forEach(machine -> stores.list(machine, nodes));
       }
     }
 
