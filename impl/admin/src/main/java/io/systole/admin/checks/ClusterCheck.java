@@ -18,6 +18,7 @@ import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,17 +43,24 @@ public final class ClusterCheck {
 
   /** Checks the nodes that answer through the cluster. They must run on Corosync. */
   public static CheckResults run(Session session) throws AdminException {
+    requireCorosync(session);
+    return run(session, CorosyncConf.DEFAULT, Reach.CLUSTER);
+  }
+
+  private static void requireCorosync(Session session) throws AdminException {
     if (session.configuration().engine().type() == EngineType.JGROUPS) {
       throw new AdminException(
           AdminException.Kind.NOT_INSTALLED,
           "the checks are for nodes on Corosync, and this node has the embedded engine",
           "");
     }
-    return run(session, CorosyncConf.DEFAULT, Reach.CLUSTER);
   }
 
   public static CheckResults run(Session session, Path corosyncConf, Reach reach)
       throws AdminException {
+    if (!Files.exists(corosyncConf) && session.isNode()) {
+      requireCorosync(session);
+    }
     try {
       return run(session, CorosyncConf.read(corosyncConf), reach);
     } catch (CorosyncConf.MalformedException e) {

@@ -26,6 +26,15 @@ class CheckCommandTest {
       """;
 
   @Test
+  void theEmbeddedEngineIsNamedAsTheCauseOfAMissingFile(@TempDir Path folder) throws Exception {
+    try (LoneNode node = LoneNode.start(folder)) {
+      Invocation.Answer answer =
+          Invocation.on(node, "cluster", "check", "--conf", folder.resolve("none").toString());
+      assertTrue(answer.text().contains("this node has the embedded engine"), answer::text);
+    }
+  }
+
+  @Test
   void aSilenceLastsUntilItsDate(@TempDir Path folder) throws Exception {
     String conf = Files.writeString(folder.resolve("conf"), CONF.replace(',', '\n')).toString();
     try (LoneNode node = LoneNode.start(folder)) {
