@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.agents.NewResource;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.SetKind;
+import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,7 +85,9 @@ public record CloneResource(
         OperationSettings.all(resource).stream()
             .filter(op -> op.attribute("name", "").equals("monitor"))
             .toList();
-    if (monitors.size() != 1 || monitors.getFirst().has("role")) {
+    if (monitors.size() != 1
+        || Role.parse(monitors.getFirst().attribute("role", ""))
+            .equals(Optional.of(Role.PROMOTED))) {
       return resource;
     }
     NewResource agent =

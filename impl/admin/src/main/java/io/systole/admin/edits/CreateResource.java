@@ -113,9 +113,8 @@ public record CreateResource(
     primitive = SettingWriter.added(draft, primitive, SetKind.UTILIZATION, settings.utilization());
     boolean advised = !flags.contains(Flag.BARE);
     if (advised) {
-      primitive =
-          primitive.plus(
-              draft.withFreeIds(advice.orElseThrow().operations(flags.contains(Flag.PROMOTABLE))));
+      Element operations = advice.orElseThrow().operations(flags.contains(Flag.PROMOTABLE));
+      primitive = primitive.plus(draft.withFreeIds(withGivenRole(operations)));
     }
     // The first operation of a name and role changes the advised one. Further ones are added.
     Set<String> given = new HashSet<>();
@@ -126,6 +125,17 @@ public record CreateResource(
           advised && first ? operation.setIn(draft, primitive) : operation.addTo(draft, primitive);
     }
     return primitive;
+  }
+
+  /** A monitor without a role would run beside the given one of the unpromoted role. */
+  private Element withGivenRole(Element advised) {
+    Element monitor = advised.children().getFirst();
+    Element unpromoted = monitor.with("role", "Unpromoted");
+    List<OperationSettings> given = settings.operations();
+    return given.stream().anyMatch(one -> one.isLike(unpromoted))
+            && given.stream().noneMatch(one -> one.isLike(monitor))
+        ? advised.withChild(0, unpromoted)
+        : advised;
   }
 
   @Override

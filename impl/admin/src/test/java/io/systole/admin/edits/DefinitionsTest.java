@@ -177,6 +177,7 @@ final class DefinitionsTest {
           <op name='monitor' interval='5s'/><op name='monitor' interval='6s'/> | 2
           <op name='stop' interval='0'/> | 1
           <op name='monitor' interval='5s'/> | 2
+          <op name='monitor' interval='5s' role='Unpromoted'/> | 2
           """)
   void onlyALoneMonitorGetsOneForThePromotedInstance(String operations, int count)
       throws Exception {
@@ -186,6 +187,19 @@ final class DefinitionsTest {
     assertEquals(count, OperationSettings.all(cluster.find("a").orElseThrow()).size());
     assertEquals(
         count > 1 && !operations.contains("6s"), cluster.find("a-monitor-promoted").isPresent());
+  }
+
+  @Test
+  void aMonitorOfTheUnpromotedRoleReplacesTheAdvisedOne() throws Exception {
+    SimulatedCluster cluster = saved("");
+    cluster.apply(
+        creation("a", "stateful", settings("", "", "", "monitor interval=31s role=Unpromoted")));
+    assertEquals(
+        List.of("31s"),
+        OperationSettings.all(cluster.find("a").orElseThrow()).stream()
+            .filter(op -> op.attribute("name", "").equals("monitor"))
+            .map(op -> op.attribute("interval", ""))
+            .toList());
   }
 
   @Test
