@@ -5,6 +5,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.FileCib;
+import io.systole.admin.access.KnownFencing;
 import io.systole.admin.access.LiveCib;
 import io.systole.admin.access.PipedCib;
 import io.systole.admin.access.RemoteCib;
@@ -44,6 +45,7 @@ public class Session implements AutoCloseable {
   private Optional<AgentCatalog> catalog = Optional.empty();
   private Optional<Duration> changeTimeout = Optional.empty();
   private boolean showsProgress;
+  private boolean awaitsAttributes;
 
   /**
    * @param file the node's configuration
@@ -170,7 +172,8 @@ public class Session implements AutoCloseable {
     NodeConfiguration node = configuration();
     ClusterClient client =
         new ClusterClient(node.run(), caller.command(), user())
-            .onRemoteNode(node.engine().type() == NodeConfiguration.EngineType.REMOTE);
+            .onRemoteNode(node.engine().type() == NodeConfiguration.EngineType.REMOTE)
+            .queuesAttributes(!awaitsAttributes && !caller.agentsResource().isEmpty());
     client.holdChanges(changeTimeout, caller);
     clients.add(client);
     return client;
@@ -217,7 +220,7 @@ public class Session implements AutoCloseable {
 
   /** Sends a {@code <fence>} request, and returns the result when the cluster knows it. */
   public Element fence(Element request) throws AdminException {
-    return cluster().fenceKnownToAll(request);
+    return KnownFencing.run(cluster(), request);
   }
 
   /**
@@ -276,6 +279,11 @@ public class Session implements AutoCloseable {
         // The process is ending, and runs the task.
       }
     };
+  }
+
+  /** Lets also an agent wait until its transient attributes are set. */
+  public void awaitAttributes() {
+    awaitsAttributes = true;
   }
 
   /** Sets how long changes wait for a fencing. */

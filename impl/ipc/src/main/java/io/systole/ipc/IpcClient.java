@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 
 /** A conversation with a role on this node. Safe to use from any thread. */
 public final class IpcClient implements Conversation {
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Requests that may wait for the server to read them. */
   private static final int MAX_QUEUED = 4096;
@@ -150,6 +151,26 @@ public final class IpcClient implements Conversation {
   /** Asks and waits for the answer. */
   public Element request(Element body, Duration timeout) throws IpcException {
     return request(body, timeout, Function.identity());
+  }
+
+  /**
+   * Asks, and returns when the request is done. After two seconds it is enough that the server has
+   * queued it. The answer to {@code query} shows that, since a server takes requests in order.
+   */
+  public void queue(Element body, Element query) throws IpcException {
+    CompletableFuture<Element> answer = new CompletableFuture<>();
+    send(body, answer);
+    try {
+      Element _ = await(answer, PATIENCE, body.name());
+    } catch (IpcException e) {
+      if (e.kind() != IpcException.Kind.TIMED_OUT) {
+        throw e;
+      }
+      Element _ = request(query);
+      if (answer.isDone()) {
+        Element _ = await(answer, Duration.ZERO, body.name());
+      }
+    }
   }
 
   private Element request(Element body, Duration timeout, Function<Element, Element> atArrival)

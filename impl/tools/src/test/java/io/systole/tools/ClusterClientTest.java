@@ -139,6 +139,24 @@ final class ClusterClientTest {
     }
   }
 
+  @Test
+  void anAgentDoesNotWaitForAnAttributeThatIsQueued() throws Exception {
+    BlockingQueue<String> asked = new LinkedBlockingQueue<>();
+    ServerOptions options = ServerOptions.of(run.resolve("attributes.sock"), "attributes", "test");
+    try (IpcServer _ =
+        IpcServer.open(
+            options,
+            request -> {
+              asked.add(request.body().name());
+              if (!request.body().is("update")) {
+                request.reply(Element.of("attributes"));
+              }
+            })) {
+      client.queuesAttributes(true).setAttribute("n1", "master-db", "1");
+      assertEquals(List.of("update", "attributes"), List.copyOf(asked));
+    }
+  }
+
   private void answer(IpcRequest request) {
     if (request.body().is("subscribe") && changes.get() == 0) {
       request.reply(Element.of("cib", "id", "present"));

@@ -19,9 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -48,6 +45,7 @@ public final class ClusterClient implements AutoCloseable {
   private ChangeWait.Settings waits =
       new ChangeWait.Settings(Optional.empty(), "", Optional.empty(), _ -> {});
   private boolean onRemoteNode;
+  private boolean queuesAttributes;
 
   /** Some agents set attributes in {@code validate-all}. In a preview that must have no effect. */
   private boolean inPreview;
@@ -189,38 +187,6 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Has a node fenced. After a success it waits until the other nodes have received the result,
-   * which is when they have noticed the loss of the node.
-   */
-  public Element fenceKnownToAll(Element request) throws AdminException {
-    BlockingQueue<String> known = new LinkedBlockingQueue<>();
-    try (ClusterClient watching = another()) {
-      watching.subscribe("fencer", event -> known.add(event.id()), () -> known.add(""));
-      Element fenced = fencer(request);
-      if (fenced.attribute("status", "").equals("ok")) {
-        awaitId(known, fenced.id());
-      }
-      return fenced;
-    }
-  }
-
-  /**
-   * Waits for the result to be delivered. A success stays valid if the fencer ends or the wait
-   * times out.
-   */
-  private static void awaitId(BlockingQueue<String> known, String wanted) {
-    long deadline = System.nanoTime() + AGREEMENT.toNanos();
-    try {
-      String id;
-      do {
-        id = known.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      } while (id != null && !id.isEmpty() && !id.equals(wanted));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /**
    * Sends a request to the fencer and waits as long as its agents take. The fencer ends each
    * operation by the timeouts of the devices, which only it knows.
    */
@@ -282,10 +248,23 @@ public final class ClusterClient implements AutoCloseable {
     update(Element.of("update", "node", node, "name", name));
   }
 
+  /** While a node is being lost, nothing is delivered. That can outlast an agent's timeout. */
   private void update(Element attribute) throws AdminException {
-    if (!inPreview) {
-      request("attributes", attribute);
+    try {
+      if (!inPreview && queuesAttributes) {
+        client("attributes").queue(attribute, Element.of("attributes"));
+      } else if (!inPreview) {
+        request("attributes", attribute);
+      }
+    } catch (IpcException e) {
+      throw failed("attributes", e);
     }
+  }
+
+  /** Lets a change of an attribute end while it is still queued. */
+  public ClusterClient queuesAttributes(boolean queues) {
+    queuesAttributes = queues;
+    return this;
   }
 
   /** Returns the DC, its epoch, and the join phase of each node. */
@@ -429,8 +408,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** A subscription has a connection of its own, so that no answer waits behind its events. */
-  private void subscribe(String role, Consumer<Element> watcher, Runnable closed)
-      throws AdminException {
+  void subscribe(String role, Consumer<Element> watcher, Runnable closed) throws AdminException {
     subscribe(role, Element.of("subscribe"), watcher, closed);
   }
 

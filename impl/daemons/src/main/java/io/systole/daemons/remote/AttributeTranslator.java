@@ -114,7 +114,11 @@ record AttributeTranslator(String node) implements Translator {
     }
     Values.millis(body.attribute("attr_dampening", ""))
         .ifPresent(delay -> update.attribute("delay", delay));
-    Element _ = session.ask(ROLE, update.build());
+    if (body.has("attr_sync_point")) {
+      Element _ = session.ask(ROLE, update.build());
+    } else {
+      session.queue(ROLE, update.build(), Element.of("attributes"));
+    }
   }
 
   /** A request without a node, a resource or an operation clears the failures of all of them. */

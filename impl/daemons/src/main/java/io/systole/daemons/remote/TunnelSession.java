@@ -82,9 +82,30 @@ final class TunnelSession implements Peer {
 
   /** Asks a daemon of this node with the rights of the remote node's name. */
   Element ask(String role, Element body) throws IpcException {
+    return ask(role, body, this::askAsCluster);
+  }
+
+  /** As {@link #ask}, for a request that may stay queued: see {@link IpcClient#queue}. */
+  void queue(String role, Element body, Element query) throws IpcException {
+    Element _ =
+        ask(
+            role,
+            body,
+            (_, admitted) -> {
+              daemon(role).queue(admitted, query);
+              return admitted;
+            });
+  }
+
+  private interface Asking {
+    Element ask(String role, Element body) throws IpcException;
+  }
+
+  private Element ask(String role, Element body, Asking asking) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
     pass(
         role,
+        asking,
         new RemoteRequest(
             this,
             body,
@@ -107,6 +128,10 @@ final class TunnelSession implements Peer {
 
   /** As {@link #ask}, for a request that takes its answer itself. */
   void pass(String role, IpcRequest request) {
+    pass(role, this::askAsCluster, request);
+  }
+
+  private void pass(String role, Asking asking, IpcRequest request) {
     new RequestGate(context, role)
         .admitRemote(
             request,
@@ -114,7 +139,7 @@ final class TunnelSession implements Peer {
               Element body = admitted.body();
               boolean named = role.equals("cib") && OF_A_USER.contains(body.name());
               try {
-                admitted.reply(askAsCluster(role, named ? body.with("user", node) : body));
+                admitted.reply(asking.ask(role, named ? body.with("user", node) : body));
               } catch (IpcException e) {
                 admitted.fail(e.error());
               }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.attributes.Sweeps;
@@ -132,6 +134,18 @@ class AttributesRoleTest {
     assertEquals(List.of(), n1.ask(ALL).children());
     bus.resume();
     assertEquals(1, Timeouts.await(subscribed).children().size());
+  }
+
+  @Test
+  void aQueuedChangeIsAppliedWhenMessagesAreDeliveredAgain() throws Exception {
+    n1.ask(update("a", "1"));
+    bus.pause();
+    try (IpcClient agent = IpcClient.connect(ClientOptions.of(n1.socket("attributes"), "a", "b"))) {
+      agent.queue(update("b", "1"), ALL);
+    }
+    assertEquals(1, n1.ask(ALL).children().size());
+    bus.resume();
+    n2.askUntil(ALL, all -> all.children().size() == 2);
   }
 
   @Test

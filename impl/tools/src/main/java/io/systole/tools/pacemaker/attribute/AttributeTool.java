@@ -67,7 +67,7 @@ public final class AttributeTool implements PacemakerCommand {
         .valueAlias("", "attr-value", "VALUE", "--update")
         .valueAlias("", "node-uname", "NODE", "--node")
         .flag("", "score", "Take value++ and value+=N for sums, as is always done.")
-        .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
+        .optional("W", "wait", "UNTIL", "Wait until the value is set, also in an agent.")
         .value("L", "list-options", "KIND", "Describe the options of a kind: cluster.")
         .flag("a", "all", "With --list-options: also those that are deprecated.")
         .addFormat()
@@ -123,6 +123,7 @@ public final class AttributeTool implements PacemakerCommand {
           "Error: must specify attribute name or pattern to " + (deletes ? "delete" : "update"),
           "--name is missing.");
     }
+    UpdaterTool.applyWait(context, line);
     CibAccess access = context.cib();
     Asked asked =
         new Asked(

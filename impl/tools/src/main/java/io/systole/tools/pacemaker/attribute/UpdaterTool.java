@@ -61,7 +61,7 @@ public final class UpdaterTool implements PacemakerCommand {
         .flag("A", "all", "With --query: of all nodes.")
         .value("d", "delay", "SECONDS", "Gather changes for so long before the CIB gets them.")
         .flag("p", "private", "Keep it out of the CIB.")
-        .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
+        .optional("W", "wait", "UNTIL", "Wait until the value is set, also in an agent.")
         .value("l", "lifetime", "LIFETIME", "Accepted, and without effect.")
         .value("s", "set", "SET", "Accepted, and without effect.")
         .flag("z", "utilization", "It is one of the node's utilization, such as its memory.")
@@ -83,6 +83,7 @@ public final class UpdaterTool implements PacemakerCommand {
     if (name.equals("query")) {
       return query(context, line);
     }
+    applyWait(context, line);
     Answer answer = new Answer(context, line);
     switch (name) {
       case "refresh" -> {}
@@ -90,6 +91,12 @@ public final class UpdaterTool implements PacemakerCommand {
       default -> change(context, line, command.map(Option::getValue));
     }
     return answer.end(ExitCode.OK);
+  }
+
+  static void applyWait(Context context, CommandLine line) {
+    if (line.hasOption("wait") && !line.getOptionValue("wait", "").equals("no")) {
+      context.awaitAttributes();
+    }
   }
 
   /** Sets the value, or deletes the attribute if there is none. */
