@@ -13,7 +13,7 @@ def count(site: Site, path: str) -> int:
 
 
 def restricted(site: Site) -> None:
-    """A user whom the lists let read, on a remote node."""
+    """A user on a remote node has the rights of the node's name, not those of its own."""
     def works(line: str) -> bool:
         return site.exec("node4", "setpriv", "--reuid=nobody", "--regid=haclient", "--clear-groups",
                          *f"/usr/sbin/{line}".split()).returncode == 0
@@ -23,11 +23,15 @@ def restricted(site: Site) -> None:
                   " xpath='/cib'/></acl_role><acl_target id='nobody'><role id='reader'/>"
                   "</acl_target></acls></configuration>")
     site.must("node1", "crm_attribute", "-n", "enable-acl", "-v", "true")
-    expect(works("cibadmin -Q"), True, "a read")
+    site.wait(lambda: not works("cibadmin -Q"), "the refusal of a node that no list names")
+    site.cibadmin("--create", "-o", "acls", "-X",
+                  "<acl_target id='rights-of-node4' name='node4'><role id='reader'/></acl_target>")
+    site.wait(lambda: works("cibadmin -Q"), "a read")
     expect(works("crm_attribute -n maintenance-mode -v true"), False, "a change")
     works("attrd_updater -n colour -U red")
     expect("green" in site.must("node4", "/usr/sbin/attrd_updater", "-Qn", "colour"), True,
            "an attribute after a refused update")
+    site.must("node1", "crm_attribute", "-n", "enable-acl", "-D")
 
 
 def tools(site: Site) -> None:
