@@ -75,7 +75,10 @@ public record DurationSection(
         .filter(one -> NodeName.same(one.id(), ID_PREFIX + node));
   }
 
-  /** The edit that stores this section in place of the node's last one. */
+  /**
+   * The edit that stores this section in place of the node's last one. Each entry has an id, since
+   * Pacemaker's {@code crm_diff} makes a wrong patch of siblings without one.
+   */
   public CibEdit storedIn(Element cib) {
     Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);
     millis.entrySet().stream()
@@ -84,12 +87,14 @@ public record DurationSection(
             section.child(
                 Element.of("took", "resource", one.getKey().resource)
                     .with("action", one.getKey().action)
-                    .with("millis", one.getValue().toString())));
+                    .with("millis", one.getValue().toString())
+                    .with("id", one.getKey().resource + ":" + one.getKey().action)));
     ImmutableSortedMap.copyOf(devices)
         .forEach((id, use) ->
             section.child(
                 Element.of("used", "device", id, "at", Long.toString(use.seconds))
-                    .with("worked", Boolean.toString(use.worked))));
+                    .with("worked", Boolean.toString(use.worked))
+                    .with("id", id + ":used")));
     return all(cib).containsKey(node)
         ? new CibEdit.Replace("status", section.build())
         : new CibEdit.Create("status", section.build());
