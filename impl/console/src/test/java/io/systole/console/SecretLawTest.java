@@ -61,6 +61,7 @@ class SecretLawTest {
   @ParameterizedTest
   @MethodSource("io.systole.testing.cibs.Laws#ofSuite")
   @Tag("slow")
+  @Timeout(4 * Timeouts.HANG_SECONDS) // the largest CIB needs three minutes of processor time
   void noOutputHasItInTheSuite(String name, @TempDir Path folder) throws Exception {
     noOutputHasIt(name, folder);
   }

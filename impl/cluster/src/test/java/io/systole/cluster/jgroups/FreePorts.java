@@ -28,7 +28,8 @@ final class FreePorts {
   static int next() {
     while (true) {
       int port = FIRST + NEXT.getAndIncrement() % RANGE;
-      if (reserve(port) && isFree(port) && isFree(port + WATCH_OFFSET)) {
+      int watch = port + WATCH_OFFSET;
+      if (reserve(port) && reserve(watch) && isFree(port) && isFree(watch)) {
         return port;
       }
     }
