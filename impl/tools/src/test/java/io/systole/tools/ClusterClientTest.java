@@ -5,19 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
+import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.Peer;
+import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
 import io.systole.xml.Element;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -139,21 +143,38 @@ final class ClusterClientTest {
     }
   }
 
-  @Test
-  void anAgentDoesNotWaitForAnAttributeThatIsQueued() throws Exception {
+  /** The attribute manager confirms a change only to a caller that should wait, and late. */
+  @ParameterizedTest
+  @CsvSource({"db, false, update attributes", "db, true, update", "'', false, update"})
+  void onlyAnAgentLeavesAnAttributeQueued(String resource, boolean awaits, String requests)
+      throws Exception {
     BlockingQueue<String> asked = new LinkedBlockingQueue<>();
+    Path file =
+        Files.writeString(
+            run.resolve("systole.xml"),
+            "<systole cluster='c' node='n1' run='.'><engine type='jgroups'>"
+                + "<member node='n1' id='1' address='127.0.0.1' port='7801'/></engine></systole>");
+    Caller caller =
+        new Caller(
+            "a", name -> name.equals("OCF_RESOURCE_INSTANCE") ? resource : "", false, _ -> {});
+    ServerHandler manager =
+        request -> {
+          asked.add(request.body().name());
+          if (!request.body().is("update")) {
+            request.reply(Element.of("attributes"));
+          } else if (requests.equals("update")) {
+            CompletableFuture.delayedExecutor(2500, TimeUnit.MILLISECONDS)
+                .execute(() -> request.reply(Element.of("updated")));
+          }
+        };
     ServerOptions options = ServerOptions.of(run.resolve("attributes.sock"), "attributes", "test");
-    try (IpcServer _ =
-        IpcServer.open(
-            options,
-            request -> {
-              asked.add(request.body().name());
-              if (!request.body().is("update")) {
-                request.reply(Element.of("attributes"));
-              }
-            })) {
-      client.queuesAttributes(true).setAttribute("n1", "master-db", "1");
-      assertEquals(List.of("update", "attributes"), List.copyOf(asked));
+    try (IpcServer _ = IpcServer.open(options, manager);
+        Session session = new Session(file, caller)) {
+      if (awaits) {
+        session.awaitAttributes();
+      }
+      session.cluster().setAttribute("n1", "master-db", "1");
+      assertEquals(requests, String.join(" ", asked));
     }
   }
 
