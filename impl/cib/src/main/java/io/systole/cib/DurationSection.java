@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param devices the last use of each fence device for a fencing from this node
  */
 public record DurationSection(
-    String node, ImmutableMap<Task, Long> millis, ImmutableMap<String, Use> devices) {
+    String node, ImmutableMap<Key, Long> millis, ImmutableMap<String, Use> devices) {
   private static final String ELEMENT = "durations";
   private static final String ID_PREFIX = "durations-";
 
@@ -28,19 +28,19 @@ public record DurationSection(
    * @param resource its id in the configuration; empty for a fencing
    * @param action such as {@code start} or {@code pre-promote}
    */
-  public record Task(String resource, String action) {
+  public record Key(String resource, String action) {
     /** A fencing, without the configured delays. */
-    public static final Task FENCING = new Task("", "fence");
+    public static final Key FENCING = new Key("", "fence");
 
-    private static final Comparator<Task> ORDER =
-        Comparator.comparing(Task::resource).thenComparing(Task::action);
+    private static final Comparator<Key> ORDER =
+        Comparator.comparing(Key::resource).thenComparing(Key::action);
 
-    /** The task of a graph's {@code <rsc_op>}. */
-    public static Task of(Element order) {
+    /** The key of a graph's {@code <rsc_op>}. */
+    public static Key of(Element order) {
       String id = order.child("primitive").map(Element::id).orElse("");
       String operation = order.attribute("operation", "");
       Element meta = order.child("attributes").orElse(order);
-      return new Task(
+      return new Key(
           id.replaceFirst(":\\d+$", ""),
           operation.equals("notify")
               ? meta.attribute("CRM_meta_notify_type", "")
@@ -82,7 +82,7 @@ public record DurationSection(
   public CibEdit storedIn(Element cib) {
     Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);
     millis.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey(Task.ORDER))
+        .sorted(Map.Entry.comparingByKey(Key.ORDER))
         .forEach(one ->
             section.child(
                 Element.of("took", "resource", one.getKey().resource)
@@ -101,9 +101,9 @@ public record DurationSection(
   }
 
   private static DurationSection read(Element section) {
-    Map<Task, Long> millis = new LinkedHashMap<>();
+    Map<Key, Long> millis = new LinkedHashMap<>();
     for (Element one : section.children("took")) {
-      Task task = new Task(one.attribute("resource", ""), one.attribute("action", ""));
+      Key task = new Key(one.attribute("resource", ""), one.attribute("action", ""));
       Optional.ofNullable(Longs.tryParse(one.attribute("millis", "")))
           .filter(took -> took >= 0 && took <= Integer.MAX_VALUE)
           .ifPresent(took -> millis.put(task, took));

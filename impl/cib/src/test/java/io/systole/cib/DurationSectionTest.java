@@ -3,7 +3,7 @@ package io.systole.cib;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.DurationSection.Task;
+import io.systole.cib.DurationSection.Key;
 import io.systole.cib.DurationSection.Use;
 import io.systole.xml.Element;
 import java.util.List;
@@ -15,7 +15,7 @@ final class DurationSectionTest {
     DurationSection section =
         new DurationSection(
             "n1",
-            ImmutableMap.of(new Task("a", "pre-start"), 1L, new Task("a-pre", "start"), 2L),
+            ImmutableMap.of(new Key("a", "pre-start"), 1L, new Key("a-pre", "start"), 2L),
             ImmutableMap.of("p", new Use(1, true), "q", new Use(2, false)));
     CibEdit.Create edit = (CibEdit.Create) section.storedIn(Element.of("cib"));
     assertEquals(

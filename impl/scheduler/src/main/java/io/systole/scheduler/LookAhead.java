@@ -86,7 +86,7 @@ final class LookAhead {
                 new Duty(
                     requireNonNull(one.resource()).nameOnNodes(),
                     new NodeName(requireNonNull(one.node()).name()),
-                    Duty.Task.START,
+                    Duty.Kind.START,
                     "",
                     ""))
             .toList());

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.RunningOperation;
 import io.systole.cib.DurationSection;
-import io.systole.cib.DurationSection.Task;
+import io.systole.cib.DurationSection.Key;
 import io.systole.cib.NodeState;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
@@ -35,7 +35,7 @@ public final class Timing implements Playthrough.Conditions {
   private final ClusterState cluster;
   private final Supplier<Equipment> equipment;
   private final ImmutableMap<String, DurationSection> byNode;
-  private final Map<Task, Long> anywhere = new HashMap<>();
+  private final Map<Key, Long> anywhere = new HashMap<>();
   private final Map<String, Integer> places = new HashMap<>();
 
   /** By resource, operation and node, the time for which an operation has been running. */
@@ -51,7 +51,7 @@ public final class Timing implements Playthrough.Conditions {
     equipment = Suppliers.memoize(() -> new Equipment(cluster));
     byNode = DurationSection.all(cluster.cib());
     byNode.values().forEach(one -> one.millis().forEach(this::longest));
-    Map<Task, Long> recorded = ImmutableMap.copyOf(anywhere);
+    Map<Key, Long> recorded = ImmutableMap.copyOf(anywhere);
     cluster.cib().child("status").stream()
         .flatMap(status -> status.children("node_state").stream())
         .forEach(this::readHistory);
@@ -88,7 +88,7 @@ public final class Timing implements Playthrough.Conditions {
     if (!action.is("rsc_op")) {
       return fencing(action, node);
     }
-    Task task = Task.of(action);
+    Key task = Key.of(action);
     Optional<Long> measured = measured(task, action.attribute("router_node", node));
     long done = elapsedMillis.getOrDefault(List.of(task.resource(), task.action(), node), 0L);
     return new Playthrough.Took(
@@ -97,15 +97,15 @@ public final class Timing implements Playthrough.Conditions {
 
   /** Whether an operation takes clearly longer than expected, so that its end is unknown. */
   public boolean isOverdue(RunningOperation running) {
-    Task task =
-        new Task(
+    Key task =
+        new Key(
             Running.configuredId(running.resource()),
             running.notification().orElse(running.operation()));
     return Estimate.isOverdue(
         running.elapsedSeconds() * 1000, measured(task, running.node()).orElse(OPERATION_MILLIS));
   }
 
-  private Optional<Long> measured(Task task, String node) {
+  private Optional<Long> measured(Key task, String node) {
     return Optional.ofNullable(byNode.get(node))
         .map(own -> own.millis().get(task))
         .or(() -> Optional.ofNullable(anywhere.get(task)));
@@ -124,8 +124,8 @@ public final class Timing implements Playthrough.Conditions {
             .orElse(Duration.ZERO)
             .plusSeconds(Values.integer(meta.attribute("CRM_meta_priority_fencing_delay"), 0));
     return new Playthrough.Took(
-        delay.toMillis() + anywhere.getOrDefault(Task.FENCING, FENCING_MILLIS),
-        anywhere.containsKey(Task.FENCING));
+        delay.toMillis() + anywhere.getOrDefault(Key.FENCING, FENCING_MILLIS),
+        anywhere.containsKey(Key.FENCING));
   }
 
   private void readHistory(Element state) {
@@ -142,13 +142,13 @@ public final class Timing implements Playthrough.Conditions {
         long millis = Values.leadingNumber(entry.attribute("exec-time", "")).orElse(0);
         if (millis > 0 && millis <= Integer.MAX_VALUE && !entry.id().endsWith("_last_failure_0")) {
           String id = Running.configuredId(resource.id());
-          longest(new Task(id, entry.attribute("operation", "")), millis);
+          longest(new Key(id, entry.attribute("operation", "")), millis);
         }
       }
     }
   }
 
-  private void longest(Task task, long millis) {
+  private void longest(Key task, long millis) {
     anywhere.merge(task, millis, Math::max);
   }
 }

@@ -8,7 +8,7 @@ import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Surroundings;
 import io.systole.admin.status.Running;
-import io.systole.cib.DurationSection.Task;
+import io.systole.cib.DurationSection.Key;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.Injections;
@@ -96,7 +96,7 @@ final class Trial implements Playthrough.Conditions {
             .anyMatch(one ->
                 one.task().equals(task)
                     && one.node().equals(action.attribute("on_node", ""))
-                    && Running.configuredId(one.resource()).equals(Task.of(action).resource()));
+                    && Running.configuredId(one.resource()).equals(Key.of(action).resource()));
     if (!fails) {
       return once;
     }

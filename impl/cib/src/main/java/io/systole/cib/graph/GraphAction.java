@@ -1,6 +1,7 @@
 package io.systole.cib.graph;
 
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,6 +33,10 @@ public record GraphAction(
 
   /** The exit code of an action for which no agent ran. No agent returns it. */
   public static final int RC_NOT_DONE = -1;
+
+  public Task task() {
+    return Task.of(operation);
+  }
 
   /** The node that does it: the router, if there is one. */
   public Optional<NodeName> performer() {

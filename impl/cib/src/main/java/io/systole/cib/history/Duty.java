@@ -14,10 +14,10 @@ import io.systole.kernel.NodeName;
  *     notification, a fencing, a clean-up, a hold or the review of a whole plan, which are owed
  *     whatever happens
  */
-public record Duty(String resource, NodeName node, Task task, String lastCall, String grounds) {
+public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
   /** The kind of step. */
-  public enum Task {
+  public enum Kind {
     DEMOTE,
     STOP,
     START,

@@ -79,7 +79,7 @@ public final class DutySection {
 
   private static Optional<Duty> duty(Element element) {
     String node = element.attribute("node", "");
-    return Stream.of(Duty.Task.values())
+    return Stream.of(Duty.Kind.values())
         .filter(task -> task.word().equals(element.attribute("task", "")) && NodeName.isValid(node))
         .findFirst()
         .map(task ->

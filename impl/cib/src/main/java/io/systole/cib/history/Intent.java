@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import java.time.Duration;
 
 /**
@@ -54,6 +55,14 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
 
     public boolean is(String name) {
       return operation.equals(name);
+    }
+
+    public Task task() {
+      return Task.of(operation);
+    }
+
+    public boolean is(Task task) {
+      return task() == task;
     }
 
     public boolean recurs() {

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -92,6 +93,10 @@ public record OperationRecord(Element element) {
 
   public String operation() {
     return element.attribute("operation", "");
+  }
+
+  public Task task() {
+    return Task.of(operation());
   }
 
   public int intervalMillis() {

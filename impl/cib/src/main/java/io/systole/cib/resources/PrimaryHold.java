@@ -46,7 +46,7 @@ public record PrimaryHold(String id, String resource, String node) {
   public static ImmutableList<PrimaryHold> owed(Cib cib) {
     Element configuration = cib.configuration();
     return DutySection.read(cib.status()).stream()
-        .filter(duty -> duty.task() == Duty.Task.HOLD)
+        .filter(duty -> duty.task() == Duty.Kind.HOLD)
         .filter(duty -> References.of(configuration).find(duty.resource()) != null)
         .filter(duty -> !exists(configuration, duty.resource(), duty.node().value()))
         .map(duty -> of(configuration, duty.resource(), spelling(cib, duty.node())))

@@ -11,7 +11,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.DurationSection;
-import io.systole.cib.DurationSection.Task;
+import io.systole.cib.DurationSection.Key;
 import io.systole.cib.DurationSection.Use;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.resources.GuestConnections;
@@ -54,7 +54,7 @@ final class DurationKeeper implements AutoCloseable {
   /** By transition key, or by the target of a fencing. */
   private final Map<Object, Begun> open = new LinkedHashMap<>();
 
-  private final Map<Task, Long> measured = new HashMap<>();
+  private final Map<Key, Long> measured = new HashMap<>();
   private final Map<String, Use> devices = new HashMap<>();
 
   /** The deleted resources that the stored section still names. A new one may have the id. */
@@ -70,7 +70,7 @@ final class DurationKeeper implements AutoCloseable {
   /** The time of its last change, for its rules. */
   private long cibSeconds;
 
-  private record Begun(Task task, Duration at) {}
+  private record Begun(Key task, Duration at) {}
 
   private record Fenced(NodeName target, Duration took) {}
 
@@ -82,11 +82,11 @@ final class DurationKeeper implements AutoCloseable {
   void performed(ControllerEffect effect) {
     switch (effect) {
       case ControllerEffect.Execute order ->
-          begin(order.key(), Task.of(order.operation()), Duration.ZERO);
+          begin(order.key(), Key.of(order.operation()), Duration.ZERO);
       case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
         // A plan takes an early fencing over.
         if (!open.containsKey(fence.target())) {
-          begin(fence.target(), Task.FENCING, fence.delay());
+          begin(fence.target(), Key.FENCING, fence.delay());
         }
       }
       case ControllerEffect.FenceEarly early -> performed(early.fence());
@@ -136,7 +136,7 @@ final class DurationKeeper implements AutoCloseable {
   }
 
   /** The histories have the durations of monitors. */
-  private void begin(Object key, Task task, Duration delay) {
+  private void begin(Object key, Key task, Duration delay) {
     if (!task.action().equals("monitor")) {
       open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));
     }
@@ -174,12 +174,12 @@ final class DurationKeeper implements AutoCloseable {
   }
 
   private void store() {
-    fenced.ifPresent(one -> measured.put(Task.FENCING, withoutDelay(one)));
+    fenced.ifPresent(one -> measured.put(Key.FENCING, withoutDelay(one)));
     fenced = Optional.empty();
     forgetDeleted();
     Set<String> gone = Set.copyOf(deleted);
     DurationSection stored = stored();
-    Map<Task, Long> millis =
+    Map<Key, Long> millis =
         Maps.filterKeys(stored.millis(), task -> !gone.contains(task.resource()));
     ImmutableMap<String, Use> uses =
         merged(Maps.filterKeys(stored.devices(), id -> !gone.contains(id)), devices);
@@ -208,7 +208,7 @@ final class DurationKeeper implements AutoCloseable {
     DurationSection stored = stored();
     Set<String> named =
         Stream.concat(
-                stored.millis().keySet().stream().map(Task::resource),
+                stored.millis().keySet().stream().map(Key::resource),
                 stored.devices().keySet().stream())
             .collect(Collectors.toSet());
     deleted.retainAll(named);
@@ -240,12 +240,12 @@ final class DurationKeeper implements AutoCloseable {
 
   /** The parts of a bundle have its id, and an ending. */
   private static boolean isConfigured(String id, Set<String> primitives, Set<String> bundles) {
-    return id.equals(Task.FENCING.resource())
+    return id.equals(Key.FENCING.resource())
         || primitives.contains(id)
         || bundles.contains(id.replaceFirst("-((docker|podman|rkt)-\\d+|\\d+|ip-.*)$", ""));
   }
 
-  private static boolean differs(Map.Entry<Task, Long> one, Map<Task, Long> stored) {
+  private static boolean differs(Map.Entry<Key, Long> one, Map<Key, Long> stored) {
     Long old = stored.get(one.getKey());
     return old == null || Math.abs(one.getValue() - old) > Math.max(LEAST_CHANGE_MILLIS, old / 10);
   }

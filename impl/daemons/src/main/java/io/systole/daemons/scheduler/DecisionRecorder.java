@@ -140,7 +140,7 @@ final class DecisionRecorder {
   private static Set<Resource> owing(ClusterState cluster, Families families) {
     Set<String> names = new HashSet<>();
     Duties.stored(cluster).stream()
-        .filter(duty -> duty.task() != Duty.Task.REVIEW || !duty.grounds().isEmpty())
+        .filter(duty -> duty.task() != Duty.Kind.REVIEW || !duty.grounds().isEmpty())
         .forEach(duty -> names.add(ClusterEvent.primitive(duty.resource())));
     return cluster.resources().stream()
         .filter(one -> names.contains(one.configId()))

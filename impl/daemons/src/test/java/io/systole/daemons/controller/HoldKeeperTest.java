@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** When the DC proposes the constraint of a hold. */
 class HoldKeeperTest {
-  private static final Duty HOLD = new Duty("db-clone", new NodeName("n2"), Duty.Task.HOLD, "", "");
+  private static final Duty HOLD = new Duty("db-clone", new NodeName("n2"), Duty.Kind.HOLD, "", "");
 
   private ManualNode node;
   private HoldKeeper keeper;

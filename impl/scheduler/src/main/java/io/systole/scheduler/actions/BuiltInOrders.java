@@ -299,8 +299,8 @@ final class BuiltInOrders {
     if (clone.ordered()) {
       instances.sort(Comparator.comparingInt(Resource::instance));
     }
-    List<Resource> starting = asOwed(instances, Duty.Task.START);
-    List<Resource> stopping = asOwed(instances, Duty.Task.STOP);
+    List<Resource> starting = asOwed(instances, Duty.Kind.START);
+    List<Resource> stopping = asOwed(instances, Duty.Kind.STOP);
     for (int i = 0; i < instances.size(); i++) {
       Resource instance = instances.get(i);
       add(instance);
@@ -325,7 +325,7 @@ final class BuiltInOrders {
   }
 
   /** Anonymous instances get other numbers during a recovery, but keep their order. */
-  private List<Resource> asOwed(List<Resource> instances, Duty.Task task) {
+  private List<Resource> asOwed(List<Resource> instances, Duty.Kind task) {
     Duties duties = actions.preferences.duties();
     if (instances.isEmpty() || !instances.getFirst().top().ordered()) {
       return instances;
@@ -335,7 +335,7 @@ final class BuiltInOrders {
             instance
                 .primitives()
                 .flatMapToInt(one ->
-                    (task == Duty.Task.START
+                    (task == Duty.Kind.START
                             ? Stream.ofNullable(actions.assignment.node(one))
                             : one.status().running().stream())
                         .mapToInt(node -> duties.place(one, task, node)))

@@ -188,11 +188,11 @@ final class ResourceActions {
         stops |= !actions.action(resource, "start", next, true).optional;
       }
     }
-    boolean owesStop = !stops && status.running().size() == 1 && owes(resource, Duty.Task.STOP);
+    boolean owesStop = !stops && status.running().size() == 1 && owes(resource, Duty.Kind.STOP);
     boolean owesDemotion =
         actions.nextRole(resource) == Role.PROMOTED
             && !status.failed()
-            && owes(resource, Duty.Task.DEMOTE);
+            && owes(resource, Duty.Kind.DEMOTE);
     if (owesDemotion) {
       actions.action(resource, "demote", next, false);
     }
@@ -209,7 +209,7 @@ final class ResourceActions {
   }
 
   /** Whether only a duty asks for a task of a resource that stays where it is. */
-  private boolean owes(Resource resource, Duty.Task task) {
+  private boolean owes(Resource resource, Duty.Kind task) {
     Node next = actions.assignment.node(resource);
     return actions.preferences.duties().owes(resource, task)
         && next != null

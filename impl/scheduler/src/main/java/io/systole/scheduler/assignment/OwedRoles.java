@@ -64,7 +64,7 @@ final class OwedRoles {
   void notePlace(Resource primitive) {
     // A resource whose copies cannot stop has no goal, and so cannot miss it.
     boolean staysOnSeveral =
-        primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Task.STOP);
+        primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
     // A start that is not owed is withheld, so it takes no node from the others.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)

@@ -37,7 +37,7 @@ record Cleanups(Agenda agenda, DutyStatement duties) {
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(
           List.of(
-              new Duty(resource.nameOnNodes(), new NodeName(node.name()), Duty.Task.CLEAR, "", "")),
+              new Duty(resource.nameOnNodes(), new NodeName(node.name()), Duty.Kind.CLEAR, "", "")),
           List.of(cleanup));
     }
   }

@@ -106,7 +106,7 @@ final class DutyStatement {
                 inherited.open().stream(),
                 running.stream()
                     .map(Intent::call)
-                    .map(one -> new Duty(one.resource(), one.node(), Duty.Task.REVIEW, "", "")))
+                    .map(one -> new Duty(one.resource(), one.node(), Duty.Kind.REVIEW, "", "")))
             .findFirst();
     if (any.isPresent() && !Duties.isReview(agenda.cluster)) {
       askForReview(any.get(), last);
@@ -119,7 +119,7 @@ final class DutyStatement {
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
     for (Duty duty : agenda.dutiesOfPrimaries()) {
-      List<Action> demotions = duty.task() == Duty.Task.RESIGN ? demotions(duty) : List.of();
+      List<Action> demotions = duty.task() == Duty.Kind.RESIGN ? demotions(duty) : List.of();
       if (demotions.isEmpty()) {
         lasting.put(duty.id(), duty);
         awaitProbe(duty);
@@ -139,7 +139,7 @@ final class DutyStatement {
   /** A probe that finds no former primary ends as expected, and yet it decides on a hold. */
   private void awaitProbe(Duty primary) {
     Node node = agenda.cluster.node(primary.node().value());
-    if (primary.task() != Duty.Task.RESIGN || node == null) {
+    if (primary.task() != Duty.Kind.RESIGN || node == null) {
       return;
     }
     List<Action> probes =
@@ -191,7 +191,7 @@ final class DutyStatement {
   private boolean isUnplannedFencing(Duty duty) {
     Resource machine = agenda.cluster.resource(duty.resource());
     Node host = agenda.cluster.node(duty.node().value());
-    return duty.task() == Duty.Task.FENCE
+    return duty.task() == Duty.Kind.FENCE
         && machine != null
         && host != null
         && machine.status().running().contains(host)
@@ -233,10 +233,10 @@ final class DutyStatement {
                     host.isMember()
                         || host.online()
                         || requireNonNull(guest.connection()).status().failed())
-                .map(host -> duty(machine, host, Duty.Task.FENCE)));
+                .map(host -> duty(machine, host, Duty.Kind.FENCE)));
   }
 
-  private static Duty duty(Resource resource, Node node, Duty.Task task) {
+  private static Duty duty(Resource resource, Node node, Duty.Kind task) {
     return new Duty(
         resource.nameOnNodes(),
         new NodeName(node.name()),
@@ -250,7 +250,7 @@ final class DutyStatement {
    * so a cluster whose plans never become empty is not restarted without a pause.
    */
   private void askForReview(Duty any, List<Action> last) {
-    Duty review = new Duty(any.resource(), any.node(), Duty.Task.REVIEW, "", "");
+    Duty review = new Duty(any.resource(), any.node(), Duty.Kind.REVIEW, "", "");
     agenda.ledger.replan(
         any.node(),
         "duties_done_0",
@@ -267,7 +267,7 @@ final class DutyStatement {
    */
   private void askForEarlyReviews(List<Duty> duties, ListMultimap<String, Action> actions) {
     ImmutableListMultimap<String, Duty> families = Multimaps.index(duties, Duty::grounds);
-    for (Duty review : Iterables.filter(duties, one -> one.task() == Duty.Task.REVIEW)) {
+    for (Duty review : Iterables.filter(duties, one -> one.task() == Duty.Kind.REVIEW)) {
       List<Action> own =
           families.get(review.grounds()).stream()
               .flatMap(one -> actions.get(one.id()).stream())
@@ -287,13 +287,13 @@ final class DutyStatement {
         || !NodeName.isValid(node.name())) {
       return Optional.empty();
     }
-    Optional<Duty.Task> task =
+    Optional<Duty.Kind> task =
         switch (action.task()) {
-          case "demote" -> Optional.of(Duty.Task.DEMOTE);
-          case "stop" -> Optional.of(Duty.Task.STOP);
-          case "start" -> Optional.of(Duty.Task.START);
-          case "promote" -> Optional.of(Duty.Task.PROMOTE);
-          case "migrate_to", "migrate_from" -> Optional.of(Duty.Task.MIGRATE);
+          case "demote" -> Optional.of(Duty.Kind.DEMOTE);
+          case "stop" -> Optional.of(Duty.Kind.STOP);
+          case "start" -> Optional.of(Duty.Kind.START);
+          case "promote" -> Optional.of(Duty.Kind.PROMOTE);
+          case "migrate_to", "migrate_from" -> Optional.of(Duty.Kind.MIGRATE);
           default -> Optional.empty();
         };
     return task.map(one -> duty(resource, node, one));

@@ -38,8 +38,8 @@ final class Rounds {
             () -> Duties.stored(cluster).stream().filter(one -> one.task().notifies()).toList());
   }
 
-  static Duty.Task notification(String task) {
-    return task.equals("stop") ? Duty.Task.NOTIFY_STOP : Duty.Task.NOTIFY_DEMOTE;
+  static Duty.Kind notification(String task) {
+    return task.equals("stop") ? Duty.Kind.NOTIFY_STOP : Duty.Kind.NOTIFY_DEMOTE;
   }
 
   NotificationRound of(Resource clone, String task) {

@@ -48,7 +48,7 @@ public final class Duties {
 
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
   private final Map<Resource, Outcome> outcomes = new LinkedHashMap<>();
-  private final SetMultimap<Resource, Duty.Task> undoing = LinkedHashMultimap.create();
+  private final SetMultimap<Resource, Duty.Kind> undoing = LinkedHashMultimap.create();
   private final List<Step> fenced = new ArrayList<>();
   private final List<Step> unshown = new ArrayList<>();
   private final Map<Resource, Resource> families = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public final class Duties {
   private final Map<String, Integer> places = new LinkedHashMap<>();
 
   /** A duty with its subjects. */
-  public record Step(Resource resource, Duty.Task task, Node node) {}
+  public record Step(Resource resource, Duty.Kind task, Node node) {}
 
   private Duties() {}
 
@@ -65,7 +65,7 @@ public final class Duties {
     Duties duties = new Duties();
     List<Duty> all = stored(cluster);
     all.stream()
-        .filter(one -> one.task() == Duty.Task.CLEAR)
+        .filter(one -> one.task() == Duty.Kind.CLEAR)
         .forEach(one -> duties.cleanups.add(one.id()));
     List<Duty> stored = all.stream().filter(one -> !one.grounds().isEmpty()).toList();
     if (stored.isEmpty()) {
@@ -119,7 +119,7 @@ public final class Duties {
   /** Whether the last plan has ended, and has asked for this one. */
   public static boolean isReview(ClusterState cluster) {
     return stored(cluster).stream()
-        .anyMatch(one -> one.task() == Duty.Task.REVIEW && one.grounds().isEmpty());
+        .anyMatch(one -> one.task() == Duty.Kind.REVIEW && one.grounds().isEmpty());
   }
 
   /**
@@ -157,7 +157,7 @@ public final class Duties {
           && renewed.contains(first.id())
           && !finished.contains(family.members().getFirst())
           && new Room(cluster, preferences, outcome).isLeftIn(family)) {
-        restated.add(new Duty(first.resource(), first.node(), Duty.Task.REVIEW, "", digest));
+        restated.add(new Duty(first.resource(), first.node(), Duty.Kind.REVIEW, "", digest));
       }
     }
     return List.copyOf(restated);
@@ -193,7 +193,7 @@ public final class Duties {
   /** Whether an earlier plan has put off clearing the failures of a primitive on a node. */
   public boolean owesCleanup(Resource primitive, Node node) {
     return !cleanups.isEmpty()
-        && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Task.CLEAR.word(), node.name()));
+        && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Kind.CLEAR.word(), node.name()));
   }
 
   /** The open duties whose results the histories seem to show already. */
@@ -215,17 +215,17 @@ public final class Duties {
   public boolean hasStarted(Resource primitive) {
     Node node = primitive.status().onlyRunning();
     return node != null
-        && binds(primitive, Duty.Task.START, node)
+        && binds(primitive, Duty.Kind.START, node)
         && !isOpen(primitive, "stop", node);
   }
 
   /** Whether the recovery has begun to move a primitive by a stop and a start. */
   public boolean rulesOutMigration(Resource primitive, Node target) {
-    return binds(primitive, Duty.Task.START, target)
-        && !binds(primitive, Duty.Task.MIGRATE, target);
+    return binds(primitive, Duty.Kind.START, target)
+        && !binds(primitive, Duty.Kind.MIGRATE, target);
   }
 
-  private boolean binds(Resource primitive, Duty.Task task, Node node) {
+  private boolean binds(Resource primitive, Duty.Kind task, Node node) {
     return families.containsKey(primitive) && place(primitive, task, node) >= 0;
   }
 
@@ -234,14 +234,14 @@ public final class Duties {
     return resource
         .primitives()
         .flatMap(one -> binding.get(one.nameOnNodes()).stream())
-        .anyMatch(one -> one.task() == Duty.Task.STOP);
+        .anyMatch(one -> one.task() == Duty.Kind.STOP);
   }
 
   /**
    * The place of a duty among the stored ones, or -1. Those of a clone are in the order of the
    * numbers that its instances had in the first plan.
    */
-  public int place(Resource primitive, Duty.Task task, Node node) {
+  public int place(Resource primitive, Duty.Kind task, Node node) {
     return places.isEmpty()
         ? -1
         : places.getOrDefault(Duty.id(primitive.nameOnNodes(), task.word(), node.name()), -1);
@@ -304,7 +304,7 @@ public final class Duties {
   }
 
   /** Whether a stop or demotion of a primitive is still owed. */
-  public boolean owes(Resource primitive, Duty.Task task) {
+  public boolean owes(Resource primitive, Duty.Kind task) {
     return undoing.containsEntry(primitive, task);
   }
 
@@ -331,7 +331,7 @@ public final class Duties {
           byName.get(duty.resource()).stream()
               .filter(one -> one.status().running().contains(node))
               .findFirst();
-      if (node != null && duty.task() == Duty.Task.STOP && !node.online() && there.isEmpty()) {
+      if (node != null && duty.task() == Duty.Kind.STOP && !node.online() && there.isEmpty()) {
         byName.get(duty.resource()).stream()
             .min(Comparator.comparing(one -> !one.status().running().isEmpty()))
             .ifPresent(one -> lost.add(new Step(one, duty.task(), node)));
@@ -441,7 +441,7 @@ public final class Duties {
     for (Resource instance : others) {
       Optional<Node> next =
           free.stream()
-              .filter(node -> migrates(instance) && binds(instance, Duty.Task.MIGRATE, node))
+              .filter(node -> migrates(instance) && binds(instance, Duty.Kind.MIGRATE, node))
               .findFirst()
               .or(() -> free.stream().findFirst());
       next.ifPresent(free::remove);
@@ -455,7 +455,7 @@ public final class Duties {
   }
 
   private boolean migrates(Resource instance) {
-    return running(instance).anyMatch(node -> binds(instance, Duty.Task.MIGRATE, node));
+    return running(instance).anyMatch(node -> binds(instance, Duty.Kind.MIGRATE, node));
   }
 
   /** An inactive resource without duties is left to the assignment. */
@@ -475,7 +475,7 @@ public final class Duties {
     return Stream.concat(
             names.stream()
                 .flatMap(name -> binding.get(name).stream())
-                .filter(duty -> duty.task() == Duty.Task.START)
+                .filter(duty -> duty.task() == Duty.Kind.START)
                 .map(duty -> duty.node().value()),
             names.stream().flatMap(name -> outcome.active().get(name).stream()))
         .distinct()

@@ -71,7 +71,7 @@ public final class FailedPrimaries {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
       Node node = builder.cluster.node(duty.node().value());
-      if (duty.task() == Duty.Task.HOLD && clone != null && node != null) {
+      if (duty.task() == Duty.Kind.HOLD && clone != null && node != null) {
         Element configuration = builder.cluster.cib().child("configuration").orElseThrow();
         String id = PrimaryHold.of(configuration, clone.id(), node.name()).id();
         builder.add(clone, node, -Score.INFINITY, id, PrimaryHold.REASON);
@@ -120,11 +120,11 @@ public final class FailedPrimaries {
     if (node == null) {
       return;
     }
-    if (stored.task() == Duty.Task.HOLD) {
+    if (stored.task() == Duty.Kind.HOLD) {
       Optional.ofNullable(cluster.resource(stored.resource()))
           .filter(clone -> !clone.orphan())
           .ifPresent(clone -> hold(clone, node));
-    } else if (stored.task() == Duty.Task.RESIGN && !node.maintenance()) {
+    } else if (stored.task() == Duty.Kind.RESIGN && !node.maintenance()) {
       cluster.resources().stream()
           .filter(one -> one.isPrimitive() && one.nameOnNodes().equals(stored.resource()))
           .filter(FailedPrimaries::applies)
@@ -201,7 +201,7 @@ public final class FailedPrimaries {
     NodeName name = new NodeName(node.name());
     clone.primitives().forEach(one -> owed.remove(resignation(one, node, "").id()));
     if (!PrimaryHold.exists(configuration, clone.id(), node.name())) {
-      owe(new Duty(clone.id(), name, Duty.Task.HOLD, "", ""));
+      owe(new Duty(clone.id(), name, Duty.Kind.HOLD, "", ""));
     }
   }
 
@@ -211,6 +211,6 @@ public final class FailedPrimaries {
 
   private static Duty resignation(Resource instance, Node node, String lastCall) {
     return new Duty(
-        instance.nameOnNodes(), new NodeName(node.name()), Duty.Task.RESIGN, lastCall, "");
+        instance.nameOnNodes(), new NodeName(node.name()), Duty.Kind.RESIGN, lastCall, "");
   }
 }

@@ -27,7 +27,7 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
             .forEach(node -> outcome.add(member, node, member.status().role() == Role.PROMOTED));
       }
     }
-    for (Duty.Task task : Duty.Task.values()) {
+    for (Duty.Kind task : Duty.Kind.values()) {
       family.duties().stream().filter(duty -> duty.task() == task).forEach(outcome::apply);
     }
     return outcome;

@@ -16,7 +16,7 @@ record Room(ClusterState cluster, Preferences preferences, Outcome outcome) {
   boolean isLeftIn(Families.Family family) {
     // A stop frees a place. An unmanaged member blocks a start only during a restart.
     boolean frees =
-        family.duties().stream().anyMatch(one -> one.task() == Duty.Task.STOP)
+        family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());
     ImmutableListMultimap<String, Resource> wanted =
         Multimaps.index(

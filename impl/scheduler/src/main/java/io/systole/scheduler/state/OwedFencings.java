@@ -19,7 +19,7 @@ final class OwedFencings {
     }
     ImmutableList<Duty> duties =
         DutySection.read(cluster.status).stream()
-            .filter(duty -> duty.task() == Duty.Task.FENCE)
+            .filter(duty -> duty.task() == Duty.Kind.FENCE)
             .collect(ImmutableList.toImmutableList());
     for (Node guest : cluster.nodes) {
       if (duties.stream().anyMatch(duty -> isOpen(duty, guest))) {

@@ -122,7 +122,7 @@ final class ResultReader {
     String lastCall = HistoryEntry.lastCall(outcome.entries).map(HistoryEntry::call).orElse("");
     return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         && DutySection.read(cluster.status).stream()
-            .filter(duty -> duty.task() == Duty.Task.STOP || duty.task() == Duty.Task.DEMOTE)
+            .filter(duty -> duty.task() == Duty.Kind.STOP || duty.task() == Duty.Kind.DEMOTE)
             .anyMatch(duty ->
                 duty.resource().equals(outcome.resource.nameOnNodes())
                     && NodeName.same(duty.node().value(), outcome.node.name)

@@ -268,7 +268,7 @@ class DutiesTest {
   @Test
   void noReviewFollowsAReview() {
     cib.resources(primitive("db"));
-    Duty review = new Duty("db", new NodeName("n1"), Duty.Task.REVIEW, "", "");
+    Duty review = new Duty("db", new NodeName("n1"), Duty.Kind.REVIEW, "", "");
     assertTrue(asksForReview(cib.build()));
     assertFalse(
         asksForReview(

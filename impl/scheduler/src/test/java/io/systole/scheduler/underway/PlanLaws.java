@@ -69,7 +69,7 @@ final class PlanLaws {
     boolean reviewsEarly =
         whole.cib().child("status").stream()
             .flatMap(status -> DutySection.read(status).stream())
-            .anyMatch(one -> one.task() == Duty.Task.REVIEW);
+            .anyMatch(one -> one.task() == Duty.Kind.REVIEW);
     int steps = run(whole, _ -> {});
     if (whole.isStuck() || steps == MAX_STEPS) {
       breaches.add("STUCK: a plan does not end");

@@ -106,8 +106,8 @@ class StoredDutiesTest {
     cib.ran("n3", "db", "monitor=7");
     owe("db stop n2; db stop n3");
     Duties duties = duties();
-    assertFalse(duties.owes(resource("db:0"), Duty.Task.STOP));
-    assertTrue(duties.owes(resource("db:1"), Duty.Task.STOP));
+    assertFalse(duties.owes(resource("db:0"), Duty.Kind.STOP));
+    assertTrue(duties.owes(resource("db:1"), Duty.Kind.STOP));
     assertEquals("db:2", duties.unshown().getFirst().resource().id());
     assertTrue(duties.stops(resource("dbs")));
     assertFalse(duties.stops(resource("app")));
@@ -246,7 +246,7 @@ class StoredDutiesTest {
     promotable("clone-max=3");
     owe("db start n3; db start n2");
     Duties duties = duties();
-    assertEquals(1, duties.place(resource("db:0"), Duty.Task.START, node("n2")));
+    assertEquals(1, duties.place(resource("db:0"), Duty.Kind.START, node("n2")));
     assertEquals(
         List.of(0, 1, -1),
         steps("db start n3; db start n2; db start n1").stream().map(duties::place).toList());
@@ -397,7 +397,7 @@ class StoredDutiesTest {
   }
 
   private boolean owesReview() {
-    return stored.stream().anyMatch(one -> one.task() == Duty.Task.REVIEW);
+    return stored.stream().anyMatch(one -> one.task() == Duty.Kind.REVIEW);
   }
 
   private CibBuilder promotable(String meta) {
@@ -413,7 +413,7 @@ class StoredDutiesTest {
 
   /** A failure is a cause, which these tests are not about. */
   private List<Duty> regrounded() {
-    List<Duty> steps = stored.stream().filter(one -> one.task() != Duty.Task.REVIEW).toList();
+    List<Duty> steps = stored.stream().filter(one -> one.task() != Duty.Kind.REVIEW).toList();
     stored = List.of();
     cluster = read();
     return restated(steps);
@@ -435,7 +435,7 @@ class StoredDutiesTest {
           return new Duty(
               words.get(0),
               new NodeName(node.name()),
-              Duty.Task.valueOf(Ascii.toUpperCase(words.get(1))),
+              Duty.Kind.valueOf(Ascii.toUpperCase(words.get(1))),
               Duties.lastCall(new Subjects(cluster).on(words.get(0), node).orElseThrow(), node),
               "");
         })

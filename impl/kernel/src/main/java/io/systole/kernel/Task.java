@@ -1,0 +1,98 @@
+package io.systole.kernel;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import java.util.Arrays;
+
+/**
+ * The kind of an operation, or of another action of a plan. Code decides by the task. The name is
+ * text only in the CIB, in graphs, in messages and in the call of an agent.
+ *
+ * <p>A configuration may have operations with any name. Their task is {@link #OTHER}, so a record
+ * that can hold such an operation keeps the name too.
+ */
+public enum Task {
+  START("start"),
+  STOP("stop"),
+  MONITOR("monitor"),
+  PROMOTE("promote"),
+  DEMOTE("demote"),
+  NOTIFY("notify"),
+  /** The first half of a live migration. It runs on the source. */
+  MIGRATE_TO("migrate_to"),
+  /** The second half of a live migration. It runs on the target. */
+  MIGRATE_FROM("migrate_from"),
+  /** Applies changed parameters with an agent of OCF 1.0. */
+  RELOAD("reload"),
+  /** Applies changed parameters with an agent of OCF 1.1. */
+  RELOAD_AGENT("reload-agent"),
+
+  /** The executor ends a recurring operation. No agent runs. */
+  CANCEL("cancel"),
+  /** The executor forgets a resource. No agent runs. */
+  DELETE("delete"),
+
+  /** The fencer switches a node off or on. */
+  FENCE("stonith"),
+  /** A controller leaves the cluster. */
+  SHUTDOWN("do_shutdown"),
+  CLEAR_FAIL_COUNT("clear_failcount"),
+  /** The DC erases a resource's history on a node that is down. */
+  DELETE_HISTORY("lrm_delete"),
+  /** All probes of a node have ended. Only old graphs have it. */
+  PROBES_DONE("probe_complete"),
+
+  /** All parts of a group, clone or bundle have started. */
+  STARTED("running"),
+  STOPPED("stopped"),
+  PROMOTED("promoted"),
+  DEMOTED("demoted"),
+  NOTIFIED("notified"),
+
+  /** Any other name. */
+  OTHER("");
+
+  private static final ImmutableMap<String, Task> BY_WORD =
+      Maps.uniqueIndex(Arrays.asList(values()), Task::word);
+
+  private final String word;
+
+  Task(String word) {
+    this.word = word;
+  }
+
+  /** The task with exactly this name, or {@link #OTHER}. */
+  public static Task of(String word) {
+    return BY_WORD.getOrDefault(word, OTHER);
+  }
+
+  /** Pacemaker's name of the task; empty for {@link #OTHER}. */
+  public String word() {
+    return word;
+  }
+
+  /** Whether it is a half of a live migration. */
+  public boolean migrates() {
+    return this == MIGRATE_TO || this == MIGRATE_FROM;
+  }
+
+  public boolean reloads() {
+    return this == RELOAD || this == RELOAD_AGENT;
+  }
+
+  /** Whether it is a stop or a demotion. */
+  public boolean takesDown() {
+    return this == STOP || this == DEMOTE;
+  }
+
+  /** Whether it is a start or a promotion. */
+  public boolean bringsUp() {
+    return this == START || this == PROMOTE;
+  }
+
+  /** The same as {@link #word}, so that a task can be part of a key or a message. */
+  @Override
+  public String toString() {
+    return word;
+  }
+}
