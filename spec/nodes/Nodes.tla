@@ -17,14 +17,14 @@ Returns ==
    Completed(1, Silent, {1, 3}, Everybody), Completed(1, Silent, {1, 3}, {1, 3}),
    Completed(1, View({1, 2}, {1}), {1}, Everybody),
    [Completed(1, Lost, {1, 3}, Everybody) EXCEPT !.confirmedOff = {2, 3}, !.recorded = {1}],
-   Plain("OfficeLeft"), Plain("HoldPassed"), Plain("GroupsReentered"),
+   Plain("SteppedDown"), Plain("HoldPassed"), Plain("GroupsReentered"),
    Ended(1, 2, "off", TRUE), Ended(1, 3, "off", TRUE)}
-    \cup {Of(type, "node", 2) : type \in {"JoinConfirmed", "ReturnLimitPassed", "ExecutorDoubted"}}
+    \cup {Of(type, "node", 2) : type \in {"JoinConfirmed", "ReturnLimitPassed", "MemberOverdue"}}
 
 Results ==
   {Joined(2, Everybody), Completed(2, Lost, {1, 3}, Everybody), Planned(2, "reboot", In(Lost, 2)),
    Planned(2, "on", In(Lost, 2)), Ended(1, 2, "reboot", TRUE), Ended(1, 2, "reboot", FALSE),
-   Of("FencingOverdue", "target", 2), Plain("OfficeLeft"), Heard(2, Some(Epoch(1)), TRUE, FALSE),
+   Of("FencingOverdue", "target", 2), Plain("SteppedDown"), Heard(2, Some(Epoch(1)), TRUE, FALSE),
    Heard(2, None, FALSE, FALSE), Heard(2, None, FALSE, TRUE)}
     \cup {Ended(2, 2, action, succeeded) : action \in {"reboot", "on"}, succeeded \in BOOLEAN}
 
@@ -34,7 +34,7 @@ Remote ==
    [Planned(4, "on", [In(All, 2) EXCEPT !.fencer = FALSE]) EXCEPT !.empty = TRUE],
    Ended(1, 4, "reboot", TRUE), Ended(2, 4, "reboot", TRUE), Ended(2, 4, "reboot", FALSE),
    Heard(4, Some(Epoch(2)), TRUE, FALSE), Heard(4, Some(Epoch(2)), FALSE, FALSE),
-   Of("FencerConnected", "situation", In(All, 2)), Plain("FencerLost"), Of("ExecutorDoubted", "node", 2)}
+   Of("FencerConnected", "situation", In(All, 2)), Plain("FencerLost"), Of("MemberOverdue", "node", 2)}
 
 Admission ==
   {Joined(2, Everybody), Joined(3, Everybody), [Joined(3, Everybody) EXCEPT !.round = None],
@@ -52,7 +52,7 @@ Early ==
            situation |-> In(Lost, 2)] : number \in {1, 2}}
 
 (* Each situation differs from the first in one condition. *)
-Doubts(view) ==
+Situations(view) ==
   LET s == In(view, 2)
   IN {s, [s EXCEPT !.fencer = FALSE], [s EXCEPT !.view = None], [s EXCEPT !.view[1].quorate = FALSE],
       [s EXCEPT !.view[1].quorate = FALSE, !.policy.ignoresQuorum = TRUE]}
@@ -61,16 +61,16 @@ Certainty ==
   {Joined(1, Everybody), Joined(1, {1, 2}), Joined(1, {1, 3}), Ended(1, 2, "off", TRUE),
    TermEnd(2, None, In(Lost, 2)), [TermEnd(2, Some(2), In(Lost, 2)) EXCEPT !.term = 0],
    TermEnd(2, Some(2), In(View({1, 3}, {1}), 2)), Completed(2, Alone, {1}, Everybody)}
-    \cup {TermEnd(2, Some(2), s) : s \in Doubts(Lost)}
+    \cup {TermEnd(2, Some(2), s) : s \in Situations(Lost)}
     \cup {[type |-> "DevicesCorrected", absent |-> {2, 3}, plannable |-> plannable, situation |-> s] :
-            plannable \in BOOLEAN, s \in Doubts(Lost)}
+            plannable \in BOOLEAN, s \in Situations(Lost)}
 
 Silence ==
   LET s == In(All, 2)
       others == {[s EXCEPT !.policy.enabled = FALSE], [s EXCEPT !.policy.maintenance = TRUE],
                  [s EXCEPT !.seen = Epoch(0)], [s EXCEPT !.seen = <<2, 3>>]}
   IN {LastCall(members, voters, t) : members \in {Everybody, Everybody \cup {5}},
-                                     voters \in {{1}, {1, 2}, {1, 3}, {2, 3}}, t \in Doubts(All) \cup others}
+                                     voters \in {{1}, {1, 2}, {1, 3}, {2, 3}}, t \in Situations(All) \cup others}
        \cup {[type |-> "VotingChanged", ended |-> ended, begun |-> begun] : ended, begun \in BOOLEAN}
        \cup {Plain("SilencePassed"), Completed(2, Alone, {1}, Everybody), Ended(2, 1, "off", FALSE),
              Completed(2, All, Everybody, Everybody), Ended(2, 1, "off", TRUE)}
@@ -95,10 +95,10 @@ InBounds(s) ==
 
 Outcomes(kind) ==
   CASE kind \in {"HoldPassed", "ReturnLimitPassed"} -> {"TIMER_OVER"}
-    [] kind \in {"OfficeLeft", "FencingPlanned", "DevicesCorrected"} -> {"NOT_DC"}
+    [] kind \in {"SteppedDown", "FencingPlanned", "DevicesCorrected"} -> {"NOT_DC"}
     [] kind = "PeerFenced" -> {"ALREADY_AWAITED", "STALE_FENCING"}
     [] kind = "TermEnded" -> {"ALREADY_CONSIDERED"}
-    [] kind = "ExecutorDoubted" -> {"NOT_A_MEMBER"}
+    [] kind = "MemberOverdue" -> {"NOT_A_MEMBER"}
     [] OTHER -> {}
 
 vars == <<node, does>>
@@ -119,7 +119,7 @@ Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 FencedIsNotAwaited == \A n \in N!Missing(node) : ~N!IsFenced(node, n)
 
-OnlyTheDcRecords == node.office = None => Among(does, "RecordWithoutController") = {}
+OnlyTheDcRecords == node.dcRound = None => Among(does, "RecordWithoutController") = {}
 
 OnlyAnAwaitedNodeIsGivenUp ==
   [][node'.tracker.givenUp \subseteq node.tracker.givenUp \cup node.tracker.awaited]_vars

@@ -76,7 +76,7 @@ Unclean == {n \in expected : standing[n] \in {"LEFT_BEHIND", "WITHOUT_CONTROLLER
 
 SeesView ==
   /\ view # Actual /\ view' = Actual
-  /\ Take(<<Plain("OfficeLeft"), Viewed(Actual, Up),
+  /\ Take(<<Plain("SteppedDown"), Viewed(Actual, Up),
             [Joined(epoch, {}) EXCEPT !.round = None, !.offer = None]>>, "electing")
   /\ UNCHANGED <<epoch, answers, world>>
 
@@ -165,7 +165,7 @@ Connects ==
 (* Another node joins, or a deadline passes. *)
 NeedsRound ==
   /\ phase = "complete" /\ Fault("round")
-  /\ Take(<<Plain("OfficeLeft")>>, "electing")
+  /\ Take(<<Plain("SteppedDown")>>, "electing")
   /\ UNCHANGED <<view, epoch, answers, health, holds, suspect>>
 
 (* A late reset of a node that has joined again is a reason for another fencing. *)

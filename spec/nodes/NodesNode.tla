@@ -11,14 +11,14 @@ Forgetful ==
    admission |-> [awaited |-> <<>>, overtaken |-> {}, barred |-> {}]]
 
 NoEarly(epoch) == [epoch |-> epoch, target |-> None, result |-> None]
-Initial == [tracker |-> Forgetful, office |-> None, early |-> NoEarly(0)]
+Initial == [tracker |-> Forgetful, dcRound |-> None, early |-> NoEarly(0)]
 
 (* A fencing counts only if its target has not been a member since the request. *)
 Counts(s, n, asOf) == asOf >= s.tracker.since /\ asOf >= At(s.tracker.lastMember, n, 0)
 IsFenced(s, n) == Has(s.tracker.fencings, n) /\ Counts(s, n, s.tracker.fencings[n])
 
-IsDc(s) == IsSome(s.office)
-Dc(s) == The(s.office)
+IsDc(s) == IsSome(s.dcRound)
+Dc(s) == The(s.dcRound)
 IsHeld(s) == IsDc(s) /\ Dc(s).held
 IsDown(s, n) == IsDc(s) /\ n \in Dc(s).fenced
 Bars(s, n) == n \in s.tracker.admission.barred
@@ -63,7 +63,7 @@ EpochOpened(s, peers) ==
   IN Draft([s EXCEPT !.tracker.admission.barred = a.overtaken \cap peers \cap DOMAIN a.awaited])
 
 Resign(d) ==
-  EmitAll([d EXCEPT !.to.office = None],
+  EmitAll([d EXCEPT !.to.dcRound = None],
           Each(DOMAIN Dc(d.to).fencing, LAMBDA n : Target("CancelDeadline", n))
             \o <<Plain("CancelHold"), Plain("Resign")>>)
 
@@ -93,7 +93,7 @@ ViewChanged(self, s, e) == Await(self, Draft(s), e.view, e.expected, e.expected.
 
 JoinConfirmed(s, n) == Forget(Draft(s), {n})
 
-Release(d) == [d EXCEPT !.to.office[1].held = FALSE]
+Release(d) == [d EXCEPT !.to.dcRound[1].held = FALSE]
 
 HoldPassedOutcome(s) ==
   IF ~IsHeld(s) THEN "TIMER_OVER"
@@ -124,13 +124,13 @@ RecordMember(d, n, asOf) ==
       free == IF IsHeld(gone.to) /\ gone.to.tracker.awaited = {}
               THEN Emit(Release(gone), Plain("CancelHold")) ELSE gone
   IN IF ~IsDc(d.to) THEN free
-     ELSE Emit([free EXCEPT !.to.office[1].members = @ \ {n}, !.to.office[1].fenced = @ \cup {n}],
+     ELSE Emit([free EXCEPT !.to.dcRound[1].members = @ \ {n}, !.to.dcRound[1].fenced = @ \cup {n}],
                Node("RecordFenced", n))
 
 Record(d, n, asOf, remote) == IF remote THEN RecordRemote(d, n, asOf) ELSE RecordMember(d, n, asOf)
 
 DropTask(d, n) ==
-  Emit(IF IsDc(d.to) THEN [d EXCEPT !.to.office[1].fencing = Without(@, {n})] ELSE d,
+  Emit(IF IsDc(d.to) THEN [d EXCEPT !.to.dcRound[1].fencing = Without(@, {n})] ELSE d,
        Target("CancelDeadline", n))
 
 Conclude(d, n, task, succeeded) ==
@@ -164,7 +164,7 @@ Unfenced(d, e) ==
 (* An earlier DC's fencing of a cluster node is as good as this DC's own. *)
 Fenced(d, e) ==
   LET n == e.target
-      done == Emit(AdmitReleased(Record(d, n, Number(e.epoch), e.remote)), Plain("ReviewMandate"))
+      done == Emit(AdmitReleased(Record(d, n, Number(e.epoch), e.remote)), Plain("ReviewTerm"))
   IN Succeed(done, n, IF IsDown(done.to, n) THEN Task(done.to, n, TRUE) ELSE OwnTask(done.to, e))
 
 TakeResult(self, before, e) ==
@@ -232,7 +232,7 @@ FencingPlanned(s, e) ==
   LET n == e.target
       fences == Fences(e.task.action)
       underWay == IsSome(Task(s, n, fences))
-      noted == Draft([s EXCEPT !.office[1].fencing = With(@, n, e.task)])
+      noted == Draft([s EXCEPT !.dcRound[1].fencing = With(@, n, e.task)])
       begun == EmitIf(Emit(noted, Target("StartDeadline", n)), fences, Node("ForgetUnfencing", n))
   IN Guarded(AsDcOutcome(s), s,
        IF underWay THEN noted
@@ -323,22 +323,22 @@ RoundCompleted(self, s, e) ==
       d == EmitAll(GiveUp(timed, late), Each(late, LAMBDA n : Node("CancelReturnLimit", n)))
       t == d.to.tracker
       held == t.awaited # {} /\ \A n \in e.expected.up \ e.view.nodes : IsFenced(d.to, n)
-      office == [epoch |-> e.epoch, quorate |-> e.view.quorate, members |-> e.confirmed,
+      dcRound == [epoch |-> e.epoch, quorate |-> e.view.quorate, members |-> e.confirmed,
                  fenced |-> {}, fencing |-> <<>>, held |-> held]
       restless == {n \in e.confirmed : e.holdLimit > 0 /\ At(t.recent, n, 0) >= e.holdLimit}
       known == e.view.members \cup e.recorded \cup {n \in DOMAIN t.fencings : IsFenced(d.to, n)}
-  IN EmitAll(EmitIf([d EXCEPT !.to.office = Some(office)], held, Plain("StartHold")),
+  IN EmitAll(EmitIf([d EXCEPT !.to.dcRound = Some(dcRound)], held, Plain("StartHold")),
              Append(Each(restless, LAMBDA n : [type |-> "HoldBack", node |-> n, lately |-> t.recent[n]]),
                     Of("RecordStandings", "standings", [n \in known |-> Standing(d.to, e, n)])))
 
-OfficeLeft(s) == Guarded(AsDcOutcome(s), s, Resign(Draft(s)))
+SteppedDown(s) == Guarded(AsDcOutcome(s), s, Resign(Draft(s)))
 
-ExecutorDoubtedOutcome(s, n) ==
+MemberOverdueOutcome(s, n) ==
   IF ~IsDc(s) \/ n \notin Dc(s).members THEN "NOT_A_MEMBER"
   ELSE "Taken"
 
-ExecutorDoubted(s, n) ==
-  Guarded(ExecutorDoubtedOutcome(s, n), s, Taken(s, <<Of("RepeatRound", "round", Dc(s).epoch)>>))
+MemberOverdue(s, n) ==
+  Guarded(MemberOverdueOutcome(s, n), s, Taken(s, <<Of("RepeatRound", "round", Dc(s).epoch)>>))
 
 Step(self, s, e) ==
   CASE e.type = "ViewChanged" -> ViewChanged(self, s, e)
@@ -347,10 +347,10 @@ Step(self, s, e) ==
     [] e.type = "JoinObserved" -> JoinObserved(self, s, e)
     [] e.type = "JoinConfirmed" -> JoinConfirmed(s, e.node)
     [] e.type = "RoundCompleted" -> RoundCompleted(self, s, e)
-    [] e.type = "OfficeLeft" -> OfficeLeft(s)
+    [] e.type = "SteppedDown" -> SteppedDown(s)
     [] e.type = "HoldPassed" -> HoldPassed(s)
     [] e.type = "ReturnLimitPassed" -> ReturnLimitPassed(s, e.node)
-    [] e.type = "ExecutorDoubted" -> ExecutorDoubted(s, e.node)
+    [] e.type = "MemberOverdue" -> MemberOverdue(s, e.node)
     [] e.type = "FencingPlanned" -> FencingPlanned(s, e)
     [] e.type = "TermEnded" -> TermEnded(self, s, e)
     [] e.type = "LastCallPassed" -> LastCallPassed(self, s, e)

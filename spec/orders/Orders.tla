@@ -25,7 +25,7 @@ Messages ==
     \cup [type : {"EndReported"}, key : {1}, underWay : BOOLEAN, expected : BOOLEAN,
           notification : BOOLEAN]
     \cup [type : {"EntryInherited"}, key : {1},
-          evidence : [succeeded : Maybe(BOOLEAN), reported : BOOLEAN, connected : BOOLEAN,
+          inherited : [succeeded : Maybe(BOOLEAN), reported : BOOLEAN, connected : BOOLEAN,
                       running : BOOLEAN, migration : BOOLEAN, active : BOOLEAN]]
     \cup [type : {"Ordered"}, sender : {2, 3}, order : {Start, [Start EXCEPT !.to = 3]},
           authority : Authorities, executor : BOOLEAN]
@@ -59,7 +59,7 @@ InBounds(s) == TRUE
 Outcomes(kind) ==
   CASE kind \in {"Ordered", "WitnessAsked", "ShutdownOrdered"} ->
          {"NOT_ADDRESSED", "OLD_EPOCH", "NOT_FROM_DC", "NOT_CONFIRMED"}
-    [] kind = "EntryInherited" -> {"NO_EVIDENCE"} [] kind = "PendingDue" -> {"TIMER_OVER"}
+    [] kind = "EntryInherited" -> {"MAY_STILL_RUN"} [] kind = "PendingDue" -> {"TIMER_OVER"}
     [] kind \in {"Executed", "HistoryArrived"} -> {} [] OTHER -> {"NOT_ASKED"}
 
 vars == <<node, does>>
@@ -91,9 +91,9 @@ OnlyThePresentDcIsObeyed ==
                       /\ ~Before(e.order.epoch, e.authority.seen))
 
 (* An assumption of Recovery: an operation that may still run keeps its entry. *)
-OnlyEvidenceEndsAnEntry ==
+OnlyAReportEndsAnEntry ==
   Whenever("EntryInherited", "EndInherited",
-           LAMBDA e : IsSome(e.evidence.succeeded) \/ e.evidence.reported)
+           LAMBDA e : IsSome(e.inherited.succeeded) \/ e.inherited.reported)
 
 OnlyRecordedOrdersAreSent == Whenever("WitnessAnswered", "SendOrder", LAMBDA e : e.underWay /\ e.next = None)
 

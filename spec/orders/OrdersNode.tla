@@ -48,12 +48,12 @@ Ending(x) ==
   ELSE "NEVER_BEGUN"
 
 EntryInheritedOutcome(x) ==
-  IF x.succeeded = None /\ (~x.reported \/ (x.connected /\ x.running)) THEN "NO_EVIDENCE"
+  IF x.succeeded = None /\ (~x.reported \/ (x.connected /\ x.running)) THEN "MAY_STILL_RUN"
   ELSE "Taken"
 
 EntryInherited(s, e) ==
-  Guarded(EntryInheritedOutcome(e.evidence), s,
-          Taken(s, <<Ends("EndInherited", e.key, Ending(e.evidence))>>))
+  Guarded(EntryInheritedOutcome(e.inherited), s,
+          Taken(s, <<Ends("EndInherited", e.key, Ending(e.inherited))>>))
 
 -----------------------------------------------------------------------------
 (* A member *)
@@ -100,11 +100,11 @@ WriteResult(s, e) ==
   LET d == Finish(Draft(s), e.key)
       rest == d.to.outstanding
       kind == s.outstanding[e.key].kind
-      company == [kind |-> kind, busy |-> DOMAIN rest # {},
+      further == [kind |-> kind, busy |-> DOMAIN rest # {},
                   coming |-> Cardinality({key \in DOMAIN rest \ d.to.shown : rest[key].kind = kind})]
   IN Emit(d, [type |-> "WriteResult", key |-> e.key, order |-> OrderOf(s, e.key),
               shown |-> e.key \in s.shown,
-              company |-> IF Has(s.outstanding, e.key) /\ e.rc = 0 THEN Some(company) ELSE None])
+              further |-> IF Has(s.outstanding, e.key) /\ e.rc = 0 THEN Some(further) ELSE None])
 
 (* The late result of a monitor must not revive a fenced remote node. *)
 Executed(s, e) ==

@@ -17,11 +17,11 @@ Wanted(levels) == [type : {"PlanWanted"}, level : levels]
 Count == [node |-> 2, name |-> "count"]
 Owes == [type |-> "AttributeWanted", attribute |-> Count, value |-> "1"]
 Observed(started) == [type : {"RunObserved"}, started : started, writing : BOOLEAN]
-Beginning == {Plain("OfficeTaken"), Plain("StatesWritten"), Ask, Read}
+Beginning == {Plain("BecameDc"), Plain("StatesWritten"), Ask, Read}
 
 Asking ==
   Beginning \cup Wanted({"REFUTED"})
-    \cup [type : {"OfficeLeft", "CibCaughtUp", "RetryDue", "DelayPassed", "SchedulerLost"}]
+    \cup [type : {"SteppedDown", "CibCaughtUp", "RetryDue", "DelayPassed", "SchedulerLost"}]
     \cup {Owes, Of("AttributeSeen", "attribute", Count), [Read EXCEPT !.recheck = Some(1000)],
           [Ask EXCEPT !.delayed = TRUE], [Ask EXCEPT !.readiness.held = TRUE]}
     \cup {[Ask EXCEPT !.readiness[fact] = FALSE] : fact \in {"ledger", "scheduler", "current"}}

@@ -49,9 +49,9 @@ WhileRunningOutcome(s) ==
 -----------------------------------------------------------------------------
 (* The round, and reasons to plan *)
 
-OfficeTaken(s) == Want(Draft([Off(s.questions) EXCEPT !.stage = "SETTLING"]))
+BecameDc(s) == Want(Draft([Off(s.questions) EXCEPT !.stage = "SETTLING"]))
 
-OfficeLeft(s) ==
+SteppedDown(s) ==
   AsDc(s, Taken(Off(s.questions), <<Cancel("FENCING_RETRY"), Cancel("SCHEDULE_RETRY"),
                                     Cancel("RECHECK"), Cancel("TRANSITION_DELAY")>>))
 
@@ -181,8 +181,8 @@ RunEnded(s, complete) ==
   AsDc(s, EmitIf(Progressed(Idle(Draft(s))), ~complete, Start("SCHEDULE_RETRY")))
 
 Step(self, s, e) ==
-  CASE e.type = "OfficeTaken" -> OfficeTaken(s)
-    [] e.type = "OfficeLeft" -> OfficeLeft(s)
+  CASE e.type = "BecameDc" -> BecameDc(s)
+    [] e.type = "SteppedDown" -> SteppedDown(s)
     [] e.type = "StatesWritten" -> StatesWritten(s)
     [] e.type = "CibCaughtUp" -> CibCaughtUp(s)
     [] e.type = "PlanWanted" -> PlanWanted(s, e.level)

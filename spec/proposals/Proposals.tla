@@ -16,26 +16,26 @@ New == <<2, 1>>
 Wanted(purpose, round, edit) ==
   Of("EditsWanted", "batch", [purpose |-> purpose, round |-> round, subject |-> "", edits |-> <<edit>>])
 
-Results(companies) == [type : {"ResultsWanted"}, round : {Old}, edits : {<<9>>}, company : companies]
-Company(kind, coming, busy) == Some([kind |-> kind, coming |-> coming, busy |-> busy])
+Results(variants) == [type : {"ResultsWanted"}, round : {Old}, edits : {<<9>>}, further : variants]
+FurtherResults(kind, coming, busy) == Some([kind |-> kind, coming |-> coming, busy |-> busy])
 Flush == Of("FlushDue", "ready", TRUE)
 
 Answers ==
   {Wanted("CONFIGURATION", Old, 1), Wanted("LEDGER", Old, 2), Wanted("HISTORY", Old, 3), Flush,
-   Plain("Rested"), Plain("OfficeLeft"), Of("CibLost", "seen", Old), Of("CibLost", "seen", New)}
+   Plain("Rested"), Plain("SteppedDown"), Of("CibLost", "seen", Old), Of("CibLost", "seen", New)}
     \cup [type : {"EditsAccepted"}, number : {0, 1}, version : {4}, seen : {Old, New}]
     \cup [type : {"EditsRefused"}, number : {1}, again : BOOLEAN, seen : {Old}]
 
 Order ==
   {Wanted("UPKEEP", Old, 1), Wanted("UPKEEP", New, 2), Wanted("LEDGER", Old, 3), Flush,
-   Of("FlushDue", "ready", FALSE), Plain("ResultsOutdated"), Plain("OfficeLeft"),
+   Of("FlushDue", "ready", FALSE), Plain("ResultsOutdated"), Plain("SteppedDown"),
    Plain("GatheringPassed"), [type |-> "IdChanged", old |-> "1", id |-> "2"]}
-    \cup Results({None, Company("MONITOR", 0, TRUE)})
+    \cup Results({None, FurtherResults("MONITOR", 0, TRUE)})
 
 Gathering ==
-  Results({Company("OPERATION", coming, TRUE) : coming \in 0..2}
-            \cup {Company("MONITOR", 0, busy) : busy \in BOOLEAN}
-            \cup {Company("PROBE", coming, TRUE) : coming \in {0, 1, 15, 16, 300}})
+  Results({FurtherResults("OPERATION", coming, TRUE) : coming \in 0..2}
+            \cup {FurtherResults("MONITOR", 0, busy) : busy \in BOOLEAN}
+            \cup {FurtherResults("PROBE", coming, TRUE) : coming \in {0, 1, 15, 16, 300}})
 
 Events ==
   CASE Alphabet = "answers" -> Answers [] Alphabet = "order" -> Order

@@ -20,25 +20,25 @@ Plus(s, batch) ==
   [s EXCEPT !.waiting = IF batch.purpose = "LEDGER" /\ \A other \in Batches(s) : IsGathered(other)
                         THEN <<batch>> \o @ ELSE Append(@, batch)]
 
-Waits(company, begun) ==
-  CASE company.kind = "OPERATION" -> company.coming >= (IF begun THEN 1 ELSE 2)
-    [] company.kind = "PROBE" -> company.coming >= (IF begun THEN 1 ELSE 16)
-    [] company.kind = "MONITOR" -> begun \/ company.busy
+Waits(further, begun) ==
+  CASE further.kind = "OPERATION" -> further.coming >= (IF begun THEN 1 ELSE 2)
+    [] further.kind = "PROBE" -> further.coming >= (IF begun THEN 1 ELSE 16)
+    [] further.kind = "MONITOR" -> begun \/ further.busy
 
-Patience(company) ==
-  CASE company.kind = "OPERATION" -> 50
-    [] company.kind = "PROBE" -> IF company.coming > 200 THEN 1000 ELSE 5 * company.coming
-    [] company.kind = "MONITOR" -> 150
+Patience(further) ==
+  CASE further.kind = "OPERATION" -> 50
+    [] further.kind = "PROBE" -> IF further.coming > 200 THEN 1000 ELSE 5 * further.coming
+    [] further.kind = "MONITOR" -> 150
 
 ResultsWanted(s, e) ==
-  LET company == The(e.company)
-      begun == \E batch \in Batches(s) : IsGathered(batch) /\ batch.subject = company.kind
+  LET further == The(e.further)
+      begun == \E batch \in Batches(s) : IsGathered(batch) /\ batch.subject = further.kind
       With(purpose, subject) ==
         Draft(Plus(s, [purpose |-> purpose, round |-> e.round, subject |-> subject, edits |-> e.edits]))
   IN IF Len(s.waiting) >= MaxWaiting THEN Taken(s, <<Plain("AskHistory")>>)
-     ELSE IF e.company = None \/ ~Waits(company, begun) THEN With("RESULTS", "")
-     ELSE EmitIf(With("GATHERED", company.kind), ~begun,
-                 [type |-> "StartGathering", kind |-> company.kind, after |-> Patience(company)])
+     ELSE IF e.further = None \/ ~Waits(further, begun) THEN With("RESULTS", "")
+     ELSE EmitIf(With("GATHERED", further.kind), ~begun,
+                 [type |-> "StartGathering", kind |-> further.kind, after |-> Patience(further)])
 
 Release(s) ==
   LET Released(batch) == IF IsGathered(batch) THEN [batch EXCEPT !.purpose = "RESULTS"] ELSE batch
@@ -91,7 +91,7 @@ EditsRefused(s, e) ==
 
 CibLost(s, seen) == Guarded(AnswerOutcome(s, s.last), s, Draft(Again(s, seen)))
 
-OfficeLeft(s) ==
+SteppedDown(s) ==
   Draft([s EXCEPT !.waiting = SelectSeq(@, LAMBDA batch : ~IsOfDc(batch)), !.reached = 0])
 
 Step(self, s, e) ==
@@ -99,7 +99,7 @@ Step(self, s, e) ==
     [] e.type = "ResultsWanted" -> ResultsWanted(s, e)
     [] e.type = "ResultsOutdated" -> Draft([s EXCEPT !.waiting = SelectSeq(@, IsOfDc)])
     [] e.type = "IdChanged" -> Draft(s)
-    [] e.type = "OfficeLeft" -> OfficeLeft(s)
+    [] e.type = "SteppedDown" -> SteppedDown(s)
     [] e.type = "GatheringPassed" -> Release(s)
     [] e.type = "FlushDue" -> FlushDue(s, e.ready)
     [] e.type = "EditsAccepted" -> EditsAccepted(s, e)

@@ -12,7 +12,7 @@ Entries ==
 
 WithRemote(facts) == WithState(Cluster, "r", State(Remote, facts))
 Db(entries) == IF entries = <<>> THEN <<>> ELSE [db |-> Resource(entries)]
-Fenced2 == [Dc EXCEPT !.office[1].fenced = {2}]
+Fenced2 == [Dc EXCEPT !.dcRound[1].fenced = {2}]
 
 OfHistories ==
   {Case(on[1], WithHistory(on[2], on[3], Db(before)), Known, <<Arrives(WithHistory(on[2], on[3], Db(after)))>>) :

@@ -8,7 +8,7 @@ EXTENDS Failures
 Want(level) == ToPlanner(Of("PlanWanted", "level", level))
 
 (* The history and the attributes of such a node go on purpose. *)
-WasFenced(d, n) == IsFencedRemote(StateOf(d.cib, n)) \/ n \in The(d.x.office).fenced
+WasFenced(d, n) == IsFencedRemote(StateOf(d.cib, n)) \/ n \in The(d.x.dcRound).fenced
 
 (* The purge of a remote node's attributes can arrive before the result of its connection's stop. *)
 IsDisconnected(d, n) ==

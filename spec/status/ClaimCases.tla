@@ -31,10 +31,10 @@ OfEntries ==
      stage \in {"OPEN", "DONE", "LOST"}, writer \in {None, Some(1)}}
 
 OfLostNodes ==
-  {Case([x EXCEPT !.office[1].quorate = quorate], WithOptions(WithState(Three, "3", state), options), Known,
+  {Case([x EXCEPT !.dcRound[1].quorate = quorate], WithOptions(WithState(Three, "3", state), options), Known,
         <<Of("FencingAsked", "node", 3)>> \o Asked(Some(1))) :
-     x \in {Dc, [Dc EXCEPT !.fenced = {3}], [Dc EXCEPT !.awaited = {3}], [Dc EXCEPT !.office[1].fencing = {3}],
-            [Dc EXCEPT !.office[1].members = {1, 2, 3}, !.office[1].fencing = {3}]},
+     x \in {Dc, [Dc EXCEPT !.fenced = {3}], [Dc EXCEPT !.awaited = {3}], [Dc EXCEPT !.dcRound[1].fencing = {3}],
+            [Dc EXCEPT !.dcRound[1].members = {1, 2, 3}, !.dcRound[1].fencing = {3}]},
      quorate \in BOOLEAN, options \in {<<>>, "no-quorum-policy" :> "freeze", "startup-fencing" :> "false"},
      state \in {NoState} \cup {State(3, facts) : facts \in {Joined, Down, [crmd |-> "offline"] @@ Joined}}}
 
@@ -46,7 +46,7 @@ OfLeftHosts ==
      fenced \in {{}, {3}}, facts \in {Joined, Down}, history \in {<<>>, Ran(Connection, Entry("start", 0, 1))}}
 
 OfRemoteNodes ==
-  {Case([Dc EXCEPT !.office[1].fencing = fencing],
+  {Case([Dc EXCEPT !.dcRound[1].fencing = fencing],
         [WithHistory(WithState(Cluster, "r", state), "2", Connection :> Resource(connection)) EXCEPT
            !.resources = Connection :> Configured(<<>>)],
         Known, <<Of("FencingAsked", "node", Remote)>> \o Asked(writer)) :
@@ -88,7 +88,7 @@ OfReturns ==
      epoch \in 2..4}
 
 OfWitnesses ==
-  {Case([Dc EXCEPT !.office[1].members = members, !.office[1].fencing = fencing], Three, Known,
+  {Case([Dc EXCEPT !.dcRound[1].members = members, !.dcRound[1].fencing = fencing], Three, Known,
         <<Of("WitnessAsked", "node", n)>>) : members \in {{1, 2}, {1, 2, 3}}, fencing \in {{}, {3}}, n \in {2, 3}}
 
 Table == OfWitnesses \cup OfHistories \cup OfEntries \cup OfLostNodes \cup OfLeftHosts \cup OfRemoteNodes \cup OfLostJournals
@@ -119,6 +119,6 @@ FoundMachineMayHoldAnything ==
 
 (* Claims!Resets: a node may be reset as soon as its fencing is ordered. *)
 NodeInFencingIsAbsent ==
-  After("ClaimsAsked", LAMBDA c, e, a : Answered(a).present \cap The(c.scope.office).fencing = {})
+  After("ClaimsAsked", LAMBDA c, e, a : Answered(a).present \cap The(c.scope.dcRound).fencing = {})
 
 =============================================================================

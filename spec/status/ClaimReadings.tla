@@ -65,7 +65,7 @@ Hosts(d) == {n \in Working(d.x) : Is(StateOf(d.cib, Remote), "connection_host", 
 
 IsConnected(d) ==
   LET state == StateOf(d.cib, Remote)
-  IN /\ Remote \notin The(d.x.office).fencing /\ IsRemote(state) /\ IsReachable(state) /\ ~IsFencedRemote(state)
+  IN /\ Remote \notin The(d.x.dcRound).fencing /\ IsRemote(state) /\ IsReachable(state) /\ ~IsFencedRemote(state)
      /\ \E host \in Hosts(d) : \E results \in {EndedIn(ResourceOf(d.cib, host, Connection))} :
           results # {} /\ \A e \in results :
             e.call = Newest(results).call => e.status = 0 /\ e.rc = 0 /\ e.op # "stop"
@@ -74,7 +74,7 @@ Present(d) == Working(d.x) \cup IF IsConnected(d) THEN {Remote} ELSE {}
 
 (* With "freeze", the administrator lets a part without quorum restart its resources. *)
 Unfenced(d) ==
-  IF ~The(d.x.office).quorate /\ Option(d.cib, "no-quorum-policy", "stop") = "freeze" THEN {}
+  IF ~The(d.x.dcRound).quorate /\ Option(d.cib, "no-quorum-policy", "stop") = "freeze" THEN {}
   ELSE {n \in {n \in 1..3 : IsListed(d.cib, n)} \ (Members(d.x) \cup d.x.fenced) :
           IF HasState(d.cib, n)
           THEN IsExpectedUp(StateOf(d.cib, n)) /\ ~(HasController(StateOf(d.cib, n)) /\ n \in d.x.awaited)
@@ -129,6 +129,6 @@ Returned(d, writer, epoch) ==
 (* The node is recorded as down, and no older fencing is under way. *)
 IsFurtherFencing(d, n) ==
   /\ n \in d.x.fenced \/ IsExpectedDown(StateOf(d.cib, n)) \/ IsFencedRemote(StateOf(d.cib, n))
-  /\ n \notin The(d.x.office).fencing
+  /\ n \notin The(d.x.dcRound).fencing
 
 =============================================================================

@@ -74,7 +74,7 @@ Keep == Plain("AttributesDue")
 Settle == <<Keep, Plain("EditsMade"), Keep>>
 
 Copies ==
-  {Case([Dc EXCEPT !.office[1].members = members],
+  {Case([Dc EXCEPT !.dcRound[1].members = members],
         WithOptions(WithWatchdog(timeout, reset), "fencing-watchdog-timeout" :> "10s" @@ "have-watchdog" :> have),
         Some(2 :> told), <<Keep>>) :
      members \in {{1}, {1, 2}}, timeout \in {"", "5s", "9s"}, reset \in {"", "7s"}, have \in {"true", "false"},

@@ -17,7 +17,7 @@ Counts ==
 CatchingUp ==
   {Case(x, WithState(cib, "r", [State(Remote, HeldBy(1)) EXCEPT !.history = [web |-> Failed(Entry("stop", 1, 1))]]),
         attributes, <<Plain("StatesWritten")>>) :
-     x \in {Dc, Member, [Dc EXCEPT !.office = Some(Office({1}))]},
+     x \in {Dc, Member, [Dc EXCEPT !.dcRound = Some(DcRound({1}))]},
      attributes \in {None, Known, Some(2 :> Counted), Some(2 :> ("last-failure-db#start_0" :> "10"))},
      cib \in {On2(Ran("db", Entry("start", 1, 2))), On2([fence |-> Failed(Entry("start", 1, 2))])}
                \cup {On2([db |-> Failed(entry)]) :

@@ -128,7 +128,7 @@ NodeAsked(d, n) ==
 
 (* The scheduler sees the DC's own ledger, quorum and id. Only a lost quorum may cause a panic. *)
 Question(d) ==
-  LET quorate == The(d.x.office).quorate
+  LET quorate == The(d.x.dcRound).quorate
       own == ("have-quorum" :> IF quorate THEN "1" ELSE "0") @@ ("dc-uuid" :> IdOf(d, Self))
       panic == IF ~quorate /\ d.x.quorateOnce THEN "no-quorum-panic" :> "1" ELSE <<>>
   IN [d.cib EXCEPT !.ledger = d.x.ledger, !.root = own @@ panic @@ Without(@, {"no-quorum-panic"})]
@@ -167,7 +167,7 @@ RecordFaults(d) ==
   LET wrong == {n \in The(d.x.view).nodes :
                   HasState(d.cib, n) /\ ~Is(StateOf(d.cib, n), "systole_fault", FaultOf(d, n))}
       Record(cib, n) == WithFacts(cib, StateId(d.cib, n), n, [systole_fault |-> FaultOf(d, n)])
-  IN IF ~MayKeepUp(d.x) THEN d ELSE IF The(d.x.office).held THEN d
+  IN IF ~MayKeepUp(d.x) THEN d ELSE IF The(d.x.dcRound).held THEN d
      ELSE ProposeIfChanged(d, "UPKEEP", Fold(Record, d.written, Sorted(wrong)))
 
 =============================================================================

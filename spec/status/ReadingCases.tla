@@ -15,7 +15,7 @@ OfPlaces ==
      events \in {<<Plain("LedgerWanted"), Start(60)>>, <<Start(60), Plain("LedgerWanted")>>,
                  <<Of("TimeSeen", "nowSeconds", 70)>>,
                  <<[Arrives(Cluster) EXCEPT !.at = 80]>>}}
-  \cup {Case([Dc EXCEPT !.awaited = awaited, !.office[1].fencing = fencing], WithState(Cluster, "3", State(3, facts)),
+  \cup {Case([Dc EXCEPT !.awaited = awaited, !.dcRound[1].fencing = fencing], WithState(Cluster, "3", State(3, facts)),
              Known,
              <<Plain("LimitsAsked")>>) : awaited \in {{}, {3}}, fencing \in {{}, {2}}, facts \in {Joined, Down}}
 
@@ -27,18 +27,18 @@ Traces ==
 OnRemote(history, host) == WithState(Cluster, "r", [State(Remote, HeldBy(host)) EXCEPT !.history = history])
 
 Takeovers ==
-  {Case([Dc EXCEPT !.office[1].members = members],
+  {Case([Dc EXCEPT !.dcRound[1].members = members],
         [WithHistory(Cluster, "2", [db |-> Resource(entries)]) EXCEPT !.ledger = <<Intent(3, "web", "stop", 1)>>],
         Known, <<event>>) :
      members \in {{1}, {1, 2}}, entries \in Traces,
      event \in {Plain("LedgerWanted")}
-         \cup {Of("EvidenceAsked", "intent", Intent(5, "db", op, 2)) : op \in {"start", "migrate_to"}}}
+         \cup {Of("InheritedAsked", "intent", Intent(5, "db", op, 2)) : op \in {"start", "migrate_to"}}}
   \cup {Case(Dc, WithHistory(OnRemote([db |-> Resource(entries)], 1), "1", connection), Known,
-             <<Of("EvidenceAsked", "intent", Intent(5, "db", "start", Remote))>>) :
+             <<Of("InheritedAsked", "intent", Intent(5, "db", "start", Remote))>>) :
           entries \in Traces, connection \in {<<>>, Ran("r", Entry("start", 0, 1)), Ran("r", Entry("stop", 0, 1))}}
   \cup {Case(Dc, OnRemote([db |-> Resource(Pending :> Starting(5, 9))], 1), Known,
-             <<Of("EvidenceAsked", "intent", [Intent(5, "db", "start", Remote) EXCEPT !.call.performer = Remote])>>)}
-  \cup {Case([Dc EXCEPT !.office[1].members = members,
+             <<Of("InheritedAsked", "intent", [Intent(5, "db", "start", Remote) EXCEPT !.call.performer = Remote])>>)}
+  \cup {Case([Dc EXCEPT !.dcRound[1].members = members,
               !.ledger = <<Intent(1, "db", "start", 3), Intent(2, "web", "start", 2), Intent(3, "db", "stop", 2)>>],
              WithOptions(WithState([Cluster EXCEPT !.nodes = Only(@, listed)], "2", state),
                          "fencing-enabled" :> fencing), Known,
@@ -131,8 +131,8 @@ Table == OfPlaces \cup Takeovers \cup Tasks \cup Plans \cup Orders \cup Standing
 
 -----------------------------------------------------------------------------
 (* Recovery's guard missesNoReported. *)
-PendingEntryIsEvidence ==
-  After("EvidenceAsked", LAMBDA c, e, a :
+PendingEntryShowsItRunning ==
+  After("InheritedAsked", LAMBDA c, e, a :
     (\E r \in Range(Running(c.cib)) : r.entry.key = e.intent.key) => a.does[1].running /\ a.does[1].succeeded = None)
 
 (* Recovery's guard releasesOnlyDown. *)

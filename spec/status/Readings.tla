@@ -27,7 +27,7 @@ PlanStarted(d, e) ==
 
 (* The scheduler trusts the history of a node that counts as online, although it cannot report. *)
 Limits(d) ==
-  [members |-> Members(d.x) \ The(d.x.office).fencing,
+  [members |-> Members(d.x) \ The(d.x.dcRound).fencing,
    unheard |-> \E n \in d.x.awaited : HasController(StateOf(d.cib, n))] @@ d.limits
 
 -----------------------------------------------------------------------------
@@ -46,7 +46,7 @@ OpenLedger(d) ==
 
 ShowsActive(resource) == \E e \in Values(Only(resource.entries, {Last})) : e.rc \in {0, 190} /\ e.op # "stop"
 
-Evidence(d, intent) ==
+InheritedOperation(d, intent) ==
   LET call == intent.call
       history == ResourceOf(d.cib, call.node, call.resource)
       hostless == call.performer = Remote  \* a pending entry whose host the status has lost
@@ -159,7 +159,7 @@ ForExecutor(d, action) ==
   IF action.router # 0 \/ action.resource = Connection
   THEN [action EXCEPT !.meta = With(@, "last_remote_call", ToString(LastRemoteCall(d.cib)))] ELSE action
 
-Working(x) == Members(x) \ The(x.office).fencing
+Working(x) == Members(x) \ The(x.dcRound).fencing
 
 WitnessAfter(x, last) ==
   LET rest == {n \in Working(x) \ {Self} : n > last}

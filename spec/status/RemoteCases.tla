@@ -74,13 +74,13 @@ Probing ==
              <<Result(1, "r", Last :> Entry("start", 0, 5))>>)}
 
 Emptiness ==
-  {Case([Planning(<<Fence>>) EXCEPT !.ledger = ledger, !.office[1].members = members],
+  {Case([Planning(<<Fence>>) EXCEPT !.ledger = ledger, !.dcRound[1].members = members],
         Lost(Stopped @@ Ran("db", Probed(7, 2)), failure), Known, <<Plain("TaskAsked")>>) :
      members \in {{1}, {2}}, failure \in {Reported, Failure :> Entry("start", 1, 2), Monitor :> Monitored(0, 2)},
      ledger \in {<<>>} \cup {<<Intent(2, "db", op, n)>> : op \in {"start", "monitor"}, n \in {2, Remote}}}
 
 Reconnections ==
-  {Case([Planning(<<first>> \o rest) EXCEPT !.office[1].fencing = fencing], cib, Known, <<Plain("TaskAsked")>>) :
+  {Case([Planning(<<first>> \o rest) EXCEPT !.dcRound[1].fencing = fencing], cib, Known, <<Plain("TaskAsked")>>) :
      first \in {Operation(2, "start", "r", 1), Operation(2, "stop", "r", 1), Operation(2, "start", "db", 1)},
      rest \in {<<>>} \cup {<<one>> : one \in {Fence, [Fence EXCEPT !.status = "CONFIRMED"], [Fence EXCEPT !.node = 2],
                                              [Fence EXCEPT !.kind = "pseudo_event"],

@@ -105,7 +105,7 @@ FencingBefore(d, action) ==
   LET planned == SelectSeq(The(d.x.plan).actions, LAMBDA a : a.kind # "pseudo_event" /\ Fences(a) /\ a.node = Remote)
   IN IF action.op # "start" \/ action.resource # Connection \/ IsFencedRemote(StateOf(d.cib, Remote)) THEN "NONE"
      ELSE IF planned # <<>> THEN IF planned[1].status = "CONFIRMED" THEN "UNRECORDED" ELSE "UNDER_WAY"
-     ELSE IF Remote \in The(d.x.office).fencing THEN "UNDER_WAY" ELSE "NONE"
+     ELSE IF Remote \in The(d.x.dcRound).fencing THEN "UNDER_WAY" ELSE "NONE"
 
 ChangesRole(op) == op \in {"start", "promote", "migrate_to", "migrate_from", "stop", "demote"}
 

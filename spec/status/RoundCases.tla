@@ -12,7 +12,7 @@ WithPeer(state, listed) ==
 Round(standings) == Peer(Of("RecordStandings", "standings", standings))
 InRound(standing, present, quorate) ==
   [Dc EXCEPT !.view = Some(View({1, 2}, IF present THEN {1, 2} ELSE {1}, quorate)),
-             !.office = Some([Office(IF standing = "MEMBER" THEN {1, 2} ELSE {1}) EXCEPT !.quorate = quorate])]
+             !.dcRound = Some([DcRound(IF standing = "MEMBER" THEN {1, 2} ELSE {1}) EXCEPT !.quorate = quorate])]
 
 Standings ==
   {Case(InRound(s[1], s[2], quorate), WithOptions(WithPeer(state, listed), "fencing-enabled" :> fencing), Known,
@@ -94,7 +94,7 @@ Faults ==
   \cup {Case(x, cib, Known, <<Plain("FaultsDue")>>) :
           cib \in {Cluster, WithState(Cluster, "2", NoState)},
           x \in LET dc == InRound("LEFT_BEHIND", TRUE, TRUE)
-                IN {dc, Member, [dc EXCEPT !.settled = FALSE], [dc EXCEPT !.office[1].held = TRUE]}
+                IN {dc, Member, [dc EXCEPT !.settled = FALSE], [dc EXCEPT !.dcRound[1].held = TRUE]}
                      \cup {[dc EXCEPT !.queue = <<Batch(purpose, "", 3)>>] :
                              purpose \in {"UPKEEP", "LEDGER", "RESULTS"}}}
 

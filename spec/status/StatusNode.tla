@@ -84,7 +84,7 @@ Handle(d, e) ==
     [] e.type = "NodeAsked" -> Emit(d, NodeAsked(d, e.node))
     [] e.type = "QuestionAsked" -> Emit(d, Question(d))
     [] e.type = "LimitsAsked" -> Emit(d, [limits |-> Limits(d), at |-> d.shownAt])
-    [] e.type = "EvidenceAsked" -> Emit(d, Evidence(d, e.intent))
+    [] e.type = "InheritedAsked" -> Emit(d, InheritedOperation(d, e.intent))
     [] e.type = "AbsenteesAsked" -> Emit(d, Of("Absent", "nodes", Sorted(AbsentPerformers(d))))
     [] e.type = "ClaimsAsked" -> Emit(d, Inheritance(d, e.writer))
     [] e.type = "ReturnsAsked" -> Emit(d, [returned |-> Returned(d, e.writer, e.epoch)])

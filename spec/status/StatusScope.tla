@@ -7,20 +7,20 @@
 EXTENDS StatusCib
 
 View(nodes, members, quorate) == [nodes |-> nodes, members |-> members, quorum |-> 2, quorate |-> quorate]
-Office(members) == [quorate |-> TRUE, members |-> members, fenced |-> {}, fencing |-> {}, held |-> FALSE]
+DcRound(members) == [quorate |-> TRUE, members |-> members, fenced |-> {}, fencing |-> {}, held |-> FALSE]
 
 (* A member that has confirmed its round. engine has the ids of the engine's nodes. *)
 Member ==
   [engine |-> <<"1", "2", "3">>, facts |-> <<>>, watchdog |-> 0, resetMillis |-> 0, uuid |-> "dc",
    ownLimit |-> 0, seen |-> 3, view |-> Some(View({1, 2}, {1, 2}, TRUE)), confirmed |-> TRUE,
-   leading |-> FALSE, office |-> None, awaited |-> {}, givenUp |-> {}, fenced |-> {}, barred |-> {},
+   leading |-> FALSE, dcRound |-> None, awaited |-> {}, givenUp |-> {}, fenced |-> {}, barred |-> {},
    daemons |-> {"EXECUTOR", "FENCER"}, overdue |-> FALSE, quorateOnce |-> TRUE, obstacle |-> FALSE,
    settled |-> FALSE, queue |-> <<>>, ledger |-> <<>>, transition |-> 1, plan |-> None, links |-> <<>>]
 
-Dc == [Member EXCEPT !.leading = TRUE, !.office = Some(Office({1, 2})), !.settled = TRUE]
+Dc == [Member EXCEPT !.leading = TRUE, !.dcRound = Some(DcRound({1, 2})), !.settled = TRUE]
 
-IsDc(x) == IsSome(x.office)
-Members(x) == IF IsDc(x) THEN The(x.office).members ELSE {}
+IsDc(x) == IsSome(x.dcRound)
+Members(x) == IF IsDc(x) THEN The(x.dcRound).members ELSE {}
 IsQuorate(x) == IF IsSome(x.view) THEN The(x.view).quorate ELSE FALSE
 
 (* A node that runs the engine now is no remote node. *)

@@ -53,13 +53,13 @@ Returning ==
    Report(1, N!NoVotes, TRUE, TRUE), Acknowledged(Everybody, 2), Acknowledged(Everybody, 0), Offer,
    Of("OfferObserved", "offer", None), Of("VotesStored", "votes", Moved(2, 2, 2))}
 
-Census(view, present) ==
+RoundFacts(view, present) ==
   [view |-> view, present |-> present, synchronised |-> FALSE, replicas |-> Some(Replicas),
    choices |-> [ignoresQuorum |-> FALSE, freezes |-> FALSE, needsNoFencing |-> FALSE],
    peers |-> [expectedUp |-> Everybody, expectedDown |-> {}, fenced |-> {}, givenUp |-> {},
               withoutDisk |-> {}]]
 
-(* Each census differs from a plain one in one fact. *)
+(* Each variant differs from the plain facts in one field. *)
 Variants(c) ==
   LET absent == Everybody \ c.present
   IN {c, [c EXCEPT !.synchronised = TRUE], [c EXCEPT !.peers.fenced = absent],
@@ -71,31 +71,31 @@ Variants(c) ==
 Half == 1..(Size \div 2)
 Most == Size \div 2 + 1
 
-Censuses ==
-  UNION {Variants(Census(view, view.members)) :
+AllFacts ==
+  UNION {Variants(RoundFacts(view, view.members)) :
            view \in {View(Everybody, Everybody, Most), View(Everybody, {1}, Most),
                      View(Half, Half, Most), View(Half, Half, 1), View(1..Most, 1..Most, 1)}}
 
-Chosen(censuses, connected) ==
+Chosen(facts, connected) ==
   [type : {"SourceChosen"}, round : {Round}, source : {1}, replicas : {Replicas},
-   connected : connected, census : censuses]
+   connected : connected, roundFacts : facts]
 
-Mandates ==
-  Chosen(Censuses, {TRUE})
+Decisions ==
+  Chosen(AllFacts, {TRUE})
     \cup {Acknowledged(Everybody, 0), Report(1, N!NoVotes, FALSE, FALSE),
           Report(2, Moved(2, 1, 1), TRUE, FALSE), Of("SynchroniseFailed", "replicas", Some(Replicas)),
           [type |-> "ConfirmedOff", node |-> Size, view |-> Some(View(Half, Half, 1))],
           Of("ReplicaChanged", "survivors", Some([nodes |-> Half, basis |-> "FENCING"]))}
 
 Reviews ==
-  LET alone == Census(View({1}, {1}, 1), {1})
-      all == Census(View(Everybody, Everybody, Most), Everybody)
-      some == {alone, [alone EXCEPT !.peers.fenced = {2}], Census(View({1}, {1}, 2), {1}),
+  LET alone == RoundFacts(View({1}, {1}, 1), {1})
+      all == RoundFacts(View(Everybody, Everybody, Most), Everybody)
+      some == {alone, [alone EXCEPT !.peers.fenced = {2}], RoundFacts(View({1}, {1}, 2), {1}),
                [alone EXCEPT !.choices.needsNoFencing = TRUE], all, [all EXCEPT !.peers.withoutDisk = {2}]}
   IN Chosen(some, {TRUE}) \cup Chosen({all}, {FALSE}) \cup {Acknowledged(Everybody, 0)}
-       \cup [type : {"RoundObserved"}, round : {Round, <<3, 1>>}, members : {{}, {1}}, census : some]
-       \cup [type : {"SynchronisationObserved", "DiskGracePassed"}, round : {Round}, census : some]
-       \cup [type : {"ConfigurationWanted"}, edits : {<<1>>}, census : some]
+       \cup [type : {"RoundObserved"}, round : {Round, <<3, 1>>}, members : {{}, {1}}, roundFacts : some]
+       \cup [type : {"SynchronisationObserved", "DiskGracePassed"}, round : {Round}, roundFacts : some]
+       \cup [type : {"ConfigurationWanted"}, edits : {<<1>>}, roundFacts : some]
        \cup [type : {"SynchronisationOverdue"}, synchronising : BOOLEAN]
 
 Members ==
@@ -112,16 +112,16 @@ Members ==
 
 Events ==
   CASE Alphabet = "leaving" -> Leaving [] Alphabet = "returning" -> Returning
-    [] Alphabet = "mandates" -> Mandates [] Alphabet = "reviews" -> Reviews
+    [] Alphabet = "decisions" -> Decisions [] Alphabet = "reviews" -> Reviews
     [] Alphabet = "members" -> Members
 
 Memories(s) ==
   Cardinality(DOMAIN s.ledger.reports) + Cardinality(s.part.confirmedOff) + Len(s.part.last)
     + Len(s.failedIn) + (IF s.part.companions = {} THEN 0 ELSE 1)
 
-(* A mandate is computed after at most two other events. *)
+(* A decision is computed after at most two other events. *)
 InBounds(s) ==
-  /\ Alphabet = "mandates" => s.ordered = None /\ Memories(s) <= 2
+  /\ Alphabet = "decisions" => s.decided = None /\ Memories(s) <= 2
   /\ Alphabet = "members" => Memories(s) <= 1 /\ N!Entry(s.ledger.known, 1).moves < 2
 
 Outcomes(kind) ==

@@ -16,7 +16,7 @@ S == INSTANCE SurvivorsNode
 NoVotes == [entries |-> <<>>]
 
 Initial(stored) ==
-  [part |-> [companions |-> {}, confirmedOff |-> {}, last |-> None], ordered |-> None,
+  [part |-> [companions |-> {}, confirmedOff |-> {}, last |-> None], decided |-> None,
    quorateOnce |-> FALSE, listed |-> None, failedIn |-> None,
    ledger |-> [known |-> IF IsSome(stored) THEN The(stored) ELSE NoVotes, moves |-> None,
                storage |-> [kept |-> stored, busy |-> FALSE], reports |-> <<>>, term |-> None,
@@ -126,15 +126,15 @@ HandoverOverdue(s) ==
   ELSE Draft([s EXCEPT !.ledger.storage.busy = FALSE])
 
 -----------------------------------------------------------------------------
-(* The mandate of a round with the census c *)
+(* Whether a round with the facts c begins a term *)
 
 Term(nodes, needed, basis) ==
   [keepers |-> Some([nodes |-> nodes, needed |-> needed, basis |-> basis]), obstacle |-> None]
 
 OfQuorum == [keepers |-> None, obstacle |-> None]
 NoTerm(awaits) == [keepers |-> None, obstacle |-> Some([awaits |-> awaits])]
-Leads(mandate) == mandate.obstacle = None
-BasisOf(mandate) == IF IsSome(mandate.keepers) THEN The(mandate.keepers).basis ELSE None
+Leads(decision) == decision.obstacle = None
+BasisOf(decision) == IF IsSome(decision.keepers) THEN The(decision.keepers).basis ELSE None
 
 WriteQuorum(view) == Larger(view.quorum, Cardinality(view.nodes) \div 2 + 1)
 
@@ -193,7 +193,7 @@ Awaits(part, c) ==
   IN IF runs /\ "ALL_DOWN" \notin part.facts /\ afterFencing # "NONE" THEN "FENCING"
      ELSE IF runs \/ c.choices.freezes THEN "CONSENT" ELSE "NOTHING"
 
-Mandate(s, c) ==
+TermDecision(s, c) ==
   LET byVotes == ByVotes(s, c)
       found == IF IsSome(byVotes) THEN byVotes ELSE ByNodes(s, c)
       keepers == The(found).keepers
@@ -208,26 +208,26 @@ Mandate(s, c) ==
 (* Rounds *)
 
 SourceChosen(s, e) ==
-  LET mandate == Mandate(s, e.census)
+  LET decision == TermDecision(s, e.roundFacts)
   IN IF ~e.connected THEN Taken(s, <<Of("FailRound", "round", e.round)>>)
-     ELSE Taken([s EXCEPT !.ordered = Some([round |-> e.round, mandate |-> mandate])],
+     ELSE Taken([s EXCEPT !.decided = Some([round |-> e.round, decision |-> decision])],
                 <<[type |-> "Synchronise", round |-> e.round, source |-> e.source,
-                   replicas |-> e.replicas, mandate |-> mandate]>>)
+                   replicas |-> e.replicas, decision |-> decision]>>)
 
 (* A round without a term, or with one before a fencing, is repeated when that has changed. *)
 RoundObserved(s, e) ==
-  LET old == The(s.ordered).mandate
-      now == Mandate(s, e.census)
+  LET old == The(s.decided).decision
+      now == TermDecision(s, e.roundFacts)
       outdated == IF Leads(now) THEN ~Leads(old) \/ BasisOf(now) # BasisOf(old)
-                  ELSE ~Leads(old) /\ now.obstacle # old.obstacle /\ e.members = e.census.view.members
-      due == /\ IsSome(s.ordered) /\ The(s.ordered).round = e.round
+                  ELSE ~Leads(old) /\ now.obstacle # old.obstacle /\ e.members = e.roundFacts.view.members
+      due == /\ IsSome(s.decided) /\ The(s.decided).round = e.round
              /\ ~Leads(old) \/ BasisOf(old) = Some("UNFENCED")
              /\ outdated
   IN EmitIf(Draft(s), due, Of("RepeatRound", "round", e.round))
 
 WithoutDisks(s, e, type) ==
-  LET due == /\ s.ordered = None \/ Leads(The(s.ordered).mandate)
-             /\ e.census.peers.withoutDisk # {} /\ ~Leads(Mandate(s, e.census))
+  LET due == /\ s.decided = None \/ Leads(The(s.decided).decision)
+             /\ e.roundFacts.peers.withoutDisk # {} /\ ~Leads(TermDecision(s, e.roundFacts))
   IN EmitIf(Draft(s), due, Of(type, "round", e.round))
 
 SynchronisationOverdueOutcome(e) ==
@@ -238,7 +238,7 @@ SynchronisationOverdue(s, e) ==
   Guarded(SynchronisationOverdueOutcome(e), s, Taken(s, <<Plain("CallElection")>>))
 
 ConfigurationWantedOutcome(s, e) ==
-  IF ~Leads(Mandate(s, e.census)) THEN "NO_TERM"
+  IF ~Leads(TermDecision(s, e.roundFacts)) THEN "NO_TERM"
   ELSE "Taken"
 
 ConfigurationWanted(s, e) ==

@@ -83,7 +83,12 @@ final class Handovers {
           case ControllerEffect.ProposeEdits e -> change(e.edits(), e.epoch());
           case ControllerEffect.SynchroniseCib e ->
               List.of(
-                  "round", e.epoch(), e.source(), e.replicas(), e.quorate(), e.mandate().keepers());
+                  "round",
+                  e.epoch(),
+                  e.source(),
+                  e.replicas(),
+                  e.quorate(),
+                  e.decision().keepers());
           case ControllerEffect.Execute e -> List.of("order", e.epoch(), e.key());
           case ControllerEffect.PushDevices e -> List.of("devices", e.epoch());
           case ControllerEffect.Fence e -> fence(e);

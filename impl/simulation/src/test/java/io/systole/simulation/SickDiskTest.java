@@ -12,7 +12,7 @@ import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -142,7 +142,7 @@ class SickDiskTest {
     return node.state(Role.CIB, CibState.class).orElseThrow();
   }
 
-  private static Optional<Office> coordination(SimNode node) {
+  private static Optional<DcRound> coordination(SimNode node) {
     return node.state(Role.CONTROLLER, ControllerState.class).flatMap(ControllerState::dc);
   }
 
@@ -152,7 +152,7 @@ class SickDiskTest {
 
   private static NodeName dc(Simulation run) {
     return run.nodes().values().stream()
-        .filter(node -> coordination(node).filter(Office::quorate).isPresent())
+        .filter(node -> coordination(node).filter(DcRound::quorate).isPresent())
         .findFirst()
         .orElseThrow()
         .name();

@@ -74,10 +74,10 @@ public final class HandoverComposition implements Composition<HandoverWorld> {
     Votes reported =
         nodes.stream().map(n -> world.controller(n).known()).reduce(Votes.NONE, Votes::merged);
     Set<NodeName> withheld = Sets.filter(nodes, n -> world.controller(n).moves().isPresent());
-    Optional<Keepers> mandate =
+    Optional<Keepers> decision =
         rules.keepers(reported, nodes, withheld).or(() -> alone(world, nodes.first()));
     for (Set<NodeName> who : Sets.powerSet(nodes)) {
-      if (!who.isEmpty() && mandate.filter(keepers -> keepers.areAmong(who)).isEmpty()) {
+      if (!who.isEmpty() && decision.filter(keepers -> keepers.areAmong(who)).isEmpty()) {
         continue;
       }
       HandoverWorld next =
@@ -93,7 +93,7 @@ public final class HandoverComposition implements Composition<HandoverWorld> {
                 before.fenced() && !nodes.equals(all));
         next =
             next.with(
-                name, world.node(name).with(after).in(mandate.filter(_ -> who.contains(name))));
+                name, world.node(name).with(after).in(decision.filter(_ -> who.contains(name))));
       }
       moves.may("Round", arguments("nodes", names.nodes(nodes), "who", names.nodes(who)), next);
     }

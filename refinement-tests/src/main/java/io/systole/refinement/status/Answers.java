@@ -15,7 +15,7 @@ import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
@@ -51,11 +51,11 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
       case SpecEvent.QuestionAsked _ -> values(CibReader.read(question(), cib));
       case SpecEvent.LimitsAsked _ ->
           List.of(
-              fields("limits", view.limits(office()), "at", view.state().capacity().nowSeconds()));
-      case SpecEvent.EvidenceAsked asked -> values(LedgerTakeover.evidence(view, asked.intent()));
+              fields("limits", view.limits(dcRound()), "at", view.state().capacity().nowSeconds()));
+      case SpecEvent.InheritedAsked asked -> values(LedgerTakeover.inherited(view, asked.intent()));
       case SpecEvent.AbsenteesAsked _ ->
           List.of(
-              fields("type", "Absent", "nodes", LedgerTakeover.absentPerformers(view, office())));
+              fields("type", "Absent", "nodes", LedgerTakeover.absentPerformers(view, dcRound())));
       case SpecEvent.ClaimsAsked asked -> List.of(inheritance(asked.writer()));
       case SpecEvent.ReturnsAsked asked ->
           values(
@@ -98,8 +98,8 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
     };
   }
 
-  private Office office() {
-    return view.scope().nodes().office().orElseThrow();
+  private DcRound dcRound() {
+    return view.scope().nodes().dcRound().orElseThrow();
   }
 
   private ClaimReader reader(Optional<NodeName> writer, long epoch) {
@@ -156,7 +156,7 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
 
   private Cib question() {
     try {
-      return Cib.of(view.question(office()));
+      return Cib.of(view.question(dcRound()));
     } catch (CibException e) {
       throw new AssertionError("the scheduler would receive no CIB", e);
     }

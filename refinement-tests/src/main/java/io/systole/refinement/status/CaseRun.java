@@ -20,7 +20,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.protocol.evidence.EvidenceOption;
-import io.systole.protocol.operations.Company;
+import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
@@ -134,7 +134,8 @@ public final class CaseRun {
               one.key(),
               one.order().map(action -> action.order(seen)),
               one.shown(),
-              Optional.of(new Company(Order.Kind.OPERATION, 1, true)).filter(_ -> one.gathered()),
+              Optional.of(new FurtherResults(Order.Kind.OPERATION, 1, true))
+                  .filter(_ -> one.gathered()),
               CibWriter.resource(one.node(), one.resource(), one.result()));
       case SpecEvent.WriteNotification(TransitionKey key, String resource) ->
           new OrdersEffect.WriteNotification(
@@ -169,7 +170,7 @@ public final class CaseRun {
       }
       case StatusEffect.Queue(ProposalsEvent.ResultsWanted results) -> {
         apply(results.round(), results.edits());
-        fields.putAll(Map.of("type", "Results", "gathered", results.company().isPresent()));
+        fields.putAll(Map.of("type", "Results", "gathered", results.further().isPresent()));
       }
       case StatusEffect.Configure(ImmutableList<CibEdit> edits) -> {
         apply(scope.real().join().seen(), edits);

@@ -65,7 +65,7 @@ public sealed interface SpecEvent {
 
   record LimitsAsked() implements Question {}
 
-  record EvidenceAsked(Intent intent) implements Question {}
+  record InheritedAsked(Intent intent) implements Question {}
 
   record AbsenteesAsked() implements Question {}
 

@@ -21,12 +21,12 @@ import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.join.JoinState;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.protocol.leadership.LeadershipState;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.nodes.Admission;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesState;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.nodes.ParticipationState;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.Claims;
@@ -63,7 +63,7 @@ public record SpecScope(
     Optional<View> view,
     boolean confirmed,
     boolean leading,
-    Optional<Dc> office,
+    Optional<Dc> dcRound,
     ImmutableSortedSet<NodeName> awaited,
     ImmutableSortedSet<NodeName> givenUp,
     ImmutableSortedSet<NodeName> fenced,
@@ -184,9 +184,9 @@ public record SpecScope(
             ImmutableSortedMap.of(),
             ImmutableSortedMap.of(),
             new Admission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), barred));
-    Optional<Office> own =
-        office.map(dc ->
-            new Office(
+    Optional<DcRound> own =
+        dcRound.map(dc ->
+            new DcRound(
                 epoch,
                 dc.quorate(),
                 dc.members(),
@@ -209,13 +209,13 @@ public record SpecScope(
   }
 
   private LeadershipState leadership(Epoch epoch) {
-    Mandate mandate =
+    TermDecision decision =
         obstacle
-            ? Mandate.none(new Obstacle("why", "how", Obstacle.Awaits.NOTHING))
-            : Mandate.OF_QUORUM;
+            ? TermDecision.none(new Obstacle("why", "how", Obstacle.Awaits.NOTHING))
+            : TermDecision.OF_QUORUM;
     return new LeadershipState(
         LeadershipState.NONE.part(),
-        Optional.of(new LeadershipState.Order(epoch, mandate)),
+        Optional.of(new LeadershipState.DecidedRound(epoch, decision)),
         quorateOnce,
         LeadershipState.NONE.ledger(),
         Optional.empty(),

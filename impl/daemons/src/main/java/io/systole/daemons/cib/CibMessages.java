@@ -22,7 +22,7 @@ import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.cib.CibSummary;
-import io.systole.protocol.cib.MandateCodec;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -121,7 +121,7 @@ final class CibMessages {
         replicas(order),
         Values.strictFlag(order.attribute("quorate", ""))
             .orElseThrow(() -> new CibException(order.line(), "quorate is true or false")),
-        MandateCodec.keepers(order));
+        TermCodec.keepers(order));
   }
 
   static IpcError error(Refusal refusal) {

@@ -10,8 +10,8 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
-import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,17 +46,17 @@ final class HeldChanges {
 
   /** This node's controller has ordered a round. */
   void ordered(Epoch epoch, Element order) {
-    ordered = MandateCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
+    ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
 
   /** The message that opens a round, with the obstacle for the other replicas. */
   Element explained(Epoch epoch, Element opening) {
-    return MandateCodec.withObstacle(opening, of(ordered, epoch));
+    return TermCodec.withObstacle(opening, of(ordered, epoch));
   }
 
   /** This replica takes part in a round. */
   void opened(Epoch epoch, Element opening) {
-    present = MandateCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
+    present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
 
   private static Optional<Obstacle> of(Optional<Round> round, Epoch epoch) {

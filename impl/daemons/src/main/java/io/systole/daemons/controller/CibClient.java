@@ -13,11 +13,11 @@ import io.systole.cib.lineage.LineageCodec;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
-import io.systole.protocol.cib.MandateCodec;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.join.HeldCib;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.status.ReplicaNotices;
 import io.systole.xml.Digest;
@@ -226,13 +226,13 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
             .attribute("replicas", wanted.replicas().toString())
             .attribute("quorate", Boolean.toString(wanted.quorate()))
             .build();
-    Mandate mandate = wanted.mandate();
-    mandate
+    TermDecision decision = wanted.decision();
+    decision
         .obstacle()
         .ifPresent(obstacle -> link.log(obstacle.reason() + "; " + obstacle.remedy()));
     link.ask(
-        MandateCodec.withObstacle(
-            MandateCodec.withKeepers(request, mandate.keepers()), mandate.obstacle()),
+        TermCodec.withObstacle(
+            TermCodec.withKeepers(request, decision.keepers()), decision.obstacle()),
         _ -> link.report(new ControllerEvent.CibSynchronised(wanted.epoch())),
         reason -> {
           link.log("the CIBs were not synchronised: " + reason.error());

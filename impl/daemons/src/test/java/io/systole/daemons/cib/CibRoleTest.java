@@ -12,8 +12,8 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
-import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.testing.roles.CibRounds;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.RoleNode;
@@ -81,7 +81,7 @@ final class CibRoleTest {
       node.awaitView(1);
       controller.request(Element.of("subscribe"));
       controller.request(
-          MandateCodec.withObstacle(
+          TermCodec.withObstacle(
               CibRounds.order(node, 1, node.name()).with("quorate", "false"),
               Optional.of(new Obstacle("n2 is not fenced", "fence it", Obstacle.Awaits.FENCING))));
       try (IpcClient tool = node.connect(ClientListener.NONE)) {

@@ -10,8 +10,8 @@ import io.systole.cib.lineage.Basis;
 import io.systole.cib.lineage.LineageCodec;
 import io.systole.cib.store.DiskFiles;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.testing.roles.CibRounds;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.Timeouts;
@@ -83,7 +83,7 @@ final class SurvivorTermsTest {
     try (CibNode node = start("n1", new MemoryCluster(3))) {
       node.awaitView(1);
       node.ask(
-          MandateCodec.withObstacle(
+          TermCodec.withObstacle(
                   CibRounds.order(node, 1, node.name()),
                   Optional.of(new Obstacle("why", "how", awaits)))
               .toString());
@@ -98,7 +98,7 @@ final class SurvivorTermsTest {
       node.awaitView(1);
       Keepers alone = new Keepers(ImmutableSortedSet.of(node.name()), 1, Optional.of(basis));
       node.ask(
-          MandateCodec.withKeepers(CibRounds.order(node, 1, node.name()), Optional.of(alone))
+          TermCodec.withKeepers(CibRounds.order(node, 1, node.name()), Optional.of(alone))
               .toString());
       node.ask(
           "<change><create section='nodes'><node id='1' uname='" + name + "'/></create></change>");

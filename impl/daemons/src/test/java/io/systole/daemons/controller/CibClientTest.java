@@ -11,12 +11,12 @@ import io.systole.cib.Patchset;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
-import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.join.HeldCib;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.List;
@@ -120,13 +120,13 @@ class CibClientTest extends DaemonClientTests {
             OTHER,
             REPLICAS,
             quorate.equals("true")
-                ? Mandate.OF_QUORUM
-                : Mandate.none(new Obstacle("why", "how", Obstacle.Awaits.FENCING)));
+                ? TermDecision.OF_QUORUM
+                : TermDecision.none(new Obstacle("why", "how", Obstacle.Awaits.FENCING)));
     onLoop(() -> clients.cib().synchronise(order));
     Element asked =
         underEpoch("synchronise", "source", "n2", "replicas", "3@n2", "quorate", quorate);
     assertEquals(
-        MandateCodec.withObstacle(asked, order.mandate().obstacle()),
+        TermCodec.withObstacle(asked, order.decision().obstacle()),
         daemon.refuse("synchronise", "view-changed"));
     assertEquals(new ControllerEvent.CibSynchroniseFailed(EPOCH, "no"), heard.next());
     onLoop(() -> clients.cib().synchronise(order));

@@ -53,8 +53,8 @@ public final class CibMessageCodec {
               EpochCodec.readView(message, "view", "view-creator"),
               EpochCodec.node(message, "source"),
               flag(message, "quorate")
-                  || MandateCodec.keepers(message).flatMap(Keepers::basis).isPresent(),
-              MandateCodec.keepers(message));
+                  || TermCodec.keepers(message).flatMap(Keepers::basis).isPresent(),
+              TermCodec.keepers(message));
       case "summary" ->
           new CibMessage.Summary(
               epoch, flag(message, "promised"), readSummary(message), lineage(message));
@@ -78,7 +78,7 @@ public final class CibMessageCodec {
     written
         .attribute("source", wanted.source().value())
         .attribute("quorate", Boolean.toString(wanted.quorate() && !ofSurvivors));
-    return MandateCodec.withKeepers(written.build(), wanted.keepers());
+    return TermCodec.withKeepers(written.build(), wanted.keepers());
   }
 
   private static Element write(CibMessage.Summary message) {

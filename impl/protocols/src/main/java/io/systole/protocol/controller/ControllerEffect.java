@@ -7,7 +7,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 import io.systole.kernel.ViewId;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -49,13 +49,13 @@ public sealed interface ControllerEffect {
    *
    * @param replicas the view of the CIB managers for which the source was chosen; in another one
    *     the choice may be wrong, and the request is to fail
-   * @param mandate whether it is for the whole cluster, so that the CIB's term becomes this epoch
+   * @param decision whether it is for the whole cluster, so that the CIB's term becomes this epoch
    */
-  record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, Mandate mandate)
+  record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, TermDecision decision)
       implements ControllerEffect {
 
     public boolean quorate() {
-      return mandate.leads();
+      return decision.leads();
     }
   }
 

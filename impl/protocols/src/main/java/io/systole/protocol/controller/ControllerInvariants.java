@@ -8,7 +8,7 @@ import io.systole.protocol.election.ElectionInvariants;
 import io.systole.protocol.join.JoinInvariants;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinState;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.operations.LedgerInvariants;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.transition.TransitionInvariants;
@@ -35,7 +35,7 @@ public final class ControllerInvariants {
             s ->
                 s.dc().isEmpty()
                     || s.dc()
-                        .map(Office::epoch)
+                        .map(DcRound::epoch)
                         .equals(s.join().completed().map(JoinRound::epoch))),
         invariant(
             "OnlyCoordinatorPlans",

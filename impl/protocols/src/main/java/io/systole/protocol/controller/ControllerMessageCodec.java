@@ -9,7 +9,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.MandateCodec;
+import io.systole.protocol.cib.TermCodec;
 import io.systole.protocol.election.Round;
 import io.systole.protocol.election.Vote;
 import io.systole.protocol.join.HeldCib;
@@ -28,7 +28,7 @@ public final class ControllerMessageCodec {
     return switch (message) {
       case ControllerMessage.ElectionSaid said -> vote(said.vote());
       case ControllerMessage.JoinSaid said -> {
-        Element join = MandateCodec.withKeepers(join(said.message()), said.keepers());
+        Element join = TermCodec.withKeepers(join(said.message()), said.keepers());
         yield said.report().map(VotesCodec::write).map(join::plus).orElse(join);
       }
       case ControllerMessage.VotesMoved moved -> VotesCodec.write(moved.report());
@@ -107,7 +107,7 @@ public final class ControllerMessageCodec {
 
   private static Optional<Keepers> keepers(Element element) {
     try {
-      return MandateCodec.keepers(element);
+      return TermCodec.keepers(element);
     } catch (CibException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -6,8 +6,8 @@ import io.systole.protocol.election.ElectionState;
 import io.systole.protocol.join.JoinState;
 import io.systole.protocol.leadership.LeadershipState;
 import io.systole.protocol.leadership.Votes;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.NodesState;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.nodes.ParticipationState;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerState;
@@ -59,20 +59,20 @@ public record ControllerState(
   }
 
   /** Present if this node is the DC of a complete round. */
-  public Optional<Office> dc() {
-    return nodes.office();
+  public Optional<DcRound> dc() {
+    return nodes.dcRound();
   }
 
   /** Whether this node is the DC, runs no plan, and has no reason to ask for one. */
   public boolean isRestingDc() {
-    return dc().filter(office -> office.fencing().isEmpty()).isPresent()
+    return dc().filter(dcRound -> dcRound.fencing().isEmpty()).isPresent()
         && planner.rests(readiness());
   }
 
   Readiness readiness() {
     return new Readiness(
         ledger.open(),
-        dc().filter(Office::held).isPresent(),
+        dc().filter(DcRound::held).isPresent(),
         participation.has(Service.SCHEDULER),
         proposals.isSettledIn(status.cib()));
   }

@@ -50,7 +50,7 @@ final class EventRoutes {
                 .dc()
                 .filter(member::equals)
                 .map(_ -> new ElectionEvent.ElectionCalled()));
-        to.nodes.send(new NodesEvent.ExecutorDoubted(member));
+        to.nodes.send(new NodesEvent.MemberOverdue(member));
       }
       case ControllerEvent.TimerFired(Timer timer) -> TimerRoutes.route(to, timer);
       case ControllerEvent.Connected(Service daemon) -> connected(to, daemon);

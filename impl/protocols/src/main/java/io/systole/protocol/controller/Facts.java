@@ -12,8 +12,8 @@ import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinStage;
-import io.systole.protocol.leadership.Census;
 import io.systole.protocol.leadership.NodeList;
+import io.systole.protocol.leadership.RoundFacts;
 import io.systole.protocol.nodes.Expectations;
 import io.systole.protocol.nodes.FencingPolicy;
 import io.systole.protocol.nodes.NodeTracker;
@@ -120,23 +120,23 @@ record Facts(Machines machines, ControllerState state) {
   }
 
   /** The facts of the round that this node leads. */
-  Census census() {
+  RoundFacts roundFacts() {
     View view = view().orElseThrow();
     JoinRound round = state.join().round().orElseThrow();
     NodeTracker tracker = state.nodes().tracker();
     Expectations expected = cib().expectations();
-    return new Census(
+    return new RoundFacts(
         view,
         SortedCollections.only(
             round.phases().keySet(),
             node -> round.phase(node) != JoinPhase.NONE && round.phase(node) != JoinPhase.WELCOMED),
-        new Census.Peers(
+        new RoundFacts.Peers(
             expected.up(),
             expected.down(),
             SortedCollections.only(tracker.fencings().keySet(), tracker::isFenced),
             tracker.givenUp(),
             cib().withoutDisk(view)),
-        Census.Choices.of(options()),
+        RoundFacts.Choices.of(options()),
         state.status().replica().synchronised(),
         state.join().held().map(HeldCib::replicas));
   }

@@ -51,7 +51,7 @@ final class NodeRoutes {
       }
       case ParticipationEffect.StandAside(String reason) -> {
         to.emit(new ControllerEffect.LeaveGroups(reason));
-        to.nodes.send(new NodesEvent.OfficeLeft());
+        to.nodes.send(new NodesEvent.SteppedDown());
         RoundRoutes.enterView(to, alone(facts));
       }
       case ParticipationEffect.AnnounceShutdown(Optional<Long> since) ->
@@ -63,7 +63,7 @@ final class NodeRoutes {
           to.emit(new ControllerEffect.EndMisconfigured(reason));
       case ParticipationEffect.StopAtOnce(String reason) -> {
         boolean panic = facts.options().choice(ClusterOption.FENCING_REACTION).equals("panic");
-        to.nodes.send(new NodesEvent.OfficeLeft());
+        to.nodes.send(new NodesEvent.SteppedDown());
         to.emit(new ControllerEffect.StopAtOnce(panic, reason));
       }
     }
@@ -96,13 +96,13 @@ final class NodeRoutes {
           to.participation.send(new ParticipationEvent.SelfFencingFailed());
       case NodesEffect.Resign _ -> {
         to.ledger.send(new LedgerEvent.LedgerClosed());
-        to.planner.send(new PlannerEvent.OfficeLeft());
+        to.planner.send(new PlannerEvent.SteppedDown());
         to.transition.send(new TransitionEvent.TransitionDropped());
-        to.proposals.send(new ProposalsEvent.OfficeLeft());
+        to.proposals.send(new ProposalsEvent.SteppedDown());
       }
       case NodesEffect.CallElection _ -> to.election.send(new ElectionEvent.ElectionCalled());
       case NodesEffect.RepeatRound(Epoch round) -> to.join.send(new JoinEvent.RoundWanted(round));
-      case NodesEffect.ReviewMandate _ -> Observations.reviewMandate(to);
+      case NodesEffect.ReviewTerm _ -> Observations.reviewTerm(to);
       case NodesEffect.WantPlan(String reason) ->
           to.planner.send(new PlannerEvent.PlanWanted(PlanDemand.Level.REFUTED, reason));
       case NodesEffect.RetryPlan(String reason) ->

@@ -81,11 +81,11 @@ final class Observations {
     to.participation.sendIfAny(Observations::epochJoined);
     to.leadership.sendWith(
         facts -> new LeadershipEvent.OfferObserved(facts.state().join().offer()));
-    reviewMandate(to);
+    reviewTerm(to);
     to.leadership.sendIfAny(facts ->
         facts
             .round(JoinStage.SYNCHRONISING)
-            .map(round -> new LeadershipEvent.SynchronisationObserved(round, facts.census())));
+            .map(round -> new LeadershipEvent.SynchronisationObserved(round, facts.roundFacts())));
     to.election.sendIfAny(facts ->
         Optional.of(facts.seen())
             .filter(seen -> facts.state().election().seen().compareTo(seen) < 0)
@@ -116,17 +116,17 @@ final class Observations {
   }
 
   /** This may open an epoch. */
-  static void reviewMandate(Router to) {
+  static void reviewTerm(Router to) {
     to.leadership.sendIfAny(facts ->
         facts
             .state()
             .dc()
-            .filter(office ->
+            .filter(dcRound ->
                 facts.round().isPresent()
-                    && facts.state().leadership().isProvisional(office.epoch()))
-            .map(office ->
+                    && facts.state().leadership().isProvisional(dcRound.epoch()))
+            .map(dcRound ->
                 new LeadershipEvent.RoundObserved(
-                    office.epoch(), office.members(), facts.census())));
+                    dcRound.epoch(), dcRound.members(), facts.roundFacts())));
   }
 
   private static void ofPlan(Router to) {
@@ -153,9 +153,9 @@ final class Observations {
         facts
             .state()
             .dc()
-            .map(office ->
+            .map(dcRound ->
                 new LedgerEvent.DispatchDue(
-                    facts.cib().limits(office), facts.state().status().capacity().nowSeconds())));
+                    facts.cib().limits(dcRound), facts.state().status().capacity().nowSeconds())));
   }
 
   private static void ask(Router to, boolean early) {

@@ -51,7 +51,7 @@ final class OrderRoutes {
       case LedgerEffect.CancelDeadline(TransitionKey key) ->
           to.cancel(Timer.of(Timer.Kind.OPERATION, key));
       case LedgerEffect.AskExecutor(NodeName node) ->
-          to.nodes.send(new NodesEvent.ExecutorDoubted(node));
+          to.nodes.send(new NodesEvent.MemberOverdue(node));
       case LedgerEffect.ReportEnd(Intent intent, Ending ending) ->
           facts
               .plan()

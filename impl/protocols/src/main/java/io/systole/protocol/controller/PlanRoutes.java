@@ -8,11 +8,11 @@ import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.leadership.LeadershipEvent;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEvent;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.operations.Ending;
-import io.systole.protocol.operations.Evidence;
+import io.systole.protocol.operations.InheritedOperation;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
@@ -80,15 +80,15 @@ final class PlanRoutes {
   }
 
   private static void inherit(Router to, Facts facts, Intent intent) {
-    Evidence evidence = LedgerTakeover.evidence(facts.cib(), intent);
-    if (evidence.succeeded().isPresent()) {
+    InheritedOperation inherited = LedgerTakeover.inherited(facts.cib(), intent);
+    if (inherited.succeeded().isPresent()) {
       Intent.Call call = intent.call();
       facts
           .claims()
           .seen(call.node(), call.resource(), Optional.of(intent.key()))
           .ifPresent(to.ledger::send);
     }
-    to.orders.send(new OrdersEvent.EntryInherited(intent.key(), evidence));
+    to.orders.send(new OrdersEvent.EntryInherited(intent.key(), inherited));
   }
 
   private static void fenced(Router to, NodeName node) {
@@ -97,12 +97,12 @@ final class PlanRoutes {
   }
 
   private static void ask(Router to, long number) {
-    Office office = to.state().dc().orElseThrow();
-    LedgerTakeover.absentPerformers(to.facts().cib(), office)
+    DcRound dcRound = to.state().dc().orElseThrow();
+    LedgerTakeover.absentPerformers(to.facts().cib(), dcRound)
         .forEach(node -> to.ledger.send(new LedgerEvent.NodeFenced(node)));
     to.then(facts -> facts.claims().unreported().forEach(to.ledger::send));
     to.then(
-        facts -> to.emit(new ControllerEffect.AskScheduler(number, facts.cib().question(office))));
+        facts -> to.emit(new ControllerEffect.AskScheduler(number, facts.cib().question(dcRound))));
   }
 
   static void confirm(Router to, int action) {

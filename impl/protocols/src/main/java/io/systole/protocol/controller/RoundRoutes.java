@@ -35,7 +35,7 @@ final class RoundRoutes {
   private RoundRoutes() {}
 
   static void viewChanged(Router to, View view) {
-    to.nodes.send(new NodesEvent.OfficeLeft());
+    to.nodes.send(new NodesEvent.SteppedDown());
     to.participation.send(new ParticipationEvent.ViewChanged());
     to.leadership.sendWith(facts -> new LeadershipEvent.ViewChanged(facts.view(), view));
     to.status.send(new StatusEvent.ViewChanged(view));
@@ -62,7 +62,7 @@ final class RoundRoutes {
       case ElectionEffect.StartVotesTimer _ -> to.start(Timer.Kind.VOTES);
       case ElectionEffect.CancelVotesTimer _ -> to.cancel(Timer.Kind.VOTES);
       case ElectionEffect.DeclareWinner winner -> {
-        to.nodes.send(new NodesEvent.OfficeLeft());
+        to.nodes.send(new NodesEvent.SteppedDown());
         to.join.send(new JoinEvent.DcElected(winner.dc(), winner.greatest()));
       }
     }
@@ -72,7 +72,7 @@ final class RoundRoutes {
     switch (effect) {
       case JoinEffect.Say(JoinMessage message) -> to.multicast(withVotes(to.facts(), message));
       case JoinEffect.OpenEpoch(Epoch epoch) -> {
-        to.nodes.send(new NodesEvent.OfficeLeft());
+        to.nodes.send(new NodesEvent.SteppedDown());
         to.nodes.sendWith(facts ->
             new NodesEvent.EpochOpened(SortedCollections.without(facts.members(), facts.self())));
         to.emit(new ControllerEffect.AnnounceEpoch(epoch));
@@ -80,15 +80,15 @@ final class RoundRoutes {
       case JoinEffect.Synchronise(Epoch round, NodeName source, ViewId replicas) ->
           to.leadership.sendWith(facts ->
               new LeadershipEvent.SourceChosen(
-                  round, source, replicas, facts.has(Service.CIB), facts.census()));
+                  round, source, replicas, facts.has(Service.CIB), facts.roundFacts()));
       case JoinEffect.WriteHistory(Epoch round) ->
           to.orders.send(new OrdersEvent.HistoryWanted(round));
       case JoinEffect.CompleteJoin complete -> {
-        to.planner.send(new PlannerEvent.OfficeTaken());
+        to.planner.send(new PlannerEvent.BecameDc());
         to.nodes.sendWith(facts -> completed(facts, complete));
       }
       case JoinEffect.CallElection _ -> {
-        to.nodes.send(new NodesEvent.OfficeLeft());
+        to.nodes.send(new NodesEvent.SteppedDown());
         to.election.send(new ElectionEvent.ElectionCalled());
       }
       case JoinEffect.StartTimer start -> to.start(kind(start.timer()));
@@ -132,7 +132,7 @@ final class RoundRoutes {
         to.start(Timer.Kind.SYNCHRONISATION);
         to.emit(
             new ControllerEffect.SynchroniseCib(
-                order.round(), order.source(), order.replicas(), order.mandate()));
+                order.round(), order.source(), order.replicas(), order.decision()));
       }
       case LeadershipEffect.FailRound(Epoch round) ->
           to.join.send(new JoinEvent.SynchroniseFailed(round));

@@ -34,7 +34,7 @@ final class StatusRoutes {
               facts
                   .round()
                   .map(_ ->
-                      new LeadershipEvent.ConfigurationWanted(wanted.edits(), facts.census())));
+                      new LeadershipEvent.ConfigurationWanted(wanted.edits(), facts.roundFacts())));
       case StatusEffect.UpdateAttribute(NodeName node, String name, Optional<String> value) ->
           to.emit(new ControllerEffect.UpdateAttribute(node, name, value));
       case StatusEffect.PurgeAttributes(NodeName node) ->

@@ -52,7 +52,7 @@ final class TimerRoutes {
       case DISK_GRACE ->
           facts
               .round(JoinStage.COMPLETE)
-              .map(round -> new LeadershipEvent.DiskGracePassed(round, facts.census()))
+              .map(round -> new LeadershipEvent.DiskGracePassed(round, facts.roundFacts()))
               .ifPresent(to.leadership::send);
       case TRANSITION_DELAY -> to.planner.send(new PlannerEvent.DelayPassed());
       case FENCING_RETRY ->

@@ -59,15 +59,15 @@ public final class Leadership
         }
       }
       // A disk may fail after its promise. The round would then wait for its copy for ever.
-      case LeadershipEvent.SynchronisationObserved(Epoch round, Census census) -> {
-        if (lacksDisks(state, census)) {
+      case LeadershipEvent.SynchronisationObserved(Epoch round, RoundFacts roundFacts) -> {
+        if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.FailRound(round));
         }
       }
       case LeadershipEvent.RoundObserved round -> review(draft, round);
       // A new round answers the clients whose changes wait for a disk, and refuses further ones.
-      case LeadershipEvent.DiskGracePassed(Epoch round, Census census) -> {
-        if (lacksDisks(state, census)) {
+      case LeadershipEvent.DiskGracePassed(Epoch round, RoundFacts roundFacts) -> {
+        if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.RepeatRound(round));
         }
       }
@@ -132,11 +132,11 @@ public final class Leadership
       draft.emit(new LeadershipEffect.FailRound(chosen.round()));
       return;
     }
-    Mandate mandate = mandate(draft.state(), chosen.census());
-    draft.set(draft.state().ordering(chosen.round(), mandate));
+    TermDecision decision = decision(draft.state(), chosen.roundFacts());
+    draft.set(draft.state().deciding(chosen.round(), decision));
     draft.emit(
         new LeadershipEffect.Synchronise(
-            chosen.round(), chosen.source(), chosen.replicas(), mandate));
+            chosen.round(), chosen.source(), chosen.replicas(), decision));
   }
 
   /** Repeats a round that has no term, or one before a fencing, when that has changed. */
@@ -146,29 +146,29 @@ public final class Leadership
     if (!state.isProvisional(round.round())) {
       return;
     }
-    Mandate ordered = state.ordered().orElseThrow().mandate();
-    Mandate now = mandate(state, round.census());
+    TermDecision decided = state.decided().orElseThrow().decision();
+    TermDecision now = decision(state, round.roundFacts());
     // A member that drops out of each round would cause rounds without end.
     boolean outdated =
         now.leads()
-            ? !ordered.leads() || !now.basis().equals(ordered.basis())
-            : now.holdsOtherChangesThan(ordered)
-                && round.members().equals(round.census().view().members());
+            ? !decided.leads() || !now.basis().equals(decided.basis())
+            : now.holdsOtherChangesThan(decided)
+                && round.members().equals(round.roundFacts().view().members());
     if (outdated) {
       draft.emit(new LeadershipEffect.RepeatRound(round.round()));
     }
   }
 
-  /** Whether the round was ordered with a term that too few disks can store by now. */
-  private boolean lacksDisks(LeadershipState state, Census census) {
+  /** Whether the round was begun with a term that too few disks can store by now. */
+  private boolean lacksDisks(LeadershipState state, RoundFacts roundFacts) {
     return state.obstacle().isEmpty()
-        && !census.peers().withoutDisk().isEmpty()
-        && !mandate(state, census).leads();
+        && !roundFacts.peers().withoutDisk().isEmpty()
+        && !decision(state, roundFacts).leads();
   }
 
   private void configure(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ConfigurationWanted wanted) {
-    if (mandate(draft.state(), wanted.census()).leads()) {
+    if (decision(draft.state(), wanted.roundFacts()).leads()) {
       draft.emit(new LeadershipEffect.ProposeConfiguration(wanted.edits()));
     } else {
       draft.refuse(LeadershipRefusal.NO_TERM);
@@ -190,8 +190,8 @@ public final class Leadership
     }
   }
 
-  private Mandate mandate(LeadershipState state, Census census) {
-    return new LeadershipRules(self, nodes(state), state, census).mandate();
+  private TermDecision decision(LeadershipState state, RoundFacts roundFacts) {
+    return new LeadershipRules(self, nodes(state), state, roundFacts).decision();
   }
 
   private VoteHandover votes(LeadershipState state) {

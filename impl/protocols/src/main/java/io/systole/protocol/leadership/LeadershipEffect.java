@@ -10,7 +10,7 @@ import io.systole.kernel.ViewId;
 public sealed interface LeadershipEffect {
 
   /** Make the CIB of {@code source} everybody's, and time that. */
-  record Synchronise(Epoch round, NodeName source, ViewId replicas, Mandate mandate)
+  record Synchronise(Epoch round, NodeName source, ViewId replicas, TermDecision decision)
       implements LeadershipEffect {}
 
   record FailRound(Epoch round) implements LeadershipEffect {}

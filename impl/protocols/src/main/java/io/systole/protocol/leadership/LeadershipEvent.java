@@ -38,7 +38,7 @@ public sealed interface LeadershipEvent {
    * @param connected whether this node's replica answers
    */
   record SourceChosen(
-      Epoch round, NodeName source, ViewId replicas, boolean connected, Census census)
+      Epoch round, NodeName source, ViewId replicas, boolean connected, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
   /** The replicas of this view have not stored the CIB of a round. */
@@ -52,21 +52,21 @@ public sealed interface LeadershipEvent {
   record SynchronisationOverdue(boolean synchronising) implements LeadershipEvent {}
 
   /** The round still waits for the replicas after an event. */
-  record SynchronisationObserved(Epoch round, Census census) implements LeadershipEvent {}
+  record SynchronisationObserved(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
   /**
    * The state of a complete round after an event.
    *
    * @param members the nodes that take orders
    */
-  record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, Census census)
+  record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
   /** The changes of a complete round have waited long enough for a disk. */
-  record DiskGracePassed(Epoch round, Census census) implements LeadershipEvent {}
+  record DiskGracePassed(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
   /** The DC has edits of the configuration. */
-  record ConfigurationWanted(ImmutableList<CibEdit> edits, Census census)
+  record ConfigurationWanted(ImmutableList<CibEdit> edits, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
   /**

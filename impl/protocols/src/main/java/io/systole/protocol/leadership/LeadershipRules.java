@@ -28,80 +28,80 @@ final class LeadershipRules {
   private final NodeName self;
   private final VoteRules rules;
   private final LeadershipState state;
-  private final Census census;
+  private final RoundFacts roundFacts;
   private final View view;
   private final PartFacts facts;
 
-  LeadershipRules(NodeName self, NodeList nodes, LeadershipState state, Census census) {
+  LeadershipRules(NodeName self, NodeList nodes, LeadershipState state, RoundFacts roundFacts) {
     this.self = self;
     this.rules = nodes.rules();
     this.state = state;
-    this.census = census;
-    this.view = census.view();
-    this.facts = new PartFacts(nodes, state, census);
+    this.roundFacts = roundFacts;
+    this.view = roundFacts.view();
+    this.facts = new PartFacts(nodes, state, roundFacts);
   }
 
-  /** The mandate of the round, once the members have requested to join. */
-  Mandate mandate() {
-    Optional<Mandate> mandate = byVotes().or(this::byNodes);
-    if (mandate.isEmpty()) {
+  /** The decision of the round, once the members have requested to join. */
+  TermDecision decision() {
+    Optional<TermDecision> decision = byVotes().or(this::byNodes);
+    if (decision.isEmpty()) {
       NodeName holder = state.ledger().intended().holder(self, rules.all());
-      return Mandate.none(new Obstacles(self, holder, census, rules.all()).of(facts));
+      return TermDecision.none(new Obstacles(self, holder, roundFacts, rules.all()).of(facts));
     }
-    Set<NodeName> withoutDisk = census.peers().withoutDisk();
+    Set<NodeName> withoutDisk = roundFacts.peers().withoutDisk();
     Set<NodeName> storing = Sets.difference(withReplica(), withoutDisk);
     boolean enough =
-        mandate
+        decision
             .get()
             .keepers()
             .map(keepers -> keepers.areAmong(storing))
             .orElse(storing.size() >= WriteQuorum.needed(view));
     return enough || withoutDisk.isEmpty()
-        ? mandate.get()
-        : Mandate.none(Obstacles.ofDisks(withoutDisk));
+        ? decision.get()
+        : TermDecision.none(Obstacles.ofDisks(withoutDisk));
   }
 
-  private Optional<Mandate> byVotes() {
+  private Optional<TermDecision> byVotes() {
     VoteLedger ledger = state.ledger();
     if (!view.quorate() || !countsVotes()) {
       return Optional.empty();
     }
     return rules
-        .keepers(ledger.known(), census.present(), ledger.reporting(VoteReport::withheld))
-        .map(Mandate::of);
+        .keepers(ledger.known(), roundFacts.present(), ledger.reporting(VoteReport::withheld))
+        .map(TermDecision::of);
   }
 
   /** An older version reports no votes. */
   private boolean countsVotes() {
-    return state.ledger().hasReportsOf(census.present())
+    return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
   }
 
   /** The replica of a node without a controller still counts, unless that node is down. */
-  private Optional<Mandate> byNodes() {
-    Optional<Mandate> majority = byReplicas();
-    if (census.present().isEmpty()
-        || (majority.isPresent() && rules.isMajority(census.present()))) {
+  private Optional<TermDecision> byNodes() {
+    Optional<TermDecision> majority = byReplicas();
+    if (roundFacts.present().isEmpty()
+        || (majority.isPresent() && rules.isMajority(roundFacts.present()))) {
       return majority;
     }
     Part part = facts.part();
     return part.basis()
         .filter(basis -> basis != Basis.UNFENCED || majority.isEmpty())
-        .map(
-            basis -> Mandate.of(new Keepers(part.nodes(), part.nodes().size(), Optional.of(basis))))
+        .map(basis ->
+            TermDecision.of(new Keepers(part.nodes(), part.nodes().size(), Optional.of(basis))))
         .or(() -> majority);
   }
 
-  private Optional<Mandate> byReplicas() {
+  private Optional<TermDecision> byReplicas() {
     boolean votesDecide = countsVotes() && rules.all().size() != 2;
     if (votesDecide || !rules.isMajority(view.nodes()) || isDeserted() || !view.quorate()) {
       return Optional.empty();
     }
     if (WriteQuorum.needed(view) >= rules.majority()) {
-      return Optional.of(Mandate.OF_QUORUM);
+      return Optional.of(TermDecision.OF_QUORUM);
     }
     // Lowered expected votes must not lower the number of copies.
-    return Optional.of(Mandate.of(new Keepers(view.nodes(), rules.majority())))
+    return Optional.of(TermDecision.of(new Keepers(view.nodes(), rules.majority())))
         .filter(_ -> rules.isMajority(withReplica()));
   }
 
@@ -121,17 +121,17 @@ final class LeadershipRules {
         view.nodes(),
         node ->
             view.members().contains(node)
-                || !(census.peers().expectedDown().contains(node) || hasGivenUp(node)));
+                || !(roundFacts.peers().expectedDown().contains(node) || hasGivenUp(node)));
   }
 
   /**
    * The replica may run without its controller, so only a round that fails shows that it is gone.
    */
   private boolean hasGivenUp(NodeName node) {
-    Census.Peers peers = census.peers();
+    RoundFacts.Peers peers = roundFacts.peers();
     return (peers.givenUp().contains(node) || peers.fenced().contains(node))
         && peers.expectedUp().contains(node)
         && state.failedIn().isPresent()
-        && state.failedIn().equals(census.replicas());
+        && state.failedIn().equals(roundFacts.replicas());
   }
 }

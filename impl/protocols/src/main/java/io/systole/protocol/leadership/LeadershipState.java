@@ -13,7 +13,7 @@ import java.util.Set;
  * LeadershipRules}).
  *
  * @param part for rounds without a majority
- * @param ordered the last round that this node has ordered as the DC
+ * @param decided the last round that this node has decided as the DC
  * @param quorateOnce whether this controller has ever been in a quorate view
  * @param ledger the votes
  * @param listed the nodes of the cluster, if they have changed since this controller was started
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public record LeadershipState(
     PartMemory part,
-    Optional<Order> ordered,
+    Optional<DecidedRound> decided,
     boolean quorateOnce,
     VoteLedger ledger,
     Optional<NodeList> listed,
@@ -46,51 +46,56 @@ public record LeadershipState(
     return NONE.with(VoteLedger.of(stored));
   }
 
-  /** A round, with the mandate that the replicas have received for it. */
-  public record Order(Epoch round, Mandate mandate) {}
+  /** A round, with the decision that the replicas have received for it. */
+  public record DecidedRound(Epoch round, TermDecision decision) {}
 
   /** Why this DC's last round has begun no term. */
   public Optional<Obstacle> obstacle() {
-    return ordered.flatMap(order -> order.mandate().obstacle());
+    return decided.flatMap(last -> last.decision().obstacle());
   }
 
-  /** Whether a fencing, a confirmation or an option can give this round another mandate. */
+  /** Whether a fencing, a confirmation or an option can give this round another decision. */
   public boolean isProvisional(Epoch round) {
-    return ordered
-        .filter(order -> order.round().equals(round) && order.mandate().isProvisional())
+    return decided
+        .filter(last -> last.round().equals(round) && last.decision().isProvisional())
         .isPresent();
   }
 
   /** The keepers for the acknowledgement of this DC's last round, if votes have decided it. */
   public Optional<Keepers> keepers(Set<NodeName> members) {
-    return ordered
+    return decided
         .filter(_ -> ledger.hasReportsOf(members))
-        .flatMap(order -> order.mandate().keepers())
+        .flatMap(last -> last.decision().keepers())
         .filter(keepers -> keepers.basis().isEmpty());
   }
 
-  LeadershipState ordering(Epoch round, Mandate mandate) {
+  LeadershipState deciding(Epoch round, TermDecision decision) {
     return new LeadershipState(
-        part, Optional.of(new Order(round, mandate)), quorateOnce, ledger, listed, failedIn);
+        part,
+        Optional.of(new DecidedRound(round, decision)),
+        quorateOnce,
+        ledger,
+        listed,
+        failedIn);
   }
 
   LeadershipState seeing(boolean quorate) {
-    return new LeadershipState(part, ordered, quorateOnce || quorate, ledger, listed, failedIn);
+    return new LeadershipState(part, decided, quorateOnce || quorate, ledger, listed, failedIn);
   }
 
   LeadershipState with(PartMemory next) {
-    return new LeadershipState(next, ordered, quorateOnce, ledger, listed, failedIn);
+    return new LeadershipState(next, decided, quorateOnce, ledger, listed, failedIn);
   }
 
   LeadershipState with(VoteLedger next) {
-    return new LeadershipState(part, ordered, quorateOnce, next, listed, failedIn);
+    return new LeadershipState(part, decided, quorateOnce, next, listed, failedIn);
   }
 
   LeadershipState listing(NodeList next) {
-    return new LeadershipState(part, ordered, quorateOnce, ledger, Optional.of(next), failedIn);
+    return new LeadershipState(part, decided, quorateOnce, ledger, Optional.of(next), failedIn);
   }
 
   LeadershipState failingIn(Optional<ViewId> replicas) {
-    return new LeadershipState(part, ordered, quorateOnce, ledger, listed, replicas);
+    return new LeadershipState(part, decided, quorateOnce, ledger, listed, replicas);
   }
 }

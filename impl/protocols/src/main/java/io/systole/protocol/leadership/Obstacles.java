@@ -16,7 +16,7 @@ import java.util.Set;
  * @param holder of this node's vote
  * @param all the nodes of the cluster
  */
-record Obstacles(NodeName self, NodeName holder, Census census, Set<NodeName> all) {
+record Obstacles(NodeName self, NodeName holder, RoundFacts roundFacts, Set<NodeName> all) {
 
   private static final String REFUSED = "the configuration can't be changed ";
 
@@ -26,7 +26,7 @@ record Obstacles(NodeName self, NodeName holder, Census census, Set<NodeName> al
     if (part.awaitsFencing()) {
       return untilFenced(facts.unfenced());
     }
-    boolean running = part.has(Part.Fact.RUNS_RESOURCES) || census.choices().freezes();
+    boolean running = part.has(Part.Fact.RUNS_RESOURCES) || roundFacts.choices().freezes();
     Set<NodeName> absent = facts.absent();
     return new Obstacle(
         REFUSED + cause(part, absent),
@@ -64,7 +64,7 @@ record Obstacles(NodeName self, NodeName holder, Census census, Set<NodeName> al
   }
 
   private String cause(Part part, Set<NodeName> absent) {
-    View view = census.view();
+    View view = roundFacts.view();
     if (absent.contains(holder)) {
       return (view.quorate() ? "yet: " : "without a quorum: ")
           + self

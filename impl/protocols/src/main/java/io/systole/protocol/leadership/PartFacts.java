@@ -13,24 +13,24 @@ final class PartFacts {
   private final VoteRules rules;
   private final Votes votes;
   private final PartMemory memory;
-  private final Census census;
+  private final RoundFacts roundFacts;
 
-  PartFacts(NodeList nodes, LeadershipState state, Census census) {
+  PartFacts(NodeList nodes, LeadershipState state, RoundFacts roundFacts) {
     this.nodes = nodes;
     this.rules = nodes.rules();
     this.votes = state.ledger().intended();
     this.memory = state.part();
-    this.census = census;
+    this.roundFacts = roundFacts;
   }
 
   Part part() {
     // Until a round has ended in this view, another member may have stored a newer term.
-    boolean newest = census.present().size() == 1 || census.synchronised();
-    return Part.of(census.present(), memory.last().filter(_ -> newest), this::holds);
+    boolean newest = roundFacts.present().size() == 1 || roundFacts.synchronised();
+    return Part.of(roundFacts.present(), memory.last().filter(_ -> newest), this::holds);
   }
 
   Set<NodeName> absent() {
-    return Sets.difference(rules.all(), census.present());
+    return Sets.difference(rules.all(), roundFacts.present());
   }
 
   /** The absent nodes that may still run. */
@@ -39,18 +39,18 @@ final class PartFacts {
   }
 
   private boolean holds(Fact fact) {
-    View view = census.view();
+    View view = roundFacts.view();
     return switch (fact) {
-      case RUNS_RESOURCES -> view.quorate() || census.choices().ignoresQuorum();
-      case HALF_OF_THE_VOTES -> rules.isHalf(votes, census.present());
+      case RUNS_RESOURCES -> view.quorate() || roundFacts.choices().ignoresQuorum();
+      case HALF_OF_THE_VOTES -> rules.isHalf(votes, roundFacts.present());
       case MINORITY -> isMinority();
       case LOWERED_QUORUM ->
           view.quorate() && !nodes.handsOver() && !rules.isMajority(view.nodes());
-      case IN_STEP -> memory.companions().containsAll(census.present());
+      case IN_STEP -> memory.companions().containsAll(roundFacts.present());
       case ALL_DOWN -> unfenced().isEmpty();
-      case FENCED -> absent().stream().anyMatch(census.peers().fenced()::contains);
+      case FENCED -> absent().stream().anyMatch(roundFacts.peers().fenced()::contains);
       case CONFIRMED -> absent().stream().anyMatch(memory.confirmedOff()::contains);
-      case NEEDS_NO_FENCING -> census.choices().needsNoFencing();
+      case NEEDS_NO_FENCING -> roundFacts.choices().needsNoFencing();
     };
   }
 
@@ -59,15 +59,15 @@ final class PartFacts {
    * that, and those nodes may start again without it.
    */
   private boolean isMinority() {
-    return rules.holdTheirOwn(votes, census.present())
-        && (!census.view().quorate()
-            || (nodes.handsOver() && !rules.isHalf(votes, census.present())));
+    return rules.holdTheirOwn(votes, roundFacts.present())
+        && (!roundFacts.view().quorate()
+            || (nodes.handsOver() && !rules.isHalf(votes, roundFacts.present())));
   }
 
   private boolean isDown(NodeName node) {
-    return census.peers().fenced().contains(node)
+    return roundFacts.peers().fenced().contains(node)
         || memory.confirmedOff().contains(node)
-        || (!census.view().members().contains(node)
-            && census.peers().expectedDown().contains(node));
+        || (!roundFacts.view().members().contains(node)
+            && roundFacts.peers().expectedDown().contains(node));
   }
 }

@@ -18,23 +18,23 @@ final class FencingRequests {
   }
 
   static void planned(Draft<NodesState, NodesEffect> draft, NodesEvent.FencingPlanned planned) {
-    if (draft.state().office().isEmpty()) {
+    if (draft.state().dcRound().isEmpty()) {
       draft.refuse(NodesRefusal.NOT_DC);
       return;
     }
-    Office office = draft.state().office().orElseThrow();
+    DcRound dcRound = draft.state().dcRound().orElseThrow();
     NodeName target = planned.target();
     FencingTask task = planned.task();
-    boolean underWay = office.task(target, task.fences()).isPresent();
+    boolean underWay = dcRound.task(target, task.fences()).isPresent();
     if (task.fences() && !underWay && planned.empty()) {
-      FencingResults.remoteFenced(draft, target, office.epoch().number());
+      FencingResults.remoteFenced(draft, target, dcRound.epoch().number());
       draft.emit(new NodesEffect.SkipFencing(task.id()));
       return;
     }
     draft.set(
         draft
             .state()
-            .withOffice(dc -> dc.with(SortedCollections.with(dc.fencing(), target, task))));
+            .withDcRound(dc -> dc.with(SortedCollections.with(dc.fencing(), target, task))));
     if (underWay) {
       return;
     }
@@ -52,9 +52,9 @@ final class FencingRequests {
       Draft<NodesState, NodesEffect> draft, Situation situation, Predicate<NodeName> targets) {
     draft
         .state()
-        .office()
-        .ifPresent(office ->
-            Maps.filterKeys(office.fencing(), targets::test)
+        .dcRound()
+        .ifPresent(dcRound ->
+            Maps.filterKeys(dcRound.fencing(), targets::test)
                 .forEach((target, task) -> ask(draft, target, task, situation)));
   }
 
@@ -130,7 +130,7 @@ final class FencingRequests {
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {
     Situation situation = corrected.situation();
-    if (draft.state().office().isEmpty()) {
+    if (draft.state().dcRound().isEmpty()) {
       draft.refuse(NodesRefusal.NOT_DC);
       return;
     }

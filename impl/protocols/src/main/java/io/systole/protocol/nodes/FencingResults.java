@@ -54,7 +54,7 @@ final class FencingResults {
     } else if (draft.state().tracker().counts(target, asOf)) {
       record(draft, target, asOf, ended.remote());
       admitReleased(draft);
-      draft.emit(new NodesEffect.ReviewMandate());
+      draft.emit(new NodesEffect.ReviewTerm());
       // An earlier DC's fencing of a cluster node is as good as this DC's own.
       NodesState state = draft.state();
       succeed(
@@ -69,7 +69,7 @@ final class FencingResults {
     NodesState state = draft.state();
     if (!state.isDown(target)) {
       draft.set(state.with(state.tracker().fencingFailed(target)));
-      if (target.equals(self) && state.office().filter(dc -> !dc.quorate()).isPresent()) {
+      if (target.equals(self) && state.dcRound().filter(dc -> !dc.quorate()).isPresent()) {
         draft.emit(new NodesEffect.StopSelf());
         return;
       }
@@ -91,7 +91,7 @@ final class FencingResults {
     Optional<Long> asOf =
         fenced
             .asOf()
-            .or(() -> state.office().filter(_ -> !fenced.reachable()).map(Office::epoch))
+            .or(() -> state.dcRound().filter(_ -> !fenced.reachable()).map(DcRound::epoch))
             .map(Epoch::number)
             .filter(epoch -> state.tracker().counts(target, epoch));
     if (asOf.isEmpty()) {
@@ -116,7 +116,7 @@ final class FencingResults {
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
-    if (state.office().isPresent() && state.tracker().admission().anyReleased()) {
+    if (state.dcRound().isPresent() && state.tracker().admission().anyReleased()) {
       Rounds.left(draft);
       draft.emit(new NodesEffect.CallElection());
     }
@@ -131,8 +131,8 @@ final class FencingResults {
     }
     draft.set(draft.state().with(draft.state().tracker().fenced(node, asOf)));
     MissingControllers.fenced(draft, node);
-    if (draft.state().office().isPresent()) {
-      draft.set(draft.state().withOffice(office -> office.down(node)));
+    if (draft.state().dcRound().isPresent()) {
+      draft.set(draft.state().withDcRound(dcRound -> dcRound.down(node)));
       draft.emit(new NodesEffect.RecordFenced(node));
     }
   }
@@ -140,7 +140,7 @@ final class FencingResults {
   /** A remote node returns without a new epoch, so only the DC of the request may record this. */
   static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
     NodesState state = draft.state();
-    if (state.office().filter(office -> office.epoch().number() == asOf).isPresent()) {
+    if (state.dcRound().filter(dcRound -> dcRound.epoch().number() == asOf).isPresent()) {
       draft.set(state.with(state.tracker().withoutFailures(node)));
       draft.emit(new NodesEffect.RecordRemoteFenced(node));
     }
@@ -167,19 +167,19 @@ final class FencingResults {
 
   private static void forget(Draft<NodesState, NodesEffect> draft, NodeName target) {
     draft.set(
-        draft.state().withOffice(dc -> dc.with(SortedCollections.without(dc.fencing(), target))));
+        draft.state().withDcRound(dc -> dc.with(SortedCollections.without(dc.fencing(), target))));
     draft.emit(new NodesEffect.CancelDeadline(target));
   }
 
   private static Optional<FencingTask> fencingOf(NodesState state, NodeName target) {
-    return state.office().flatMap(office -> office.task(target, /* fences= */ true));
+    return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
   /** The task that this DC has requested in its present round. */
   private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
     return state
-        .office()
-        .filter(office -> office.epoch().equals(ended.epoch()))
-        .flatMap(office -> office.task(ended.target(), FencingTask.fences(ended.action())));
+        .dcRound()
+        .filter(dcRound -> dcRound.epoch().equals(ended.epoch()))
+        .flatMap(dcRound -> dcRound.task(ended.target(), FencingTask.fences(ended.action())));
   }
 }

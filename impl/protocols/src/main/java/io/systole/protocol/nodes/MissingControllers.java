@@ -65,13 +65,13 @@ final class MissingControllers {
     forget(draft, node);
     if (isHeld(draft.state()) && draft.state().tracker().awaited().isEmpty()) {
       draft.emit(new NodesEffect.CancelHold());
-      draft.set(draft.state().withOffice(Office::released));
+      draft.set(draft.state().withDcRound(DcRound::released));
     }
   }
 
   static void holdPassed(Draft<NodesState, NodesEffect> draft) {
     if (isHeld(draft.state())) {
-      draft.set(draft.state().withOffice(Office::released));
+      draft.set(draft.state().withDcRound(DcRound::released));
     } else {
       draft.refuse(NodesRefusal.TIMER_OVER);
     }
@@ -85,14 +85,14 @@ final class MissingControllers {
       return;
     }
     draft.set(state.with(state.tracker().givingUp(node)));
-    if (state.office().isPresent()) {
+    if (state.dcRound().isPresent()) {
       draft.emit(new NodesEffect.RecordWithoutController(node));
       draft.emit(new NodesEffect.WantPlan("the controller of " + node + " did not come back"));
     }
   }
 
   private static boolean isHeld(NodesState state) {
-    return state.office().filter(Office::held).isPresent();
+    return state.dcRound().filter(DcRound::held).isPresent();
   }
 
   private static void keepOnly(Draft<NodesState, NodesEffect> draft, Predicate<NodeName> missing) {

@@ -39,10 +39,10 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.JoinObserved join -> rounds.observed(draft, join);
       case NodesEvent.JoinConfirmed(NodeName node) -> MissingControllers.forget(draft, node);
       case NodesEvent.RoundCompleted completed -> rounds.completed(draft, completed);
-      case NodesEvent.OfficeLeft _ -> Rounds.left(draft);
+      case NodesEvent.SteppedDown _ -> Rounds.left(draft);
       case NodesEvent.HoldPassed _ -> MissingControllers.holdPassed(draft);
       case NodesEvent.ReturnLimitPassed(NodeName node) -> MissingControllers.giveUp(draft, node);
-      case NodesEvent.ExecutorDoubted(NodeName node) -> Rounds.doubted(draft, node);
+      case NodesEvent.MemberOverdue(NodeName node) -> Rounds.memberOverdue(draft, node);
       case NodesEvent.FencingPlanned planned -> FencingRequests.planned(draft, planned);
       case NodesEvent.TermEnded ended -> requests.termEnded(draft, ended);
       case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);

@@ -29,7 +29,7 @@ public sealed interface NodesEffect {
   record RepeatRound(Epoch round) implements NodesEffect {}
 
   /** A fencing may let the round begin a term. */
-  record ReviewMandate() implements NodesEffect {}
+  record ReviewTerm() implements NodesEffect {}
 
   record WantPlan(String reason) implements NodesEffect {}
 

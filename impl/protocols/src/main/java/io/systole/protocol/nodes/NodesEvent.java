@@ -54,14 +54,14 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /** This node decides nothing any more. */
-  record OfficeLeft() implements NodesEvent {}
+  record SteppedDown() implements NodesEvent {}
 
   record HoldPassed() implements NodesEvent {}
 
   record ReturnLimitPassed(NodeName node) implements NodesEvent {}
 
   /** An operation of the node is overdue, or its controller is silent. */
-  record ExecutorDoubted(NodeName node) implements NodesEvent {}
+  record MemberOverdue(NodeName node) implements NodesEvent {}
 
   // The four reasons to fence.
 

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
  * A controller's knowledge of its peers.
  *
  * @param tracker is kept from round to round
- * @param office if this node is the DC of a complete round
+ * @param dcRound if this node is the DC of a complete round
  * @param early the fencing that this node has requested before its round was complete
  */
-public record NodesState(NodeTracker tracker, Optional<Office> office, EarlyFencing early) {
+public record NodesState(NodeTracker tracker, Optional<DcRound> dcRound, EarlyFencing early) {
 
   public static final NodesState INITIAL =
       new NodesState(NodeTracker.NONE, Optional.empty(), EarlyFencing.NONE);
@@ -23,29 +23,29 @@ public record NodesState(NodeTracker tracker, Optional<Office> office, EarlyFenc
 
   /** Whether this DC has seen the node fenced in its round. */
   public boolean isDown(NodeName node) {
-    return office.filter(dc -> dc.fenced().contains(node)).isPresent();
+    return dcRound.filter(dc -> dc.fenced().contains(node)).isPresent();
   }
 
   /** Whether an order for the node may wait in the ledger: it is a member, or may return. */
   public boolean mayTakeOrders(NodeName node) {
-    return office.filter(dc -> dc.members().contains(node)).isPresent()
+    return dcRound.filter(dc -> dc.members().contains(node)).isPresent()
         || tracker.awaited().contains(node);
   }
 
   NodesState with(NodeTracker next) {
-    return new NodesState(next, office, early);
+    return new NodesState(next, dcRound, early);
   }
 
   NodesState with(EarlyFencing next) {
-    return new NodesState(tracker, office, next);
+    return new NodesState(tracker, dcRound, next);
   }
 
-  NodesState with(Optional<Office> next) {
+  NodesState with(Optional<DcRound> next) {
     return new NodesState(tracker, next, early);
   }
 
-  NodesState withOffice(UnaryOperator<Office> change) {
-    return with(office.map(change));
+  NodesState withDcRound(UnaryOperator<DcRound> change) {
+    return with(dcRound.map(change));
   }
 
   NodesState withAdmission(UnaryOperator<Admission> change) {

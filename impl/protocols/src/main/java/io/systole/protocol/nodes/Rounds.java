@@ -61,15 +61,15 @@ final class Rounds {
     if (held) {
       draft.emit(new NodesEffect.StartHold());
     }
-    Office office =
-        new Office(
+    DcRound dcRound =
+        new DcRound(
             round.epoch(),
             view.quorate(),
             round.confirmed(),
             ImmutableSortedSet.of(),
             ImmutableSortedMap.of(),
             held);
-    draft.set(draft.state().with(Optional.of(office)));
+    draft.set(draft.state().with(Optional.of(dcRound)));
     RestlessNodes.holdBack(draft, round.confirmed(), round.holdLimit());
     Set<NodeName> known =
         Sets.union(
@@ -102,13 +102,13 @@ final class Rounds {
   }
 
   static void left(Draft<NodesState, NodesEffect> draft) {
-    Optional<Office> office = draft.state().office();
-    if (office.isEmpty()) {
+    Optional<DcRound> dcRound = draft.state().dcRound();
+    if (dcRound.isEmpty()) {
       draft.refuse(NodesRefusal.NOT_DC);
       return;
     }
     draft.set(draft.state().with(Optional.empty()));
-    office
+    dcRound
         .get()
         .fencing()
         .keySet()
@@ -118,13 +118,13 @@ final class Rounds {
   }
 
   /** Only a round makes a member's executor report all its operations. */
-  static void doubted(Draft<NodesState, NodesEffect> draft, NodeName node) {
+  static void memberOverdue(Draft<NodesState, NodesEffect> draft, NodeName node) {
     draft
         .state()
-        .office()
-        .filter(office -> office.members().contains(node))
+        .dcRound()
+        .filter(dcRound -> dcRound.members().contains(node))
         .ifPresentOrElse(
-            office -> draft.emit(new NodesEffect.RepeatRound(office.epoch())),
+            dcRound -> draft.emit(new NodesEffect.RepeatRound(dcRound.epoch())),
             () -> draft.refuse(NodesRefusal.NOT_A_MEMBER));
   }
 }

@@ -1,6 +1,6 @@
 package io.systole.protocol.operations;
 
-/** The evidence that ends an entry of the ledger. */
+/** How the operation of a ledger entry has ended. */
 public enum Ending {
   /** The result is the expected one. */
   SUCCEEDED,

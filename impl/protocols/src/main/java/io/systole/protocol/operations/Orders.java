@@ -41,12 +41,12 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
           draft.emit(onward(recorded.order(), recorded.next()));
       case OrdersEvent.WitnessAnswered answered -> witnessAnswered(draft, answered);
       case OrdersEvent.EndReported reported -> endReported(draft, reported);
-      case OrdersEvent.EntryInherited(TransitionKey key, Evidence evidence) ->
-          evidence
+      case OrdersEvent.EntryInherited(TransitionKey key, InheritedOperation inherited) ->
+          inherited
               .ending()
               .ifPresentOrElse(
                   ending -> draft.emit(new OrdersEffect.EndInherited(key, ending)),
-                  () -> draft.refuse(OrdersRefusal.NO_EVIDENCE));
+                  () -> draft.refuse(OrdersRefusal.MAY_STILL_RUN));
       case OrdersEvent.Ordered ordered -> ordered(draft, ordered);
       case OrdersEvent.WitnessAsked(NodeName sender, NodeName witness, Order order, Authority dc) ->
           objection(sender, order.epoch(), witness, dc)
@@ -197,22 +197,22 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
       Optional<Order> order) {
     TransitionKey key = executed.key();
     boolean shown = finish(draft, key);
-    Optional<Company> company =
+    Optional<FurtherResults> further =
         order
             .filter(_ -> key.expects(executed.rc()))
-            .map(own -> company(draft.state(), own.kind()));
-    draft.emit(new OrdersEffect.WriteResult(key, order, shown, company, executed.result()));
+            .map(own -> further(draft.state(), own.kind()));
+    draft.emit(new OrdersEffect.WriteResult(key, order, shown, further, executed.result()));
   }
 
   /** An operation that is shown as pending is a slow one. */
-  private static Company company(OrdersState state, Order.Kind kind) {
+  private static FurtherResults further(OrdersState state, Order.Kind kind) {
     int coming = 0;
     for (Order other : state.outstanding().values()) {
       if (other.kind() == kind && !state.shown().contains(other.key())) {
         coming++;
       }
     }
-    return new Company(kind, coming, !state.outstanding().isEmpty());
+    return new FurtherResults(kind, coming, !state.outstanding().isEmpty());
   }
 
   /** A refusal is a result too, so that the DC need not wait in vain. */

@@ -49,13 +49,13 @@ public sealed interface OrdersEffect {
    * Write the entries of a result.
    *
    * @param shown whether a pending entry goes with it
-   * @param company present if the result may wait for further ones
+   * @param further present if the result may wait for further ones
    */
   record WriteResult(
       TransitionKey key,
       Optional<Order> order,
       boolean shown,
-      Optional<Company> company,
+      Optional<FurtherResults> further,
       Element result)
       implements Write {}
 

@@ -37,7 +37,7 @@ public sealed interface OrdersEvent {
       implements OrdersEvent {}
 
   /** A new round has the entry of an earlier one. */
-  record EntryInherited(TransitionKey key, Evidence evidence) implements OrdersEvent {}
+  record EntryInherited(TransitionKey key, InheritedOperation inherited) implements OrdersEvent {}
 
   // On a member.
 

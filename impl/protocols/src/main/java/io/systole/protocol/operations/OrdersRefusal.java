@@ -17,5 +17,5 @@ public enum OrdersRefusal implements Refusal {
   /** The order has ended, or is shown already. */
   TIMER_OVER,
   /** The operation may still run. */
-  NO_EVIDENCE
+  MAY_STILL_RUN
 }

@@ -20,16 +20,16 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
 
   @Override
   public Step<PlannerState, PlannerEffect> step(PlannerState state, PlannerEvent event) {
-    if (state.stage() == PlanStage.OFF && !(event instanceof PlannerEvent.OfficeTaken)) {
+    if (state.stage() == PlanStage.OFF && !(event instanceof PlannerEvent.BecameDc)) {
       return Step.refuse(state, PlannerRefusal.NOT_DC);
     }
     Draft<PlannerState, PlannerEffect> draft = new Draft<>(state);
     switch (event) {
-      case PlannerEvent.OfficeTaken _ -> {
+      case PlannerEvent.BecameDc _ -> {
         draft.set(PlannerState.off(state.questions()).at(PlanStage.SETTLING));
         RunningPlan.want(draft, "a round is complete");
       }
-      case PlannerEvent.OfficeLeft _ -> {
+      case PlannerEvent.SteppedDown _ -> {
         draft.set(PlannerState.off(state.questions()));
         Stream.of(Wait.values()).forEach(timer -> draft.emit(new PlannerEffect.CancelTimer(timer)));
       }

@@ -15,9 +15,9 @@ public sealed interface PlannerEvent {
 
   // The DC's round.
 
-  record OfficeTaken() implements PlannerEvent {}
+  record BecameDc() implements PlannerEvent {}
 
-  record OfficeLeft() implements PlannerEvent {}
+  record SteppedDown() implements PlannerEvent {}
 
   /** The CIB has the members' states. */
   record StatesWritten() implements PlannerEvent {}

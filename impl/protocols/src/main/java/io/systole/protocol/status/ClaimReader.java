@@ -21,8 +21,8 @@ import io.systole.cib.resources.NodeKind;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.NodeTracker;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.operations.Holdings;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Surroundings;
@@ -60,7 +60,7 @@ public record ClaimReader(StatusView view) {
       status.children("node_state").stream().flatMap(this::sent).forEach(found::add);
     }
     List<NodeName> unheard =
-        writer.filter(dc -> office().members().contains(dc) || hasLeftInOrder(dc)).isPresent()
+        writer.filter(dc -> dcRound().members().contains(dc) || hasLeftInOrder(dc)).isPresent()
             ? List.of()
             : unheard(around, writer.isEmpty()).toList();
     PresumedClaims presumed = new PresumedClaims(view.cib(), view.state().cibAtSeconds());
@@ -68,7 +68,7 @@ public record ClaimReader(StatusView view) {
         presumed.forgotten(
             around.allowed(),
             Iterables.concat(
-                office().working(),
+                dcRound().working(),
                 Iterables.filter(NodeStates.remote(view.cib()).keySet(), this::isConnected))));
     if (writer.isEmpty()) {
       found.addAll(
@@ -103,7 +103,7 @@ public record ClaimReader(StatusView view) {
     return view.scope().nodes().tracker().fencings().entrySet().stream()
         .filter(fencing -> fencing.getValue() >= ClaimSection.epoch(status))
         .map(Map.Entry::getKey)
-        .filter(office().working()::contains)
+        .filter(dcRound().working()::contains)
         .filter(node ->
             view.cib().nodeState(node).stream().flatMap(ClaimReader::histories).findAny().isEmpty())
         .toList();
@@ -114,7 +114,7 @@ public record ClaimReader(StatusView view) {
     Allowances known = view.scope().ledger().holdings().around().allowed();
     Stream<NodeName> present =
         Stream.concat(
-            office().working().stream(),
+            dcRound().working().stream(),
             NodeStates.remote(view.cib()).keySet().stream().filter(this::isConnected));
     return new Surroundings(
         known.renewed(view.cib(), nowSeconds),
@@ -167,7 +167,7 @@ public record ClaimReader(StatusView view) {
         view.scope().nodes().tracker().isFenced(node)
             || NodeStates.isExpectedDown(view.cib(), node)
             || RemoteFencing.isFenced(view.cib(), node);
-    return new LedgerEvent.FencingOrdered(node, down && !office().isFencing(node));
+    return new LedgerEvent.FencingOrdered(node, down && !dcRound().isFencing(node));
   }
 
   /** The executor of a target does not see a migration arrive, but the source knows of it. */
@@ -234,10 +234,10 @@ public record ClaimReader(StatusView view) {
   /** With {@code freeze}, the administrator lets a part without quorum restart its resources. */
   private Stream<NodeName> unfenced(OptionValues options) {
     NodeTracker tracker = view.scope().nodes().tracker();
-    if (!office().quorate() && options.choice(ClusterOption.NO_QUORUM_POLICY).equals("freeze")) {
+    if (!dcRound().quorate() && options.choice(ClusterOption.NO_QUORUM_POLICY).equals("freeze")) {
       return Stream.empty();
     }
-    Set<NodeName> members = spelled(office().members().stream());
+    Set<NodeName> members = spelled(dcRound().members().stream());
     return view.cib().nodes().stream()
         .filter(node -> !node.attribute("type", "").equals("remote"))
         .flatMap(node -> NodeStates.name(node).stream())
@@ -254,7 +254,7 @@ public record ClaimReader(StatusView view) {
   }
 
   private boolean isConnected(NodeName node) {
-    return !office().isFencing(node)
+    return !dcRound().isFencing(node)
         && view.cib()
             .nodeState(node)
             .filter(state -> new NodeState(state).isMember())
@@ -278,7 +278,7 @@ public record ClaimReader(StatusView view) {
         .attribute(NodeState.HOST)
         .filter(NodeName::isValid)
         .map(NodeName::new)
-        .filter(office().working()::contains);
+        .filter(dcRound().working()::contains);
   }
 
   private Stream<Sighting> sightings(Element state) {
@@ -309,8 +309,8 @@ public record ClaimReader(StatusView view) {
                 operation));
   }
 
-  private Office office() {
-    return view.scope().nodes().office().orElseThrow();
+  private DcRound dcRound() {
+    return view.scope().nodes().dcRound().orElseThrow();
   }
 
   private static ImmutableSortedSet<NodeName> spelled(Stream<NodeName> nodes) {

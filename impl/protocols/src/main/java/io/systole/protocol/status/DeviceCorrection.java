@@ -28,7 +28,7 @@ final class DeviceCorrection {
   static void held(StatusStep step, Optional<Cib> held) {
     Element before = devices(step);
     step.set(step.state().with(step.state().replica().holding(held)).pushing(Optional.empty()));
-    if (held.isEmpty() || devices(step).equals(before) || step.office().isEmpty()) {
+    if (held.isEmpty() || devices(step).equals(before) || step.dcRound().isEmpty()) {
       return;
     }
     FenceDeviceConfig.push(step);

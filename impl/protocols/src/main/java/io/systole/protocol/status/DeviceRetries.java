@@ -76,7 +76,7 @@ final class DeviceRetries {
 
   /** The entries of a device on all members; none if this node is not the DC. */
   private static ImmutableList<SeenResult> results(StatusStep step, String device) {
-    return step.office().stream()
+    return step.dcRound().stream()
         .flatMap(dc -> dc.members().stream())
         .flatMap(node -> SeenResult.of(node, step.cib().nodeState(node)).stream())
         .filter(result -> result.resource().equals(device))

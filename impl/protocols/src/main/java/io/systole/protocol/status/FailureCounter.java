@@ -7,7 +7,7 @@ import io.systole.cib.FailCountKey;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.transition.TransitionRun;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class FailureCounter {
 
   /** Counts failures of the time without a DC, which no DC has counted: their dates differ. */
   static void catchUp(StatusStep step) {
-    Optional<Office> dc = step.office();
+    Optional<DcRound> dc = step.dcRound();
     if (dc.isEmpty() || step.state().attributes().isEmpty()) {
       return;
     }
@@ -77,7 +77,7 @@ final class FailureCounter {
    * once more.
    */
   static void cleared(StatusStep step, NodeName node, String attribute) {
-    if (step.office().isEmpty() || FailCountKey.ofCount(attribute).isEmpty()) {
+    if (step.dcRound().isEmpty() || FailCountKey.ofCount(attribute).isEmpty()) {
       return;
     }
     for (SeenResult result : SeenResult.of(node, step.cib().nodeState(node))) {

@@ -117,7 +117,7 @@ final class HistoryWriter {
     }
     step.queue(
         new ProposalsEvent.ResultsWanted(
-            step.scope().join().seen(), edits.build(), write.company()));
+            step.scope().join().seen(), edits.build(), write.further()));
   }
 
   private static void removeMonitor(StatusStep step, Order order) {

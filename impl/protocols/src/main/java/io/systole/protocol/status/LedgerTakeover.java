@@ -10,14 +10,14 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
-import io.systole.protocol.nodes.Office;
-import io.systole.protocol.operations.Evidence;
+import io.systole.protocol.nodes.DcRound;
+import io.systole.protocol.operations.InheritedOperation;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the ledger of an earlier round, and the evidence about its entries. */
+/** Reads the ledger of an earlier round, and the reports of the members about its entries. */
 public final class LedgerTakeover {
 
   private LedgerTakeover() {}
@@ -28,7 +28,7 @@ public final class LedgerTakeover {
         step.state()
             .with(
                 new StatusState.Capacity(
-                    NodePlaces.reported(cib, step.office().orElseThrow().members()),
+                    NodePlaces.reported(cib, step.dcRound().orElseThrow().members()),
                     NodePlaces.NO_PLAN,
                     step.state().capacity().nowSeconds())));
     step.emit(
@@ -37,16 +37,16 @@ public final class LedgerTakeover {
                 LedgerSection.read(cib.status()), RunningOperations.reported(cib.root()))));
   }
 
-  public static Evidence evidence(StatusView view, Intent intent) {
+  public static InheritedOperation inherited(StatusView view, Intent intent) {
     Cib cib = view.cib();
     Intent.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
     // A pending entry of a remote node has no host if the status has lost it. No member reports it.
     boolean hostless = view.isRemote(call.performer());
-    return new Evidence(
+    return new InheritedOperation(
         successOf(cib, intent),
         hostless
-            || view.scope().nodes().office().orElseThrow().members().contains(call.performer()),
+            || view.scope().nodes().dcRound().orElseThrow().members().contains(call.performer()),
         (call.node().equals(call.performer()) && !hostless)
             || showsActive(
                 SeenResult.resource(cib.nodeState(call.performer()), call.node().value())),
@@ -58,10 +58,10 @@ public final class LedgerTakeover {
   }
 
   /** The performers of operations that are down, although this DC has not fenced them. */
-  public static List<NodeName> absentPerformers(StatusView view, Office office) {
+  public static List<NodeName> absentPerformers(StatusView view, DcRound dcRound) {
     return view.scope().ledger().underWay().stream()
         .map(intent -> intent.call().performer())
-        .filter(node -> !office.members().contains(node))
+        .filter(node -> !dcRound.members().contains(node))
         .distinct()
         .sorted()
         .filter(node -> isDown(view, node))

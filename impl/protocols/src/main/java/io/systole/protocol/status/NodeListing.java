@@ -6,7 +6,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibSection;
 import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ final class NodeListing {
 
   /** The DC corrects a nodes section that an administrator has replaced, before it plans. */
   static void cibChanged(StatusStep step, Cib before, Cib after) {
-    Optional<Office> dc = step.office();
+    Optional<DcRound> dc = step.dcRound();
     if (dc.isPresent()
         && !before.section(CibSection.NODES).equals(after.section(CibSection.NODES))) {
       step.configure(entries(after, step.scope().settings(), dc.get().members()));

@@ -94,7 +94,7 @@ public final class NodePlaces {
   static void planStarted(StatusStep step, StatusEvent.PlanStarted plan) {
     int set = step.state().options().integer(ClusterOption.NODE_ACTION_LIMIT);
     ImmutableSortedMap<NodeName, Places> reported = step.state().capacity().reported();
-    ImmutableSortedSet<NodeName> members = step.office().orElseThrow().members();
+    ImmutableSortedSet<NodeName> members = step.dcRound().orElseThrow().members();
     ActionLimits limits =
         new ActionLimits(
             members,

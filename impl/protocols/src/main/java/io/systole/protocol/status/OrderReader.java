@@ -13,7 +13,7 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.Order;
@@ -57,7 +57,7 @@ public record OrderReader(StatusView view) {
 
   /** The order for an entry that the ledger has recorded. Only the running plan has unsent ones. */
   public OrdersEvent recorded(Intent intent) {
-    Office office = view.scope().nodes().office().orElseThrow();
+    DcRound dcRound = view.scope().nodes().dcRound().orElseThrow();
     StatusState.Capacity capacity = view.state().capacity();
     Intent.Call call = intent.call();
     boolean counted = !call.isProbe() || capacity.limits().placesOf(call.node()).withProbes();
@@ -73,9 +73,9 @@ public record OrderReader(StatusView view) {
             .with("transition-key", intent.key().toString());
     // Members of an earlier release report no places, and confirm no order.
     boolean witnessed =
-        call.is("migrate_to") && capacity.reported().keySet().containsAll(office.members());
+        call.is("migrate_to") && capacity.reported().keySet().containsAll(dcRound.members());
     return new OrdersEvent.OrderRecorded(
-        order(office.epoch(), call.performer(), intent.key(), operation),
+        order(dcRound.epoch(), call.performer(), intent.key(), operation),
         witnesses().findFirst().filter(_ -> witnessed));
   }
 
@@ -85,8 +85,8 @@ public record OrderReader(StatusView view) {
   }
 
   private Stream<NodeName> witnesses() {
-    return view.scope().nodes().office().stream()
-        .flatMap(office -> office.working().stream())
+    return view.scope().nodes().dcRound().stream()
+        .flatMap(dcRound -> dcRound.working().stream())
         .filter(node -> !node.equals(view.self()));
   }
 

@@ -194,7 +194,7 @@ public record PlanReader(StatusView view) {
 
   private TransitionKey key(int action, int targetRc) {
     Scope scope = view.scope();
-    long epoch = scope.nodes().office().orElseThrow().epoch().number();
+    long epoch = scope.nodes().dcRound().orElseThrow().epoch().number();
     return new TransitionKey(
         action,
         scope.transition().number(),

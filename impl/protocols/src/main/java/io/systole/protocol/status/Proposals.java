@@ -35,7 +35,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
       case ProposalsEvent.ResultsWanted results -> results(draft, results);
       case ProposalsEvent.ResultsOutdated _ -> draft.set(only(queue, Purpose::isOfDc));
       case ProposalsEvent.IdChanged changed -> draft.set(renumbered(queue, changed));
-      case ProposalsEvent.OfficeLeft _ ->
+      case ProposalsEvent.SteppedDown _ ->
           draft.set(
               only(queue, purpose -> !purpose.isOfDc()).reaching(ProposalQueue.NONE.reached()));
       case ProposalsEvent.GatheringPassed _ -> ResultGathering.release(draft);

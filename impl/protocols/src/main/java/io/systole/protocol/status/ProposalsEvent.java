@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.kernel.Epoch;
-import io.systole.protocol.operations.Company;
+import io.systole.protocol.operations.FurtherResults;
 import java.util.Optional;
 
 /** The inputs of {@link Proposals}. */
@@ -15,9 +15,9 @@ public sealed interface ProposalsEvent {
   /**
    * This node's executor has results.
    *
-   * @param company present if they may wait for further ones
+   * @param further present if they may wait for further ones
    */
-  record ResultsWanted(Epoch round, ImmutableList<CibEdit> edits, Optional<Company> company)
+  record ResultsWanted(Epoch round, ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
       implements ProposalsEvent {}
 
   /** This node's whole history follows in place of its waiting results. */
@@ -26,7 +26,7 @@ public sealed interface ProposalsEvent {
   /** The CIB knows this node by another id. */
   record IdChanged(String old, String id) implements ProposalsEvent {}
 
-  record OfficeLeft() implements ProposalsEvent {}
+  record SteppedDown() implements ProposalsEvent {}
 
   record GatheringPassed() implements ProposalsEvent {}
 

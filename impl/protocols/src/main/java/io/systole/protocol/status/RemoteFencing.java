@@ -76,7 +76,7 @@ final class RemoteFencing {
     if (planned.filter(one -> run.status().get(one.id()) == ActionStatus.CONFIRMED).isPresent()) {
       return Fencing.UNRECORDED;
     }
-    return planned.isPresent() || view.scope().nodes().office().orElseThrow().isFencing(node.get())
+    return planned.isPresent() || view.scope().nodes().dcRound().orElseThrow().isFencing(node.get())
         ? Fencing.UNDER_WAY
         : Fencing.NONE;
   }
@@ -92,7 +92,7 @@ final class RemoteFencing {
             .flatMap(known -> known.attribute(RemoteNodeWriter.HOST))
             .filter(NodeName::isValid)
             .map(NodeName::new)
-            .filter(view.scope().nodes().office().orElseThrow().members()::contains)
+            .filter(view.scope().nodes().dcRound().orElseThrow().members()::contains)
             .flatMap(host -> SeenResult.resource(cib.nodeState(host), node.value()))
             .filter(RemoteFencing::hasFailedMonitor)
             .isPresent();

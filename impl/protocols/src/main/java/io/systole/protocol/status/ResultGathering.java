@@ -4,7 +4,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Draft;
-import io.systole.protocol.operations.Company;
+import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.status.ProposalQueue.Batch;
 import io.systole.protocol.status.ProposalQueue.Purpose;
 import java.time.Duration;
@@ -34,23 +34,23 @@ public final class ResultGathering {
   /** Queues results if they may wait. Returns whether they do. */
   static boolean gathers(
       Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
-    if (results.company().isEmpty()) {
+    if (results.further().isEmpty()) {
       return false;
     }
-    Company company = results.company().get();
-    String kind = company.kind().name();
+    FurtherResults further = results.further().get();
+    String kind = further.kind().name();
     boolean begun =
         Iterables.any(
             draft.state().waiting(), batch -> isGathered(batch) && batch.subject().equals(kind));
     boolean waits =
-        switch (company.kind()) {
-          case OPERATION -> company.coming() >= (begun ? 1 : 2);
-          case PROBE -> company.coming() >= (begun ? 1 : MANY_ORDERS);
-          case MONITOR -> begun || company.busy();
+        switch (further.kind()) {
+          case OPERATION -> further.coming() >= (begun ? 1 : 2);
+          case PROBE -> further.coming() >= (begun ? 1 : MANY_ORDERS);
+          case MONITOR -> begun || further.busy();
         };
     if (waits) {
       if (!begun) {
-        draft.emit(new ProposalsEffect.StartGathering(company.kind(), patience(company)));
+        draft.emit(new ProposalsEffect.StartGathering(further.kind(), patience(further)));
       }
       draft.set(
           draft.state().plus(new Batch(Purpose.GATHERED, results.round(), kind, results.edits())));
@@ -58,10 +58,10 @@ public final class ResultGathering {
     return waits;
   }
 
-  private static Duration patience(Company company) {
-    return switch (company.kind()) {
+  private static Duration patience(FurtherResults further) {
+    return switch (further.kind()) {
       case OPERATION -> OF_OPERATION;
-      case PROBE -> Comparators.min(LONGEST, PER_PROBE.multipliedBy(company.coming()));
+      case PROBE -> Comparators.min(LONGEST, PER_PROBE.multipliedBy(further.coming()));
       case MONITOR -> OF_MONITOR;
     };
   }

@@ -67,7 +67,7 @@ final class RoundRecord {
   }
 
   static void write(StatusStep step, ImmutableSortedMap<NodeName, Standing> standings) {
-    step.configure(newNodes(step, step.office().orElseThrow().members()));
+    step.configure(newNodes(step, step.dcRound().orElseThrow().members()));
     step.propose(Purpose.STATES, states(step, standings));
   }
 

@@ -7,8 +7,8 @@ import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.nodes.Admission;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.NodeTracker;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.status.ProposalQueue.Purpose;
 import java.util.Optional;
 
@@ -64,7 +64,7 @@ final class SickNodes {
 
   /** As the DC, names the fault of each node that takes no orders. It stays until a join. */
   static void record(StatusStep step) {
-    Optional<Office> dc = step.office().filter(office -> !office.held());
+    Optional<DcRound> dc = step.dcRound().filter(dcRound -> !dcRound.held());
     if (dc.isEmpty() || !step.scope().planner().isSettled() || !step.view().isCurrent()) {
       return;
     }

@@ -6,7 +6,7 @@ import io.systole.cib.CibEdit;
 import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.status.ProposalQueue.Batch;
@@ -48,8 +48,8 @@ final class StatusStep {
     return NodeIds.of(view(), node);
   }
 
-  Optional<Office> office() {
-    return scope.nodes().office();
+  Optional<DcRound> dcRound() {
+    return scope.nodes().dcRound();
   }
 
   void set(StatusState next) {

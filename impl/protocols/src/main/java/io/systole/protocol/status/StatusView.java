@@ -9,8 +9,8 @@ import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.View;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.Expectations;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.operations.ActionLimits;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ public record StatusView(StatusState state, Scope scope) {
   }
 
   /** The limits for the ledger's next dispatch. */
-  public ActionLimits limits(Office office) {
+  public ActionLimits limits(DcRound dcRound) {
     ActionLimits planned = state.capacity().limits();
     // The scheduler trusts the history of such a node, although it cannot report.
     boolean unheard =
@@ -88,7 +88,7 @@ public record StatusView(StatusState state, Scope scope) {
             .flatMap(node -> cib().nodeState(node).stream())
             .anyMatch(node -> new NodeState(node).hasController());
     return new ActionLimits(
-        office.working(),
+        dcRound.working(),
         unheard,
         planned.places(),
         planned.otherPlaces(),
@@ -101,7 +101,7 @@ public record StatusView(StatusState state, Scope scope) {
    * CIB had. {@code no-quorum-panic} marks a quorum that was lost rather than not yet reached. Only
    * then may the policy {@code fence} act.
    */
-  public Element question(Office office) {
+  public Element question(DcRound dcRound) {
     Element status =
         ClaimSection.with(
             LedgerSection.with(cib().status(), scope.ledger().entries().values()),
@@ -111,9 +111,9 @@ public record StatusView(StatusState state, Scope scope) {
             .root()
             .withChildren(
                 Lists.transform(cib().root().children(), part -> part.is("status") ? status : part))
-            .with("have-quorum", office.quorate() ? "1" : "0")
+            .with("have-quorum", dcRound.quorate() ? "1" : "0")
             .with("dc-uuid", NodeIds.of(this, self()));
-    boolean lost = !office.quorate() && scope.leadership().quorateOnce();
+    boolean lost = !dcRound.quorate() && scope.leadership().quorateOnce();
     return lost ? root.with("no-quorum-panic", "1") : root.without("no-quorum-panic");
   }
 }

@@ -9,7 +9,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.Office;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.status.ProposalQueue.Purpose;
@@ -51,7 +51,7 @@ final class TransientAttributesWriter {
    * Proposes what is missing or too much in the CIB, once all earlier changes can be seen there.
    */
   static void keep(StatusStep step) {
-    Optional<Office> dc = step.office();
+    Optional<DcRound> dc = step.dcRound();
     StatusState status = step.state();
     if (dc.isEmpty()
         || status.attributes().isEmpty()

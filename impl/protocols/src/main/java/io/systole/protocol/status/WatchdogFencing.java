@@ -9,8 +9,8 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.FencingPolicy;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.watchdog.WatchdogRefusal;
 import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
@@ -194,7 +194,7 @@ final class WatchdogFencing {
   /**
    * The DC records the members' watchdog reports in the CIB, once all earlier changes are visible.
    */
-  static void record(StatusStep step, Office dc) {
+  static void record(StatusStep step, DcRound dc) {
 
     TreeMap<NodeName, ImmutableSortedMap<String, String>> members = new TreeMap<>();
     step.state()

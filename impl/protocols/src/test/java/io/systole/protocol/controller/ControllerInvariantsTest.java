@@ -37,11 +37,11 @@ class ControllerInvariantsTest {
   @Test
   void theMachinesHaveToAgree() {
     Epoch later = new Epoch(9, node(1));
-    ControllerState resigned = with(dc, "nodes.office", Optional.empty());
+    ControllerState resigned = with(dc, "nodes.dcRound", Optional.empty());
     ControllerState idle = with(dc, "planner.stage", PlanStage.IDLE);
 
     assertBreaks("OneEpoch", with(dc, "election.seen", later));
-    assertBreaks("CoordinatesItsCompleteRound", with(dc, "nodes.office.epoch", later));
+    assertBreaks("CoordinatesItsCompleteRound", with(dc, "nodes.dcRound.epoch", later));
     assertBreaks("OnlyCoordinatorPlans", resigned);
     assertBreaks("OnlyCoordinatorHasLedger", resigned);
     assertBreaks("RunningMeansTransition", idle);

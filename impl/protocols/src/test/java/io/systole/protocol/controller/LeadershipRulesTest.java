@@ -120,8 +120,8 @@ class LeadershipRulesTest {
     assertTrue(cluster.at(1).state().nodes().tracker().isFenced(node(2)));
     cluster.reachable.add(node(2));
     cluster.formView();
-    assertEquals(inStep, cluster.mandate.leads(), cluster.mandate::toString);
-    assertEquals(inStep, cluster.mandate.keepers().filter(each -> each.needed() == 1).isPresent());
+    assertEquals(inStep, cluster.decision.leads(), cluster.decision::toString);
+    assertEquals(inStep, cluster.decision.keepers().filter(each -> each.needed() == 1).isPresent());
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The mandates that whole controllers give to parts without a majority. */
+/** The decisions that whole controllers give to parts without a majority. */
 class PartFactsTest {
 
   private TestCluster cluster = new TestCluster(4);
@@ -26,15 +26,15 @@ class PartFactsTest {
     cluster.crash(4);
     cluster.crash(3);
     fenced(3);
-    assertEquals("awaits FENCING", mandate());
+    assertEquals("awaits FENCING", decision());
     assertTrue(recordedObstacle().contains("until n3, n4 are fenced"), recordedObstacle());
 
     fenced(4);
-    assertEquals("FENCING", mandate());
+    assertEquals("FENCING", decision());
     assertEquals("", recordedObstacle());
 
     restart(1, 2);
-    assertEquals("FENCING", mandate());
+    assertEquals("FENCING", decision());
   }
 
   @Test
@@ -48,7 +48,7 @@ class PartFactsTest {
     fenced(3);
     fenced(4);
 
-    assertEquals("awaits CONSENT", mandate());
+    assertEquals("awaits CONSENT", decision());
   }
 
   @Test
@@ -56,15 +56,15 @@ class PartFactsTest {
     cluster = new TestCluster(2).start(1, 2);
     restart(1);
     fenced(2);
-    assertEquals("awaits CONSENT", mandate());
+    assertEquals("awaits CONSENT", decision());
 
     cluster.happen(1, new ControllerEvent.ConfirmedOff(node(2)));
-    assertEquals("TAKEOVER", mandate());
+    assertEquals("TAKEOVER", decision());
 
     cluster.restartController(2, 3);
     cluster.happen(1, new ControllerEvent.ConfirmedOff(node(2)));
     cluster.crash(2);
-    assertEquals("awaits FENCING", mandate());
+    assertEquals("awaits FENCING", decision());
   }
 
   @Test
@@ -75,7 +75,7 @@ class PartFactsTest {
     cluster.start(1).happen(1, new ControllerEvent.ConfirmedOff(node(2)));
     cluster.fire(1, Timer.of(Timer.Kind.DEADTIME));
 
-    assertEquals("TAKEOVER", mandate());
+    assertEquals("TAKEOVER", decision());
     assertTrue(new NodeState(cluster.cib.nodeState(node(2)).orElseThrow()).isExpectedDown());
   }
 
@@ -96,10 +96,10 @@ class PartFactsTest {
         Element.of("cluster_property_set", "id", "set")
             .plus(Element.of("nvpair", "id", "pair", "name", option, "value", value)));
     IntStream.rangeClosed(2, nodes).forEach(cluster::crash);
-    assertEquals(before, mandate());
+    assertEquals(before, decision());
 
     IntStream.rangeClosed(2, nodes).forEach(this::fenced);
-    assertEquals(after, mandate());
+    assertEquals(after, decision());
   }
 
   @Test
@@ -108,10 +108,10 @@ class PartFactsTest {
     restart(1);
     cluster.lastManStanding = true; // for the views only: the controller has its settings already
     cluster.formView();
-    assertEquals("awaits FENCING", mandate());
+    assertEquals("awaits FENCING", decision());
 
     IntStream.of(2, 3, 4).forEach(this::fenced);
-    assertEquals("TAKEOVER", mandate());
+    assertEquals("TAKEOVER", decision());
   }
 
   @Test
@@ -119,8 +119,8 @@ class PartFactsTest {
     cluster.start(1, 2, 3, 4).lastManStanding = true;
     cluster.crash(4);
 
-    assertEquals(3, cluster.mandate.keepers().orElseThrow().needed());
-    assertEquals("majority", mandate());
+    assertEquals(3, cluster.decision.keepers().orElseThrow().needed());
+    assertEquals("majority", decision());
   }
 
   private void fenced(int number) {
@@ -144,12 +144,12 @@ class PartFactsTest {
     }
   }
 
-  private String mandate() {
+  private String decision() {
     return cluster
-        .mandate
+        .decision
         .obstacle()
         .map(obstacle -> "awaits " + obstacle.awaits())
-        .orElse(cluster.mandate.basis().map(Basis::name).orElse("majority"));
+        .orElse(cluster.decision.basis().map(Basis::name).orElse("majority"));
   }
 
   private String recordedObstacle() {

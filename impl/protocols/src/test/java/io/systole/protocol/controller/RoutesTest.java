@@ -33,7 +33,7 @@ import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.leadership.LeadershipEffect;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.EarlyFencing;
 import io.systole.protocol.nodes.FencingTask;
@@ -111,7 +111,7 @@ class RoutesTest {
     given.put(Order.class, List.of(order));
     given.put(HeldCib.class, List.of(state.join().held().orElseThrow()));
     given.put(Votes.class, List.of(Votes.NONE));
-    given.put(Mandate.class, List.of(Mandate.OF_QUORUM));
+    given.put(TermDecision.class, List.of(TermDecision.OF_QUORUM));
     given.put(TransitionGraph.class, List.of(GraphReader.read(plan)));
     given.put(GraphAction.class, GraphReader.read(plan).actions().values().asList());
     given.put(
@@ -222,9 +222,9 @@ class RoutesTest {
             Intent.Stage.OPEN,
             false,
             intent.details());
-    Mandate none = Mandate.none(new Obstacle("", "", Obstacle.Awaits.FENCING));
+    TermDecision none = TermDecision.none(new Obstacle("", "", Obstacle.Awaits.FENCING));
     state = with(state, "ledger.entries", TreePMap.singleton(absent.key(), absent));
-    state = with(state, "leadership.ordered.mandate", none);
+    state = with(state, "leadership.decided.decision", none);
     state = with(state, "participation.daemons.connected", ImmutableSortedSet.of());
     state =
         with(
@@ -240,7 +240,7 @@ class RoutesTest {
 
     check(
         "trouble",
-        route(new NodesEffect.ReviewMandate(), NodeRoutes::ofPeers)
+        route(new NodesEffect.ReviewTerm(), NodeRoutes::ofPeers)
             + routes(PlannerEffect.AskScheduler.class, PlanRoutes::ofPlanner)
             + routes(JoinEffect.Synchronise.class, RoundRoutes::ofJoin)
             + routes(StatusEffect.PassResult.class, StatusRoutes::ofStatus));
@@ -254,7 +254,7 @@ class RoutesTest {
     assertTrue(resting.isRestingDc());
     assertFalse(state.isRestingDc());
     assertFalse(
-        with(resting, "nodes.office.fencing", ImmutableSortedMap.of(node(2), task)).isRestingDc());
+        with(resting, "nodes.dcRound.fencing", ImmutableSortedMap.of(node(2), task)).isRestingDc());
   }
 
   private <T> String routes(Class<T> type, BiConsumer<Router, T> route) {

@@ -172,11 +172,11 @@ class SickNodesTest {
     cluster.replicasAnswer = true;
     cluster.happen(2, new ControllerEvent.DiskChanged(Optional.of("full")));
     cluster.fire(1, Timer.of(Timer.Kind.JOIN_RETRY));
-    assertTrue(cluster.mandate.obstacle().orElseThrow().reason().contains("the disk of n2"));
+    assertTrue(cluster.decision.obstacle().orElseThrow().reason().contains("the disk of n2"));
     assertEquals(node(1), cluster.dc().name);
 
     cluster.happen(2, new ControllerEvent.DiskChanged(Optional.empty()));
-    assertTrue(cluster.mandate.leads());
+    assertTrue(cluster.decision.leads());
   }
 
   @Test
@@ -187,7 +187,7 @@ class SickNodesTest {
     cluster.start(1, 2);
     cluster.replicasAnswer = true;
     cluster.formView();
-    assertFalse(cluster.mandate.leads());
+    assertFalse(cluster.decision.leads());
     assertTrue(cluster.at(2).state().leadership().part().companions().isEmpty());
   }
 

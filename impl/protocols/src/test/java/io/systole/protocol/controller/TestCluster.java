@@ -21,7 +21,7 @@ import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.join.HeldCib;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.ActionLimits;
@@ -82,7 +82,7 @@ public final class TestCluster {
   final TreeSet<NodeName> withoutExecutor = new TreeSet<>();
 
   /** Of the last round. */
-  Mandate mandate = Mandate.OF_QUORUM;
+  TermDecision decision = TermDecision.OF_QUORUM;
 
   public Cib cib;
   public boolean executorsAnswer = true;
@@ -318,7 +318,7 @@ public final class TestCluster {
       case ControllerEffect.CancelTimer cancel -> node.timers.remove(cancel.timer());
       case ControllerEffect.ProposeEdits propose -> queue.add(() -> propose(node, propose));
       case ControllerEffect.SynchroniseCib synchronise -> {
-        mandate = synchronise.mandate();
+        decision = synchronise.decision();
         String whose = synchronise.quorate() ? "everybody's" : "its part's";
         note(node.name + " has the CIB of " + synchronise.source() + " made " + whose);
         if (!replicasAnswer) {
@@ -327,7 +327,7 @@ public final class TestCluster {
         queue.add(() -> {
           seen = synchronise.epoch();
           term = synchronise.quorate() ? seen : term;
-          survivors = mandate.leads() ? mandate.keepers().flatMap(Keepers::survivors) : survivors;
+          survivors = decision.leads() ? decision.keepers().flatMap(Keepers::survivors) : survivors;
           synchronised = true;
           nodes.values().forEach(each -> each.happen(cibState()));
           tell(node, new ControllerEvent.CibSynchronised(synchronise.epoch()));

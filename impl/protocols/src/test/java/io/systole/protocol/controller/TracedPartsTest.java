@@ -28,7 +28,7 @@ class TracedPartsTest {
     parts.step(machines.election(), state.election(), new ElectionEvent.VotesOverdue());
     parts.step(machines.join(), state.join(), new JoinEvent.Synchronised(state.seen()));
     parts.step(machines.transition(), state.transition(), new TransitionEvent.TransitionDropped());
-    parts.step(machines.planner(), state.planner(), new PlannerEvent.OfficeTaken());
+    parts.step(machines.planner(), state.planner(), new PlannerEvent.BecameDc());
 
     assertEquals(List.of("Election", "Join", "Transition"), traced);
   }
@@ -36,7 +36,7 @@ class TracedPartsTest {
   @Test
   void ledgerAndNodesAreTracedOnlyWhenTheyActOrChange() {
     parts.step(machines.ledger(), state.ledger(), new LedgerEvent.PlanDropped());
-    parts.step(machines.nodes(), state.nodes(), new NodesEvent.OfficeLeft());
+    parts.step(machines.nodes(), state.nodes(), new NodesEvent.SteppedDown());
     assertEquals(List.of(), traced);
 
     parts.step(

@@ -12,7 +12,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.cib.Obstacle;
-import io.systole.protocol.leadership.Mandate;
+import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
 import java.util.Arrays;
@@ -91,11 +91,12 @@ class VoteHandoverTest {
     ImmutableSortedSet<NodeName> nodes =
         ImmutableSortedSet.copyOf(Arrays.stream(numbers).mapToObj(TestCluster::node).toList());
     assertEquals(
-        new Mandate(Optional.of(new Keepers(nodes, needed)), Optional.empty()), cluster.mandate);
+        new TermDecision(Optional.of(new Keepers(nodes, needed)), Optional.empty()),
+        cluster.decision);
   }
 
   private Obstacle obstacle() {
-    return cluster.mandate.obstacle().orElseThrow();
+    return cluster.decision.obstacle().orElseThrow();
   }
 
   @ParameterizedTest
@@ -196,7 +197,7 @@ class VoteHandoverTest {
     start(1, 2, 3);
     stop(3, 2, 1);
     start(2, 3);
-    assertEquals(Mandate.OF_QUORUM, cluster.mandate);
+    assertEquals(TermDecision.OF_QUORUM, cluster.decision);
     assertTrue(cluster.votes.isEmpty());
   }
 
@@ -205,7 +206,7 @@ class VoteHandoverTest {
     cluster = cluster(3, true);
     cluster.votes.put(node(2), Optional.empty());
     start(2, 3);
-    assertFalse(cluster.mandate.leads());
+    assertFalse(cluster.decision.leads());
     start(1);
     cluster.crash(1);
     assertKeepers(2, 2, 3);

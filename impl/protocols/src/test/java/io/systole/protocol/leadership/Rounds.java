@@ -32,12 +32,12 @@ final class Rounds {
   }
 
   /** All members have requested to join. */
-  static Census census(View view, String down, String withoutDisk) {
-    return new Census(
+  static RoundFacts roundFacts(View view, String down, String withoutDisk) {
+    return new RoundFacts(
         view,
         view.members(),
-        new Census.Peers(nodes(""), nodes(down), nodes(""), nodes(""), nodes(withoutDisk)),
-        new Census.Choices(false, false, false),
+        new RoundFacts.Peers(nodes(""), nodes(down), nodes(""), nodes(""), nodes(withoutDisk)),
+        new RoundFacts.Choices(false, false, false),
         true,
         Optional.empty());
   }

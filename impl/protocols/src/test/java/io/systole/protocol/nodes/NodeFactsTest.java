@@ -25,20 +25,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The facts that pass between {@link Nodes} and the other machines. */
 class NodeFactsTest {
   private static final Epoch EPOCH = new Epoch(2, node(1));
-  private static final Office OFFICE =
-      new Office(
+  private static final DcRound ROUND =
+      new DcRound(
           EPOCH,
           true,
           ImmutableSortedSet.of(node(1), node(2), node(3)),
           ImmutableSortedSet.of(),
           ImmutableSortedMap.of(node(2), task("off"), node(3), task("on")),
           false);
-  private static final NodesState DC = NodesState.INITIAL.with(Optional.of(OFFICE));
+  private static final NodesState DC = NodesState.INITIAL.with(Optional.of(ROUND));
 
   @ParameterizedTest
   @CsvSource({"6, false", "7, true"})
   void aNodeStaysOffAfterMoreThanTwiceTheLimit(int fencings, boolean off) {
-    View view = new View(new ViewId(1, node(1)), OFFICE.members(), OFFICE.working(), 2, true);
+    View view = new View(new ViewId(1, node(1)), ROUND.members(), ROUND.working(), 2, true);
     FencingPolicy policy = FencingPolicy.of(OptionValues.of(Map.of("fencing-hold-limit", "3")));
     NodeTracker tracker = NodeTracker.NONE.fencedLately(ImmutableSortedMap.of(node(2), fencings));
 
@@ -66,7 +66,7 @@ class NodeFactsTest {
 
   @Test
   void onlyAFencingKeepsOrdersFromAMember() {
-    assertEquals(Set.of(node(1), node(3)), OFFICE.working());
+    assertEquals(Set.of(node(1), node(3)), ROUND.working());
   }
 
   @Test

@@ -32,7 +32,7 @@ class LedgerLawsTest {
   private static final int STEPS = 300;
 
   @Property(tries = 200)
-  void ordersAreRecordedSentOnceAndEndedByEvidence(@ForAll long seed) {
+  void ordersAreRecordedSentOnceAndEndedByAReport(@ForAll long seed) {
     Run run = new Run(new Random(seed));
     for (int i = 0; i < STEPS; i++) {
       run.take(run.draw());

@@ -10,9 +10,9 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.join.JoinState;
 import io.systole.protocol.leadership.LeadershipState;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesState;
-import io.systole.protocol.nodes.Office;
 import io.systole.protocol.nodes.ParticipationState;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.planning.PlannerState;
@@ -62,8 +62,8 @@ final class RemoteSteps {
   static StatusStep dc(String status, TransitionState transition)
       throws XmlException, CibException {
     StatusStep member = member(status);
-    Office office =
-        new Office(
+    DcRound dcRound =
+        new DcRound(
             EPOCH,
             true,
             ImmutableSortedSet.of(SELF),
@@ -71,7 +71,7 @@ final class RemoteSteps {
             ImmutableSortedMap.of(),
             false);
     NodesState nodes =
-        new NodesState(NodeTracker.NONE, Optional.of(office), NodesState.INITIAL.early());
+        new NodesState(NodeTracker.NONE, Optional.of(dcRound), NodesState.INITIAL.early());
     return new StatusStep(member.state(), scope(member.scope().settings(), nodes, transition));
   }
 

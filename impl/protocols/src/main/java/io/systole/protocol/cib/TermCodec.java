@@ -11,9 +11,9 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /** The keepers or the obstacle of a round, as children of a message. Older versions ignore them. */
-public final class MandateCodec {
+public final class TermCodec {
 
-  private MandateCodec() {}
+  private TermCodec() {}
 
   public static Element withKeepers(Element message, Optional<Keepers> keepers) {
     if (keepers.isEmpty()) {

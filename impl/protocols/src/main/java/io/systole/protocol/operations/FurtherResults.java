@@ -6,4 +6,4 @@ package io.systole.protocol.operations;
  * @param coming how many quick orders of its kind have not ended
  * @param busy whether any order has not ended
  */
-public record Company(Order.Kind kind, int coming, boolean busy) {}
+public record FurtherResults(Order.Kind kind, int coming, boolean busy) {}

@@ -3,8 +3,8 @@ package io.systole.protocol.operations;
 import java.util.Optional;
 
 /**
- * The histories' evidence about an operation that an earlier round has begun. Each member has
- * written its executor's history under the new epoch, so an order that is not there never begins.
+ * An operation that an earlier round has begun, as the histories show it. Each member has written
+ * its executor's history under the new epoch, so an order that is not there never begins.
  *
  * @param succeeded the result, if the CIB has one
  * @param reported whether its performer is a member of the new round
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param migration whether it is a {@code migrate_to}
  * @param active whether the history shows the resource as active on the node
  */
-public record Evidence(
+public record InheritedOperation(
     Optional<Boolean> succeeded,
     boolean reported,
     boolean connected,

@@ -1,11 +1,11 @@
 package io.systole.protocol.leadership;
 
 import static io.systole.protocol.leadership.Rounds.SELF;
-import static io.systole.protocol.leadership.Rounds.census;
 import static io.systole.protocol.leadership.Rounds.knowing;
 import static io.systole.protocol.leadership.Rounds.listed;
 import static io.systole.protocol.leadership.Rounds.moved;
 import static io.systole.protocol.leadership.Rounds.nodes;
+import static io.systole.protocol.leadership.Rounds.roundFacts;
 import static io.systole.protocol.leadership.Rounds.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The conditions of a mandate that no model reaches alone, and the words of each obstacle. */
-class MandatesTest {
+/** The conditions of a decision that no model reaches alone, and the words of each obstacle. */
+class TermDecisionTest {
 
   @ParameterizedTest
   @CsvSource({"true, false, false", "false, false, true", "true, true, true"})
@@ -32,28 +32,29 @@ class MandatesTest {
     OptionValues options =
         OptionValues.of(Map.of("fencing-enabled", enabled, "changes-before-fencing", before));
 
-    assertEquals(new Census.Choices(false, false, without), Census.Choices.of(options));
+    assertEquals(new RoundFacts.Choices(false, false, without), RoundFacts.Choices.of(options));
   }
 
   @Test
   void keepersMayLackADiskThatTheyDoNotNeed() {
-    Census census = census(view("123", "123", 2, true), "", "3");
+    RoundFacts roundFacts = roundFacts(view("123", "123", 2, true), "", "3");
 
     assertEquals(
-        Mandate.of(new Keepers(nodes("123"), 2)),
-        new LeadershipRules(SELF, listed("123"), knowing(Votes.NONE, "123"), census).mandate());
+        TermDecision.of(new Keepers(nodes("123"), 2)),
+        new LeadershipRules(SELF, listed("123"), knowing(Votes.NONE, "123"), roundFacts)
+            .decision());
   }
 
   @Test
   void loweredVotesNeedTheReplicasOfAMajority() {
-    assertTrue(mandate("12345", view("123", "12", 2, true), "").leads());
-    assertFalse(mandate("12345", view("123", "12", 2, true), "3").leads());
+    assertTrue(decision("12345", view("123", "12", 2, true), "").leads());
+    assertFalse(decision("12345", view("123", "12", 2, true), "3").leads());
   }
 
   @Test
   void aViewIsDesertedOnlyIfStoppedNodesLeaveTooFewReplicas() {
-    assertEquals(Mandate.OF_QUORUM, mandate("123", view("123", "12", 2, true), "3"));
-    assertEquals(Mandate.OF_QUORUM, mandate("123", view("12", "12", 3, true), ""));
+    assertEquals(TermDecision.OF_QUORUM, decision("123", view("123", "12", 2, true), "3"));
+    assertEquals(TermDecision.OF_QUORUM, decision("123", view("12", "12", 3, true), ""));
   }
 
   @ParameterizedTest
@@ -87,11 +88,11 @@ class MandatesTest {
     View view = view(reachable, members, 1, quorate);
     LeadershipState state =
         knowing(moved("1", holder), "").with(PartMemory.NONE.inStepWith(nodes(inStep)));
-    Census census = census(view, down, "");
+    RoundFacts roundFacts = roundFacts(view, down, "");
 
     Obstacle obstacle =
-        new Obstacles(SELF, nodes(holder).first(), census, all.nodes().keySet())
-            .of(new PartFacts(all, state, census));
+        new Obstacles(SELF, nodes(holder).first(), roundFacts, all.nodes().keySet())
+            .of(new PartFacts(all, state, roundFacts));
 
     assertTrue(obstacle.reason().contains(cause), obstacle::reason);
     assertTrue(obstacle.remedy().contains(remedy), obstacle::remedy);
@@ -105,15 +106,15 @@ class MandatesTest {
     Epoch round = new Epoch(1, SELF);
 
     assertEquals(
-        Optional.of(keepers), state.ordering(round, Mandate.of(keepers)).keepers(nodes("12")));
+        Optional.of(keepers), state.deciding(round, TermDecision.of(keepers)).keepers(nodes("12")));
     assertEquals(
-        Optional.empty(), state.ordering(round, Mandate.of(keepers)).keepers(nodes("123")));
+        Optional.empty(), state.deciding(round, TermDecision.of(keepers)).keepers(nodes("123")));
     assertEquals(
-        Optional.empty(), state.ordering(round, Mandate.of(survivors)).keepers(nodes("12")));
+        Optional.empty(), state.deciding(round, TermDecision.of(survivors)).keepers(nodes("12")));
   }
 
-  private static Mandate mandate(String all, View view, String down) {
-    return new LeadershipRules(SELF, listed(all), LeadershipState.NONE, census(view, down, ""))
-        .mandate();
+  private static TermDecision decision(String all, View view, String down) {
+    return new LeadershipRules(SELF, listed(all), LeadershipState.NONE, roundFacts(view, down, ""))
+        .decision();
   }
 }

@@ -11,18 +11,18 @@ import java.util.Optional;
  * @param keepers the replicas that count in the term; if empty, any quorum of the view does
  * @param obstacle present if the round begins no term
  */
-public record Mandate(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
+public record TermDecision(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
 
   /** A term of any quorum of the view. */
-  public static final Mandate OF_QUORUM = new Mandate(Optional.empty(), Optional.empty());
+  public static final TermDecision OF_QUORUM = new TermDecision(Optional.empty(), Optional.empty());
 
-  static Mandate of(Keepers keepers) {
-    return new Mandate(Optional.of(keepers), Optional.empty());
+  static TermDecision of(Keepers keepers) {
+    return new TermDecision(Optional.of(keepers), Optional.empty());
   }
 
   /** No term. */
-  public static Mandate none(Obstacle obstacle) {
-    return new Mandate(Optional.empty(), Optional.of(obstacle));
+  public static TermDecision none(Obstacle obstacle) {
+    return new TermDecision(Optional.empty(), Optional.of(obstacle));
   }
 
   public boolean leads() {
@@ -34,14 +34,14 @@ public record Mandate(Optional<Keepers> keepers, Optional<Obstacle> obstacle) {
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether neither mandate has a term, and other changes wait under each. */
-  boolean holdsOtherChangesThan(Mandate other) {
+  /** Whether neither decision has a term, and other changes wait under each. */
+  boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();
   }
 
   /**
-   * Whether a fencing, a confirmation or an option can lead to another mandate in the same view.
+   * Whether a fencing, a confirmation or an option can lead to another decision in the same view.
    */
   boolean isProvisional() {
     return !leads() || basis().equals(Optional.of(Basis.UNFENCED));

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param fencing the fencings of plans that have not ended, by target
  * @param held whether planning waits for controllers that are being restarted
  */
-public record Office(
+public record DcRound(
     Epoch epoch,
     boolean quorate,
     ImmutableSortedSet<NodeName> members,
@@ -38,12 +38,12 @@ public record Office(
     return Optional.ofNullable(fencing.get(node)).filter(task -> task.fences() == fences);
   }
 
-  Office with(ImmutableSortedMap<NodeName, FencingTask> tasks) {
-    return new Office(epoch, quorate, members, fenced, tasks, held);
+  DcRound with(ImmutableSortedMap<NodeName, FencingTask> tasks) {
+    return new DcRound(epoch, quorate, members, fenced, tasks, held);
   }
 
-  Office down(NodeName node) {
-    return new Office(
+  DcRound down(NodeName node) {
+    return new DcRound(
         epoch,
         quorate,
         SortedCollections.without(members, node),
@@ -52,7 +52,7 @@ public record Office(
         held);
   }
 
-  Office released() {
-    return new Office(epoch, quorate, members, fenced, fencing, false);
+  DcRound released() {
+    return new DcRound(epoch, quorate, members, fenced, fencing, false);
   }
 }

@@ -9,13 +9,13 @@ import io.systole.kernel.ViewId;
 import java.util.Optional;
 
 /**
- * The facts of other machines on which the mandate of a round depends.
+ * The facts of other machines on which the decision of a round depends.
  *
  * @param present the members that have requested to join
  * @param synchronised whether this node's replica takes changes
  * @param replicas the view of the replicas, if this node's replica has reported it
  */
-public record Census(
+public record RoundFacts(
     View view,
     ImmutableSortedSet<NodeName> present,
     Peers peers,
