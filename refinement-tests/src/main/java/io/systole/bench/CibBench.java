@@ -4,11 +4,11 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
-import io.systole.cib.Patchset;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.Patchset;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
-import io.systole.cib.PatchCodec;
-import io.systole.cib.Patchset;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.PatchCodec;
+import io.systole.cib.edit.Patchset;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
 import io.systole.cib.xpath.CibXPath;

@@ -3,6 +3,7 @@ package io.systole.cib;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.cib.options.OptionValues;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Digest;
@@ -20,7 +21,7 @@ public final class Cib {
   /** How deep elements may lie, so that a CIB fits into every message and file. */
   public static final int MAX_DEPTH = 128;
 
-  static final String ROOT = "cib";
+  public static final String ROOT = "cib";
 
   private static final Cib EMPTY = empty("pacemaker-4.0");
 
@@ -107,14 +108,14 @@ public final class Cib {
   public Optional<Element> nodeState(NodeName node) {
     // A remote node has its name as its id, and there may be thousands.
     Element status = status();
-    int place = status.indexOf("node_state", node.value());
+    int place = status.indexOf(NodeState.TAG, node.value());
     Stream<Element> remote =
         place < 0
             ? Stream.empty()
             : Stream.of(status.children().get(place)).filter(state -> state.has("remote_node"));
     return Stream.concat(remote, status.children().stream())
         .filter(
-            state -> state.is("node_state") && state.attribute("uname", "").equals(node.value()))
+            state -> state.is(NodeState.TAG) && state.attribute("uname", "").equals(node.value()))
         .findFirst();
   }
 

@@ -51,7 +51,7 @@ public enum CibSection {
   }
 
   /** This section of {@code root}; an empty one where it is not there. */
-  Element in(Element root) {
+  public Element in(Element root) {
     return switch (this) {
       case WHOLE -> root;
       case CONFIGURATION, STATUS -> childOrEmpty(root, tag);
@@ -70,7 +70,7 @@ public enum CibSection {
   }
 
   /** {@code root} with this section changed; the section is put in where it is not there. */
-  Element update(Element root, UnaryOperator<Element> change) {
+  public Element update(Element root, UnaryOperator<Element> change) {
     return switch (this) {
       case WHOLE -> change.apply(root);
       case CONFIGURATION, STATUS -> updateChild(root, tag, change);
@@ -97,8 +97,7 @@ public enum CibSection {
     for (int i = 0; i < parent.children().size(); i++) {
       Element child = parent.children().get(i);
       if (child.is(name)) {
-        Element changed = change.apply(child);
-        return CibTree.same(changed, child) ? parent : parent.withChild(i, changed);
+        return parent.withChild(i, change.apply(child));
       }
     }
     return parent.plus(change.apply(Element.of(name)));

@@ -54,7 +54,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
   }
 
   /** Reads the version from the attributes of {@code <cib>}. A missing number is 0. */
-  static CibVersion of(Element cib) throws CibException {
+  public static CibVersion of(Element cib) throws CibException {
     return new CibVersion(
         number(cib, "admin_epoch"), number(cib, "epoch"), number(cib, "num_updates"));
   }

@@ -58,14 +58,21 @@ public record Finding(
     return severity == Severity.ERROR;
   }
 
+  /** Names an element in a message, by its tag and its id. */
+  public static String describe(Element element) {
+    return element.id().isEmpty()
+        ? "<" + element.name() + ">"
+        : lenientFormat("<%s id=\"%s\">", element.name(), element.id());
+  }
+
   /** Names the element and the ancestors that identify it, innermost first. */
   private static String words(ImmutableList<Element> path) {
-    StringBuilder words = new StringBuilder(CibTree.words(path.getLast()));
+    StringBuilder words = new StringBuilder(describe(path.getLast()));
     for (int i = path.size() - 2; i >= 0; i--) {
       Element around = path.get(i);
       boolean says = i > 1 || path.size() <= 2;
       if (says) {
-        words.append(" in ").append(CibTree.words(around));
+        words.append(" in ").append(describe(around));
       }
     }
     return words.toString();

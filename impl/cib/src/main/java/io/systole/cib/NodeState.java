@@ -1,11 +1,14 @@
 package io.systole.cib;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Values;
-import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The membership of a node, as its {@code <node_state>} records it. Pacemaker writes {@code in_ccm}
@@ -14,6 +17,10 @@ import java.util.OptionalLong;
  * @param element the {@code <node_state>}
  */
 public record NodeState(Element element) {
+  public static final String TAG = "node_state";
+
+  /** The child that has the node's transient attributes. */
+  public static final String TRANSIENT = "transient_attributes";
 
   /** The value of {@link #memberSince} and {@link #controllerSince} if the status has no time. */
   public static final long NOT_TOLD = -1;
@@ -42,9 +49,29 @@ public record NodeState(Element element) {
   /** The attribute with the remedy for the {@link #OBSTACLE}. */
   public static final String REMEDY = "systole_remedy";
 
-  /** The XPath of the state of a node, by its name. */
-  public static String path(String node) {
-    return "/cib/status/node_state[@uname=" + CibXPath.quoted(node) + "]";
+  /** The states of all nodes of a whole CIB. */
+  public static ImmutableList<NodeState> all(Element cib) {
+    return cib.child("status").map(NodeState::in).orElse(ImmutableList.of());
+  }
+
+  /** The states of all nodes of a {@code <status>}. */
+  public static ImmutableList<NodeState> in(Element status) {
+    return status.children(TAG).stream().map(NodeState::new).collect(toImmutableList());
+  }
+
+  /** The state of a node in a whole CIB. The letter case of the name does not count. */
+  public static Optional<NodeState> of(Element cib, String node) {
+    return all(cib).stream().filter(state -> NodeName.same(state.uname(), node)).findFirst();
+  }
+
+  /** The node's name as it is written; empty if the element has none. */
+  public String uname() {
+    return element.attribute("uname", "");
+  }
+
+  /** The sets of the node's transient attributes, in the order of the document. */
+  public Stream<Element> transientSets() {
+    return element.children(TRANSIENT).stream().flatMap(section -> section.children().stream());
   }
 
   /** The node's name; empty if the element has none that can be one. */

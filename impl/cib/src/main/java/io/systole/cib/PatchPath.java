@@ -26,7 +26,7 @@ public record PatchPath(ImmutableList<Key> steps) {
     }
 
     /** Whether a path can name it: an id with both kinds of quotes can't be quoted. */
-    boolean canBeWritten() {
+    public boolean canBeWritten() {
       return id.isEmpty() || id.get().indexOf('\'') < 0 || id.get().indexOf('"') < 0;
     }
 
@@ -46,11 +46,11 @@ public record PatchPath(ImmutableList<Key> steps) {
     }
   }
 
-  static PatchPath of(Element root) {
+  public static PatchPath of(Element root) {
     return new PatchPath(ImmutableList.of(Key.of(root)));
   }
 
-  PatchPath to(Element child) {
+  public PatchPath to(Element child) {
     return new PatchPath(
         ImmutableList.<Key>builderWithExpectedSize(steps.size() + 1)
             .addAll(steps)
@@ -58,11 +58,11 @@ public record PatchPath(ImmutableList<Key> steps) {
             .build());
   }
 
-  Key last() {
+  public Key last() {
     return steps.getLast();
   }
 
-  boolean isRoot() {
+  public boolean isRoot() {
     return steps.size() == 1;
   }
 

@@ -1,4 +1,4 @@
-/** The CIB as a value: version, digest, edits, checks, storage. */
+/** The CIB as a value: its sections, its version and the states of its nodes. */
 @NullMarked
 package io.systole.cib;
 

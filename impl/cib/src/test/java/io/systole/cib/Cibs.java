@@ -5,11 +5,11 @@ import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 
 /** Makes CIBs from text for tests. */
-final class Cibs {
+public final class Cibs {
 
   private Cibs() {}
 
-  static Element xml(String text) {
+  public static Element xml(String text) {
     try {
       return Xml.parse(text.replace('\'', '"'));
     } catch (XmlException e) {
@@ -17,7 +17,7 @@ final class Cibs {
     }
   }
 
-  static Cib cib(String text) {
+  public static Cib cib(String text) {
     try {
       return Cib.of(xml(text));
     } catch (CibException e) {
@@ -26,14 +26,14 @@ final class Cibs {
   }
 
   /** A CIB of version 0.5.7 with that in its configuration. */
-  static Cib configured(String configuration) {
+  public static Cib configured(String configuration) {
     return cib(
         "<cib epoch='5' num_updates='7'><configuration>"
             + configuration
             + "</configuration><status><node_state id='1' uname='n1'/></status></cib>");
   }
 
-  static Cib twoResources() {
+  public static Cib twoResources() {
     return configured(
         "<resources>"
             + "<primitive id='web' class='ocf' provider='systole' type='Dummy'/>"

@@ -8,6 +8,7 @@ import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.log.JournalHandler;
 import io.systole.daemons.log.Logs;
+import io.systole.daemons.runtime.Exit;
 import io.systole.daemons.runtime.HeapKeeper;
 import io.systole.daemons.runtime.HousekeepingThread;
 import io.systole.daemons.runtime.Role;

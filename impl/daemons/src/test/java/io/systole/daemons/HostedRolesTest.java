@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.PatchCodec;
-import io.systole.cib.Patchset;
+import io.systole.cib.edit.PatchCodec;
+import io.systole.cib.edit.Patchset;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;

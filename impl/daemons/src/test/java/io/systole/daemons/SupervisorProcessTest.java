@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.runtime.Exit;
 import io.systole.ipc.IpcClient;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;

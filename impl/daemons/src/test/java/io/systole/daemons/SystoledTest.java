@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.runtime.Exit;
 import io.systole.daemons.supervisor.Launcher;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -8,6 +8,7 @@ import io.systole.scheduler.graph.MigrationCycles;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.Set;
 import java.util.TreeSet;

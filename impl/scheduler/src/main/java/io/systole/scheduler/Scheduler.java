@@ -1,5 +1,6 @@
 package io.systole.scheduler;
 
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 
 /**

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.function.Function;
 

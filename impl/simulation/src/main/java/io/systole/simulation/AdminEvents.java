@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
-import io.systole.cib.CibEdit;
-import io.systole.cib.resources.PrimaryHold;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.history.PrimaryHold;
 import io.systole.simulation.EditQueue.Edit;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;

@@ -1,10 +1,10 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEditCodec;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;

@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.xml.Element;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.systole.simulation;
 
 import io.systole.cib.Author;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.Epoch;

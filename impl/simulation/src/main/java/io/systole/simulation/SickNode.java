@@ -3,7 +3,7 @@ package io.systole.simulation;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.agents.AgentCall;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.FileLayer;
 import io.systole.cluster.ClusterEngine;

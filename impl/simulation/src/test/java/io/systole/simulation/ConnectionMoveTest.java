@@ -3,7 +3,7 @@ package io.systole.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.time.Duration;

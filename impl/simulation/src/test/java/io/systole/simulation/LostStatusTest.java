@@ -2,7 +2,7 @@ package io.systole.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Sets;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.NodeState;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEditCodec;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.controller.ControllerState;

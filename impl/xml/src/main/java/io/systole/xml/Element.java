@@ -331,7 +331,11 @@ public final class Element {
   }
 
   /** This element with the child at {@code place} replaced. */
+  @SuppressWarnings("ReferenceEquality") // an unchanged tree is shared, without computing digests
   public Element withChild(int place, Element child) {
+    if (children.get(place) == child) {
+      return this;
+    }
     Element[] copy = children.toArray(new Element[0]);
     copy[place] = child;
     return withChildren(ImmutableList.copyOf(copy));

@@ -2,9 +2,9 @@ package io.systole.refinement.cib;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.EditResult;
 import io.systole.conformance.binding.CibContents;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.CibBinding;
 import io.systole.conformance.tla.Tla;

@@ -4,8 +4,8 @@ import static io.systole.refinement.graph.Composition.arguments;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
-import io.systole.cib.CibChange;
-import io.systole.cib.StoredCib;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;

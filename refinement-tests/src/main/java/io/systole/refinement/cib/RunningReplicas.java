@@ -1,8 +1,8 @@
 package io.systole.refinement.cib;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.EditResult;
 import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.Names;
 import io.systole.conformance.binding.OpaqueChanges;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.conformance.TraceValidator;
 import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.ElectionBinding;

@@ -7,7 +7,7 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.agents.Pauses;
 import io.systole.cib.Author;
-import io.systole.cib.CibEditCodec;
+import io.systole.cib.edit.CibEditCodec;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.time.Duration;

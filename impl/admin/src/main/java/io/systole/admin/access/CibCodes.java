@@ -1,7 +1,7 @@
 package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
-import io.systole.cib.EditFault;
+import io.systole.cib.edit.EditFault;
 
 /** The kind of failure for each refusal of a change. */
 public final class CibCodes {

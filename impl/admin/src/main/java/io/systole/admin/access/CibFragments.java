@@ -4,13 +4,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
-import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEdits;
+import io.systole.cib.edit.EditResult;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.NodeName;
@@ -152,7 +151,7 @@ public final class CibFragments {
     String name = UtilizationAttributes.nameInSet(attribute);
     if (value.isEmpty()) {
       String pair = "//" + kind + "/nvpair[@name=" + CibXPath.quoted(name) + "]";
-      return Element.of("delete", "xpath", NodeState.path(node) + pair);
+      return Element.of("delete", "xpath", CibXPath.nodeState(node) + pair);
     }
     String id = node(cib, node).map(Element::id).orElse(node);
     Element known =

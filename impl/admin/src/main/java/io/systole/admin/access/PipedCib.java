@@ -5,7 +5,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.cib.CibQuery;
+import io.systole.cib.edit.CibQuery;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;

@@ -1,12 +1,12 @@
 package io.systole.admin.actions;
 
 import io.systole.admin.plan.Forecast;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.List;

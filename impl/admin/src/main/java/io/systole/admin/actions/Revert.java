@@ -6,10 +6,10 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.file.Apply;
 import io.systole.admin.status.ConfigurationLog;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ChangeUndo;
 import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.edit.CibEdit;
 import io.systole.xml.Element;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.systole.admin.catalog;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.edits.NodeRule;
-import io.systole.cib.SecretRule;
+import io.systole.cib.secrets.SecretRule;
 import java.util.List;
 
 /**

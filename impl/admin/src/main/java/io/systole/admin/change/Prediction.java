@@ -14,7 +14,7 @@ import io.systole.admin.view.PlanFilter;
 import io.systole.admin.view.Visibility;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.PendingRevert;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.List;

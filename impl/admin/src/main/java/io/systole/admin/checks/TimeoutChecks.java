@@ -3,7 +3,7 @@ package io.systole.admin.checks;
 import com.google.common.base.Strings;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.status.Hiccups;
-import io.systole.cib.Hiccup;
+import io.systole.cib.history.Hiccup;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;

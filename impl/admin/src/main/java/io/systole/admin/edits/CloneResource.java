@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.NewResource;
 import io.systole.cib.options.OptionScope;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.ArrayList;

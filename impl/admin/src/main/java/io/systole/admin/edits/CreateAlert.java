@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.Collection;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
 import io.systole.admin.validation.AgentCheck;
 import io.systole.cib.Cib;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.HashSet;

@@ -11,7 +11,7 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.Target;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.configuration.ConfigurationFile;
-import io.systole.cib.resources.References;
+import io.systole.cib.options.References;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -17,7 +17,7 @@ import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionScope;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;

@@ -8,7 +8,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.agents.NewResource;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.OptionScope;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.Map;

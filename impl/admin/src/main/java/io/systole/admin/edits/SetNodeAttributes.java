@@ -6,7 +6,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Target;
 import io.systole.cib.CibVersion;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;

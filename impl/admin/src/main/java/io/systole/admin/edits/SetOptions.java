@@ -8,7 +8,7 @@ import io.systole.admin.change.Target;
 import io.systole.cib.CibVersion;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.options.OptionScope;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.configuration.ConfigurationFile;
-import io.systole.cib.resources.References;
+import io.systole.cib.options.References;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;

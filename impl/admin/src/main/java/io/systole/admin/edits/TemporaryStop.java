@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.cib.configuration.TemporaryChanges;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.agents.AgentMetadata;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.Collections;
 import java.util.Map;

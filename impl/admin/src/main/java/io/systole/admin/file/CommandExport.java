@@ -24,7 +24,7 @@ import io.systole.admin.edits.SetTag;
 import io.systole.admin.edits.UpdateResource;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.Equivalence;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.ArrayList;

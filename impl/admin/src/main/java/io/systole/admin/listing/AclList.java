@@ -8,8 +8,8 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.edits.AssignRoles;
 import io.systole.admin.edits.SetAclRole;
 import io.systole.admin.view.CibQuestion;
-import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.xml.Element;
 import java.util.Comparator;
 

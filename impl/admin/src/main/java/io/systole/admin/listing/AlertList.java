@@ -2,7 +2,7 @@ package io.systole.admin.listing;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.CreateAlert;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.xml.Element;
 
 /** The alerts of a configuration. Their parameters are left out, since they may be secrets. */

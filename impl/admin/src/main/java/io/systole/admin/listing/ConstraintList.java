@@ -9,7 +9,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.edits.AddConstraint;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.systole.admin.listing;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.LevelTarget;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.xml.Element;
 import java.util.Comparator;
 

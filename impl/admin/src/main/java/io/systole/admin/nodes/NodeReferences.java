@@ -2,8 +2,8 @@ package io.systole.admin.nodes;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.DurationSection;
 import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.DurationSection;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;

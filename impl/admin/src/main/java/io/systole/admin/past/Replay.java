@@ -4,13 +4,13 @@ import io.systole.admin.plan.Forecast;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.scheduler.LivePlan;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
 import io.systole.scheduler.simulate.PlainChanges;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureAges;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Recollection;
 import io.systole.xml.Element;
 

@@ -3,12 +3,12 @@ package io.systole.admin.plan;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEditCodec;
-import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.edit.CibEdits;
+import io.systole.cib.edit.EditResult;
 import io.systole.xml.Element;
 
 /** Applies a change to a copy of a CIB. */

@@ -9,7 +9,7 @@ import com.google.common.collect.SetMultimap;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.TimeChart.Bar;
 import io.systole.admin.pictures.Tone;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;

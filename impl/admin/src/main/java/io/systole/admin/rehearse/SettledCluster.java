@@ -4,16 +4,16 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.failover.Surroundings;
 import io.systole.admin.failover.Timing;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.Modification;
 import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.List;
 

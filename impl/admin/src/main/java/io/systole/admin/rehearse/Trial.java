@@ -8,7 +8,7 @@ import io.systole.admin.failover.Downtimes;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Surroundings;
 import io.systole.admin.status.Running;
-import io.systole.cib.DurationSection.Key;
+import io.systole.cib.history.DurationSection.Key;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.Injections;

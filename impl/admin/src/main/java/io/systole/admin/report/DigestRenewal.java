@@ -1,18 +1,18 @@
 package io.systole.admin.report;
 
-import io.systole.cib.SecretNames;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.history.RunningOperations;
+import io.systole.cib.secrets.SecretNames;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.kernel.NodeName;
 import io.systole.node.journal.ClusterEvent;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.systole.admin.settings;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.SecretRule;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.node.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;

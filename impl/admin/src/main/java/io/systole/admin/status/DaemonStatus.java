@@ -8,7 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.store.StoreStatus;
-import io.systole.cib.SecretRule;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;

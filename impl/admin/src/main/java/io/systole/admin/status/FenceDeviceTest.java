@@ -3,7 +3,7 @@ package io.systole.admin.status;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.cib.DurationSection;
+import io.systole.cib.history.DurationSection;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.systole.admin.status;
 
-import io.systole.cib.Hiccup;
+import io.systole.cib.history.Hiccup;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import java.util.HashMap;

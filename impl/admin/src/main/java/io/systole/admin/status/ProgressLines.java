@@ -4,7 +4,7 @@ import com.google.common.base.Ticker;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.view.CibQuestion;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashMap;

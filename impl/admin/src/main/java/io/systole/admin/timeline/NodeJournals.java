@@ -9,7 +9,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.shell.Inquiry;
 import io.systole.admin.shell.NodeShell;
-import io.systole.cib.SecretNames;
+import io.systole.cib.secrets.SecretNames;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.node.journal.JournalCodec;

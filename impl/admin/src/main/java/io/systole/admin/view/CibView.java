@@ -3,11 +3,11 @@ package io.systole.admin.view;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibCodes;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.edit.EditResult;
 import io.systole.xml.Element;
 import java.util.Optional;
 

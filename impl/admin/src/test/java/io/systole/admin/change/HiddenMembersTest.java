@@ -10,7 +10,7 @@ import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.WaitForIdle.Work;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.view.CibQuestion;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.testing.cibs.Laws;
 import io.systole.xml.Element;
 import java.time.Duration;

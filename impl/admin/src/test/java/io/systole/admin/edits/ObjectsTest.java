@@ -16,7 +16,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.status.Running;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;

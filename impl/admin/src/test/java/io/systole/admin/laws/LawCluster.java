@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.SimulatedCluster;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.Node;

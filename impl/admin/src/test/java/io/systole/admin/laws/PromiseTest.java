@@ -27,7 +27,7 @@ import io.systole.admin.edits.Ungroup;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.admin.plan.Step;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -18,7 +18,7 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
 import io.systole.cib.CibException;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.state.Node;
 import io.systole.testing.cibs.Generators;

@@ -10,7 +10,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.shell.Shell;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.CoordinationSettings;
 import io.systole.node.config.DefaultConfiguration;

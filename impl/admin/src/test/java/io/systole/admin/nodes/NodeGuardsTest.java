@@ -21,7 +21,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.status.Running;
 import io.systole.admin.view.CibView;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;

@@ -3,7 +3,7 @@ package io.systole.admin.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;

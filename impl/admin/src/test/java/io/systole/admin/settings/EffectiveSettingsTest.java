@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.status.ResourceDefinition;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.testing.cibs.ShortXml;
 import java.util.List;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.shell.NodeShell;
 import io.systole.cib.Cib;
-import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

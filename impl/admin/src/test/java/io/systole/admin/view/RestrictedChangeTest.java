@@ -16,7 +16,7 @@ import io.systole.admin.change.Preview;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.Step;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.AclNode;
 import io.systole.testing.LoneNode;
 import io.systole.xml.Element;

@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
@@ -61,7 +62,7 @@ final class LedgerRights {
     }
     if (!right.reads() && (here.is("primitive") || here.is("lrm_resource"))) {
       resources.add(configured(here.id()));
-    } else if (!right.reads() && here.is("node_state")) {
+    } else if (!right.reads() && here.is(NodeState.TAG)) {
       nodes.add(NodeName.key(here.attribute("uname", "")));
     }
     for (int i = 0; i < here.children().size(); i++) {

@@ -5,10 +5,11 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.SetKind;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Map;
@@ -132,17 +133,18 @@ public final class AlertEvents {
    */
   public static ImmutableList<AlertEvent> attributes(Cib before, Cib after, long nowEpochSeconds) {
     ImmutableList.Builder<AlertEvent> events = ImmutableList.builder();
-    for (Element state : after.status().children("node_state")) {
-      Optional<Element> now = state.child("transient_attributes");
+    for (NodeState state : NodeState.in(after.status())) {
+      Optional<Element> now = state.element().child(NodeState.TRANSIENT);
       if (now.isEmpty()) {
         continue;
       }
-      String node = state.attribute("uname", "");
+      String node = state.uname();
       Optional<Element> then = transientAttributes(before, node);
       if (!then.equals(now)) {
         changes(values(before, then, nowEpochSeconds), values(after, now, nowEpochSeconds))
             .forEach((name, value) ->
-                events.add(new AlertEvent.AttributeWritten(node, state.id(), name, value)));
+                events.add(
+                    new AlertEvent.AttributeWritten(node, state.element().id(), name, value)));
       }
     }
     return events.build();
@@ -185,10 +187,10 @@ public final class AlertEvents {
   }
 
   private static Optional<Element> transientAttributes(Cib cib, String node) {
-    return cib.status().children("node_state").stream()
-        .filter(state -> state.attribute("uname", "").equals(node))
+    return NodeState.in(cib.status()).stream()
+        .filter(state -> state.uname().equals(node))
         .findFirst()
-        .flatMap(state -> state.child("transient_attributes"));
+        .flatMap(state -> state.element().child(NodeState.TRANSIENT));
   }
 
   private static Map<String, String> values(
@@ -205,7 +207,7 @@ public final class AlertEvents {
   }
 
   private static String id(Cib cib, String node, String otherwise) {
-    return Stream.concat(cib.nodes().stream(), cib.status().children("node_state").stream())
+    return Stream.concat(cib.nodes().stream(), cib.status().children(NodeState.TAG).stream())
         .filter(element -> element.attribute("uname", "").equals(node))
         .map(Element::id)
         .filter(id -> !id.isEmpty())

@@ -2,7 +2,7 @@ package io.systole.cib.check;
 
 import com.google.common.base.Ascii;
 import io.systole.cib.Finding;
-import io.systole.cib.resources.References;
+import io.systole.cib.options.References;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Set;

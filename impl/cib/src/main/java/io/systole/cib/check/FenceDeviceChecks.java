@@ -4,10 +4,10 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.ClusterOptions;
 import io.systole.cib.Finding;
 import io.systole.cib.SpellingSuggestions;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.xml.Element;
 import java.util.List;

@@ -4,10 +4,11 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.cib.Finding;
 import io.systole.cib.SpellingSuggestions;
+import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.OptionScope;
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.values.TimeZones;
 import io.systole.xml.Element;
@@ -46,7 +47,7 @@ final class Hints {
                   "set the cluster option time-zone to %s or to UTC; a takeover sets the first",
                   machine.getId())));
     }
-    if (element.is("nvpair") && isUnknownOption(place)) {
+    if (element.is(NvPair.TAG) && isUnknownOption(place)) {
       findings.add(
           place.warning(
               lenientFormat("there is no cluster option '%s'", element.attribute("name", "")),

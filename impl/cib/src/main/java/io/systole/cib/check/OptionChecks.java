@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.cib.SpellingSuggestions;
 import io.systole.cib.options.CibOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.OptionScope;
 import io.systole.xml.Element;
 import java.util.List;
@@ -25,7 +26,7 @@ final class OptionChecks {
   void check(Place place) {
     Element element = place.element();
     switch (element.name()) {
-      case "nvpair" -> pair(place);
+      case NvPair.TAG -> pair(place);
       case "op" ->
           element
               .attributes()

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Finding;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public final class Structure {
       case "nodes" -> nodes(place);
       case "node" -> require(place, "id", "uname");
       case "op" -> operation(place);
-      case "nvpair" -> nvpair(place);
+      case NvPair.TAG -> nvpair(place);
       case "rsc_colocation", "rsc_order", "rsc_ticket" -> constraint(place);
       case "resource_ref" -> refer(place, "id", RESOURCES_AND_TAGS);
       case "role" -> refer(place, "id", ImmutableSortedSet.of("acl_role"));

@@ -3,9 +3,9 @@ package io.systole.cib.check;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
+import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ResourceOption;
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 

@@ -8,9 +8,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import io.systole.cib.Author;
-import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.Ownership.Owner;
 import io.systole.cib.configuration.Parts.Part;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Collections;
@@ -189,7 +190,7 @@ public final class Authors {
     Element.Builder set = Element.builder(SET_TAG).attribute("id", SET);
     record.forEach((key, author) -> {
       String id = SET + "-" + Long.toHexString(Digest.of(key.getBytes(UTF_8)).high());
-      set.child(Element.of("nvpair", "id", id, "name", key, "value", author.text()));
+      set.child(NvPair.of(id, key, author.text()));
     });
     return Optional.of(set.build()).filter(_ -> !record.isEmpty());
   }

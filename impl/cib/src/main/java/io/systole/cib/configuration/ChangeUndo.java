@@ -2,6 +2,7 @@ package io.systole.cib.configuration;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -132,14 +133,14 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
     Map<String, Element> children = new LinkedHashMap<>();
     for (Element child : parent.children()) {
       String key =
-          child.is("nvpair") && child.has("name") ? words(child) : ConfigurationFile.key(child);
+          child.is(NvPair.TAG) && child.has("name") ? words(child) : ConfigurationFile.key(child);
       children.put(children.containsKey(key) ? key + " " + children.size() : key, child);
     }
     return children;
   }
 
   private static String words(Element element) {
-    return element.is("nvpair")
+    return element.is(NvPair.TAG)
         ? "the setting " + element.attribute("name", element.id())
         : ConfigurationFile.key(element).strip();
   }

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.configuration.Ownership.Owner;
 import io.systole.cib.configuration.Parts.Part;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -143,7 +144,7 @@ public final class ConfigurationFile {
     Stream<Element> children = element.children().stream().map(ConfigurationFile::withSortedPairs);
     return element.withChildren(
         (Equivalence.isSet(element)
-                    && element.children("nvpair").stream().allMatch(pair -> pair.has("name"))
+                    && element.children(NvPair.TAG).stream().allMatch(pair -> pair.has("name"))
                 ? children.sorted(Comparator.comparing(child -> child.attribute("name", "")))
                 : children)
             .toList());

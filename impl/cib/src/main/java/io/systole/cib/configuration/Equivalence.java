@@ -1,7 +1,8 @@
 package io.systole.cib.configuration;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class Equivalence {
 
   private static final ImmutableSet<String> ANONYMOUS =
       ImmutableSet.of(
-          "nvpair",
+          NvPair.TAG,
           "op",
           "operations",
           "rule",
@@ -85,7 +86,7 @@ public final class Equivalence {
     if (parent.is("rule") || isResource(child)) {
       return "";
     }
-    return child.is("nvpair") ? "nvpair " + child.attribute("name", "") : child.name();
+    return child.is(NvPair.TAG) ? "nvpair " + child.attribute("name", "") : child.name();
   }
 
   /** Whether it is a set or a list of operations without content, to which nothing refers. */

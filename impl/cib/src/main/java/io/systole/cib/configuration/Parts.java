@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +36,7 @@ final class Parts {
   record Part(String holder, Element parent, Element element) {
 
     boolean isPair() {
-      return element.is("nvpair");
+      return element.is(NvPair.TAG);
     }
 
     boolean isOfNode() {
@@ -186,7 +187,7 @@ final class Parts {
     if (at >= 0) {
       return at;
     }
-    elements.add(withFreeIds(set.withoutChildren(one -> one.is("nvpair")), ids));
+    elements.add(withFreeIds(set.withoutChildren(one -> one.is(NvPair.TAG)), ids));
     return elements.size() - 1;
   }
 

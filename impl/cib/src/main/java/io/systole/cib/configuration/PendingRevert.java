@@ -2,7 +2,8 @@ package io.systole.cib.configuration;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
   }
 
   private static Element pair(String name, String value) {
-    return Element.of("nvpair", "id", name, "name", name, "value", value);
+    return NvPair.of(name, name, value);
   }
 
   private static String value(Element set, String name) {

@@ -1,7 +1,8 @@
 package io.systole.cib.configuration;
 
-import io.systole.cib.SecretRule;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.SetKind;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.LinkedHashMap;
@@ -94,7 +95,7 @@ final class Settings {
   private static boolean isPlain(Element set) {
     return !set.has("score")
         && !set.children().isEmpty()
-        && set.children().stream().allMatch(pair -> pair.is("nvpair") && pair.has("name"));
+        && set.children().stream().allMatch(pair -> pair.is(NvPair.TAG) && pair.has("name"));
   }
 
   private static String prefix(Element object, Element set) {

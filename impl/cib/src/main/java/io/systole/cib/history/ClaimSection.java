@@ -6,7 +6,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;

@@ -91,7 +91,7 @@ public final class StatusHistories {
 
   private static List<Element> states(Element cib) {
     return cib.child("status")
-        .map(status -> status.children("node_state"))
+        .map(status -> status.children(NodeState.TAG))
         .orElse(ImmutableList.of());
   }
 
@@ -100,7 +100,7 @@ public final class StatusHistories {
   }
 
   private static boolean isOf(Element state, NodeName node) {
-    return state.is("node_state") && NodeName.same(state.attribute("uname", ""), node.value());
+    return state.is(NodeState.TAG) && NodeName.same(state.attribute("uname", ""), node.value());
   }
 
   /** The agent that an {@code <lrm_resource>} or a {@code <primitive>} names. */

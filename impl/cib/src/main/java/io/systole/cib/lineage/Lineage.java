@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
-import io.systole.cib.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;

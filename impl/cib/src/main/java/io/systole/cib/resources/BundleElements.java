@@ -1,6 +1,8 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -67,7 +69,7 @@ public final class BundleElements {
         .attribute("class", "ocf")
         .attribute("provider", "heartbeat")
         .attribute("type", type)
-        .child(ImplicitResources.set("instance_attributes", id + "-attributes", parameters))
+        .child(NvPair.set(SetKind.PARAMETERS, id + "-attributes", parameters))
         .child(
             Element.builder("operations")
                 .child(
@@ -101,7 +103,7 @@ public final class BundleElements {
     }
     return Element.builder("clone")
         .attribute("id", id)
-        .child(ImplicitResources.set("meta_attributes", id + "-meta", meta))
+        .child(NvPair.set(SetKind.OPTIONS, id + "-meta", meta))
         .child(content)
         .build();
   }

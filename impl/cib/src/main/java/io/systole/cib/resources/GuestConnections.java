@@ -1,6 +1,7 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,9 +32,7 @@ public final class GuestConnections {
   private static void add(Element machine, ImmutableList.Builder<Element> found) {
     Map<String, String> options = new LinkedHashMap<>();
     for (Element meta : machine.children("meta_attributes")) {
-      for (Element pair : meta.children("nvpair")) {
-        options.put(pair.attribute("name", ""), pair.attribute("value", ""));
-      }
+      NvPair.in(meta).forEach(pair -> options.put(pair.name(), pair.value()));
     }
     String name = options.getOrDefault("remote-node", "");
     if (!name.isEmpty()) {

@@ -1,5 +1,7 @@
 package io.systole.cib.resources;
 
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.Map;
 
@@ -26,21 +28,15 @@ final class ImplicitResources {
             .attribute("class", "ocf")
             .attribute("provider", "pacemaker")
             .attribute("type", "remote")
-            .child(set("meta_attributes", name + "-meta_attributes", meta))
+            .child(NvPair.set(SetKind.OPTIONS, name + "-meta_attributes", meta))
             .child(operations.build());
     if (!parameters.isEmpty()) {
-      primitive.child(set("instance_attributes", name + "-instance_attributes", parameters));
+      primitive.child(NvPair.set(SetKind.PARAMETERS, name + "-instance_attributes", parameters));
     }
     return primitive.build();
   }
 
   /** A set of names and values. */
-  static Element set(String element, String id, Map<String, String> values) {
-    Element.Builder set = Element.builder(element).attribute("id", id);
-    values.forEach((name, value) ->
-        set.child(Element.of("nvpair", "id", id + "-" + name, "name", name, "value", value)));
-    return set.build();
-  }
 
   /** An operation. */
   static Element op(String resource, String task, String interval, String timeout) {

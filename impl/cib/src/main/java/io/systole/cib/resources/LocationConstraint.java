@@ -1,6 +1,7 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.options.References;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.rules.Rules;
 import io.systole.cib.values.Score;

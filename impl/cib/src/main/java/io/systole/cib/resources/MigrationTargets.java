@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.References;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;

@@ -1,5 +1,8 @@
 package io.systole.cib.resources;
 
+import io.systole.cib.NodeState;
+import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.rules.RuleInput;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
@@ -43,7 +46,7 @@ public final class NodeAttributes {
   /** Puts the transient attributes of a {@code <node_state>} over the permanent ones. */
   public void putTransient(Element state, Map<String, String> attributes) {
     Map<String, String> found = new LinkedHashMap<>();
-    for (Element section : state.children("transient_attributes")) {
+    for (Element section : state.children(NodeState.TRANSIENT)) {
       sets.read(section, SetKind.PARAMETERS, input.withNode(attributes), found);
     }
     attributes.putAll(found);

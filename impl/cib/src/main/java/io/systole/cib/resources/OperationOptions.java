@@ -1,7 +1,9 @@
 package io.systole.cib.resources;
 
+import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OptionValues;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;

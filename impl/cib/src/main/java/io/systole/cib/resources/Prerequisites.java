@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
+import io.systole.cib.options.References;
 import io.systole.xml.Element;
 import java.util.Collection;
 import java.util.List;

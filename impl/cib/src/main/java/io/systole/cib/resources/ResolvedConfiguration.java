@@ -2,9 +2,12 @@ package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.ClusterOptions;
+import io.systole.cib.NodeState;
+import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.cib.options.OptionValues;
+import io.systole.cib.options.References;
 import io.systole.cib.rules.RuleInput;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -94,9 +97,6 @@ public final class ResolvedConfiguration {
   }
 
   private Optional<Element> state(String node) {
-    return cib.child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .filter(state -> NodeName.same(state.attribute("uname", ""), node))
-        .findFirst();
+    return NodeState.of(cib, node).map(NodeState::element);
   }
 }

@@ -1,5 +1,7 @@
 package io.systole.cib.resources;
 
+import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.rules.RuleInput;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;

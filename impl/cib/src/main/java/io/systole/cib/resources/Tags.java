@@ -2,6 +2,7 @@ package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.options.References;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.xml.Element;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.CibException;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.systole.cib.store;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import java.util.Optional;
 
 /** The result of loading the CIB from disk at startup. */

@@ -132,6 +132,11 @@ public final class CibXPath {
     return matches.build();
   }
 
+  /** The XPath of the state of a node, by its name. */
+  public static String nodeState(String node) {
+    return "/cib/status/node_state[@uname=" + quoted(node) + "]";
+  }
+
   /** A string as a literal of XPath, whatever quotes are in it. */
   public static String quoted(String value) {
     if (value.indexOf('\'') < 0) {

@@ -2,8 +2,8 @@ package io.systole.cib.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.time.Instant;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
-import io.systole.cib.EditFault;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditResult;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Random;

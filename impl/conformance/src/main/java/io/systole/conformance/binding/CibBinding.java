@@ -1,9 +1,9 @@
 package io.systole.conformance.binding;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
-import io.systole.cib.StoredCib;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;

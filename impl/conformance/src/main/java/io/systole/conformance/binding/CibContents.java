@@ -1,7 +1,7 @@
 package io.systole.conformance.binding;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
+import io.systole.cib.edit.CibChange;
 import io.systole.conformance.tla.Tla;
 import io.systole.xml.Digest;
 

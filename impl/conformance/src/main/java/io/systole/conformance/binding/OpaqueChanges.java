@@ -1,8 +1,8 @@
 package io.systole.conformance.binding;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibChange;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Step;
 import io.systole.protocol.cib.CibEffect;

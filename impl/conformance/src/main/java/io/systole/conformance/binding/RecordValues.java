@@ -1,8 +1,8 @@
 package io.systole.conformance.binding;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.conformance.tla.Tla;

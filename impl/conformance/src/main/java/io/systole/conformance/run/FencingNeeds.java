@@ -1,8 +1,8 @@
 package io.systole.conformance.run;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.stream.Stream;

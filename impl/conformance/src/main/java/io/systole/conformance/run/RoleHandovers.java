@@ -3,7 +3,7 @@ package io.systole.conformance.run;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import io.systole.cib.SecretNames;
+import io.systole.cib.secrets.SecretNames;
 import io.systole.conformance.run.Ledger.Fact;
 import io.systole.conformance.run.Ledger.Subject;
 import io.systole.conformance.run.Ledger.Weight;

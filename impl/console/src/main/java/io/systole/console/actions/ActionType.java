@@ -9,7 +9,7 @@ import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandFile;
-import io.systole.cib.SecretNames;
+import io.systole.cib.secrets.SecretNames;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import java.util.List;

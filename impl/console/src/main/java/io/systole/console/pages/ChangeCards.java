@@ -10,7 +10,7 @@ import com.google.common.hash.Hashing;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Preview;
 import io.systole.admin.pictures.Tone;
-import io.systole.cib.SecretNames;
+import io.systole.cib.secrets.SecretNames;
 import io.systole.console.actions.ActionType;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Edit;

@@ -6,7 +6,7 @@ import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.PromotionAttributes;
-import io.systole.cib.SecretRule;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.util.List;

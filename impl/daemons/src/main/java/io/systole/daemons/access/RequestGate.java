@@ -2,7 +2,6 @@ package io.systole.daemons.access;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.acl.CibUser;
-import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.Credentials;
@@ -11,6 +10,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,17 +31,18 @@ public final class RequestGate {
   /** Most parts in one question, so that the CIB manager has time for others in between. */
   private static final int MOST_AT_ONCE = 200;
 
-  private final RoleContext context;
+  private final NodeName node;
+  private final ClientOptions cibManager;
   private final String served;
   private final String own = System.getProperty("user.name");
 
-  public RequestGate(RoleContext context) {
-    this(context, context.role());
-  }
-
-  /** A gate for requests that this process passes on to the role {@code served}. */
-  public RequestGate(RoleContext context, String served) {
-    this.context = context;
+  /**
+   * A gate for the requests that this process answers as the role {@code served}, or passes on to
+   * that role.
+   */
+  public RequestGate(String served, NodeName node, ClientOptions cibManager) {
+    this.node = node;
+    this.cibManager = cibManager;
     this.served = served;
   }
 
@@ -97,7 +98,7 @@ public final class RequestGate {
     // A request that names no node refers to this one.
     Element about = request.body();
     ImmutableList<Element> parts =
-        rule.parts().apply(about.has("node") ? about : about.with("node", context.node().value()));
+        rule.parts().apply(about.has("node") ? about : about.with("node", node.value()));
     Optional<ImmutableList<Boolean>> permitted =
         permissions(request.peer().credentials(), kind, parts);
     int denied = permitted.map(each -> each.indexOf(false)).orElse(-1);
@@ -129,10 +130,9 @@ public final class RequestGate {
     }
     Element question =
         Element.of("permission", "user", user.user(), "group", user.group(), "kind", kind);
-    ClientOptions options =
-        ClientOptions.of(context.socket("cib"), context.role(), context.build());
+
     ImmutableList.Builder<Boolean> permitted = ImmutableList.builder();
-    try (IpcClient cib = IpcClient.connect(options, ClientListener.NONE)) {
+    try (IpcClient cib = IpcClient.connect(cibManager, ClientListener.NONE)) {
       int asked = 0;
       do {
         int next = Math.min(parts.size(), asked + MOST_AT_ONCE);

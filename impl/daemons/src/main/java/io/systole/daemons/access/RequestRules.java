@@ -3,6 +3,8 @@ package io.systole.daemons.access;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import io.systole.cib.NodeState;
+import io.systole.cib.options.NvPair;
 import io.systole.daemons.access.RequestRule.Senders;
 import io.systole.xml.Element;
 
@@ -156,18 +158,18 @@ public final class RequestRules {
   }
 
   private static Element state(String node) {
-    return Element.of("node_state", "uname", node);
+    return Element.of(NodeState.TAG, "uname", node);
   }
 
   private static Element attributesOfNode(Element body) {
     return Element.of("status")
-        .plus(state(body.attribute("node", "")).plus(Element.of("transient_attributes")));
+        .plus(state(body.attribute("node", "")).plus(Element.of(NodeState.TRANSIENT)));
   }
 
   private static Element attribute(Element body) {
-    Element pair = Element.of("nvpair", "name", body.attribute("name", ""));
+    Element pair = Element.of(NvPair.TAG, "name", body.attribute("name", ""));
     Element sets =
-        Element.of("transient_attributes").plus(Element.of("instance_attributes").plus(pair));
+        Element.of(NodeState.TRANSIENT).plus(Element.of("instance_attributes").plus(pair));
     return Element.of("status").plus(state(body.attribute("node", "")).plus(sets));
   }
 

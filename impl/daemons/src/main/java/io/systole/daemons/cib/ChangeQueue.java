@@ -2,13 +2,13 @@ package io.systole.daemons.cib;
 
 import com.google.common.base.Suppliers;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.EditFault;
-import io.systole.cib.EditResult;
-import io.systole.cib.SizeBudget;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.configuration.Authors;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.SizeBudget;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;

@@ -2,12 +2,12 @@ package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.edit.EditResult;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.FileLayer;
 import io.systole.cluster.EngineListener;

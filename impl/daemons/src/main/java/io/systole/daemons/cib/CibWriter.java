@@ -1,6 +1,6 @@
 package io.systole.daemons.cib;
 
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.Platform;

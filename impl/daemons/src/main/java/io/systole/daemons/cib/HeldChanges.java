@@ -1,8 +1,8 @@
 package io.systole.daemons.cib;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.EditResult;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;

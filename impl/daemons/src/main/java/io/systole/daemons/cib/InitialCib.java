@@ -1,7 +1,7 @@
 package io.systole.daemons.cib;
 
 import io.systole.cib.Cib;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.cib.store.SaveResult;

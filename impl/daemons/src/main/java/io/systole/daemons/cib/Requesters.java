@@ -2,9 +2,9 @@ package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
-import io.systole.cib.ClusterOptions;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ClusterOptions;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.node.access.SystemGroups;

@@ -4,8 +4,8 @@ import com.google.common.base.Ascii;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.Output;
-import io.systole.cib.SecretRule;
 import io.systole.cib.alerts.AlertCall;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.xml.Element;
 
 /** The results of alert agents as elements. */

@@ -2,13 +2,13 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
-import io.systole.cib.EditResult;
 import io.systole.cib.EpochCodec;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.lineage.LineageCodec;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.ViewId;

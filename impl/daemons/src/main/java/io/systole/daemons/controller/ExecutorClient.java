@@ -2,8 +2,8 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
-import io.systole.cib.StoredCib;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcException;

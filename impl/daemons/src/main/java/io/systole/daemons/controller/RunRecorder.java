@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
@@ -122,9 +123,9 @@ final class RunRecorder implements AutoCloseable {
 
   /** The status is never stored, so a result from before this start has survived in a node. */
   private ImmutableList<String> survivors(Cib found) {
-    return found.status().children("node_state").stream()
-        .filter(state -> state.descendants().anyMatch(this::isEarlierResult))
-        .map(state -> state.attribute("uname", ""))
+    return NodeState.in(found.status()).stream()
+        .filter(state -> state.element().descendants().anyMatch(this::isEarlierResult))
+        .map(NodeState::uname)
         .collect(toImmutableList());
   }
 

@@ -2,8 +2,8 @@ package io.systole.daemons.controller;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.cib.PatchCodec;
-import io.systole.cib.Patchset;
+import io.systole.cib.edit.PatchCodec;
+import io.systole.cib.edit.Patchset;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.math.LongMath;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
-import io.systole.cib.Hiccup;
+import io.systole.cib.history.Hiccup;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;

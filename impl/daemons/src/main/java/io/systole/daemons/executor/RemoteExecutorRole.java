@@ -1,12 +1,12 @@
 package io.systole.daemons.executor;
 
-import io.systole.daemons.log.LogRotation;
 import io.systole.daemons.remote.PendingHandshakes;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.daemons.supervisor.LogRotation;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;

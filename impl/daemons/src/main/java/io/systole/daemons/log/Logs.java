@@ -1,6 +1,6 @@
 package io.systole.daemons.log;
 
-import io.systole.cib.SecretRule;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.kernel.PlainText;
 import io.systole.posix.PrivateFiles;
 import java.io.FileDescriptor;

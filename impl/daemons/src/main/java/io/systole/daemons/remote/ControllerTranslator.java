@@ -7,7 +7,6 @@ import io.systole.ipc.IpcException;
 import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Pacemaker's controller, for a tool on the remote node {@code node}. */
 record ControllerTranslator(String node) implements Translator {
@@ -44,7 +43,7 @@ record ControllerTranslator(String node) implements Translator {
   private static Element clusterNodes(TunnelSession session) throws IpcException {
     return Element.of("nodes")
         .withChildren(
-            states(session.ask("cib", Element.of("query")))
+            NodeState.all(session.ask("cib", Element.of("query"))).stream()
                 .filter(state -> !state.isRemote())
                 .map(state -> describe(state, "in_ccm"))
                 .toList());
@@ -103,7 +102,7 @@ record ControllerTranslator(String node) implements Translator {
     } else {
       requests.erase(target, resource.get()::equals);
     }
-    return reply(body, "lrm_invoke", Element.of("node_state"));
+    return reply(body, "lrm_invoke", Element.of(NodeState.TAG));
   }
 
   /** Each agent may ask for the name of its node, so no access list hides that. */
@@ -111,19 +110,13 @@ record ControllerTranslator(String node) implements Translator {
     String id = body.attribute("id").filter(given -> !given.equals("0")).orElse(node);
     Element query = Element.of("query");
     Element cib = id.equals(node) ? session.askAsCluster("cib", query) : session.ask("cib", query);
-    return states(cib)
+    return NodeState.all(cib).stream()
         .filter(state -> state.element().id().equals(id))
         .map(state -> describe(state, "crmd"))
         .findFirst()
         .orElse(
             id.equals(node) ? Element.of("node", "id", node, "uname", node) : Element.of("node"))
         .with("have-quorum", Boolean.toString(Values.isTrue(cib.attribute("have-quorum", ""))));
-  }
-
-  private static Stream<NodeState> states(Element cib) {
-    return cib.children("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .map(NodeState::new);
   }
 
   private static Element describe(NodeState state, String membership) {

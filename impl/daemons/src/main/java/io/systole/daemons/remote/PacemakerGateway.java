@@ -2,7 +2,7 @@ package io.systole.daemons.remote;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibException;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;

@@ -1,6 +1,6 @@
 package io.systole.daemons.remote;
 
-import io.systole.cib.EditFault;
+import io.systole.cib.edit.EditFault;
 import io.systole.ipc.IpcError;
 
 /**

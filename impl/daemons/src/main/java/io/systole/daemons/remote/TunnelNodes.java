@@ -2,9 +2,9 @@ package io.systole.daemons.remote;
 
 import com.google.common.base.Ascii;
 import io.systole.ipc.IpcException;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import java.util.Optional;
 

@@ -2,7 +2,6 @@ package io.systole.daemons.remote;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.systole.daemons.access.RequestGate;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
@@ -132,7 +131,8 @@ final class TunnelSession implements Peer {
   }
 
   private void pass(String role, Asking asking, IpcRequest request) {
-    new RequestGate(context, role)
+    context
+        .gate(role)
         .admitRemote(
             request,
             admitted -> {

@@ -1,10 +1,10 @@
 package io.systole.daemons.revert;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.values.Values;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.scheduler.simulate.Services;

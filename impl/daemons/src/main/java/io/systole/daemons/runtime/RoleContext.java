@@ -2,6 +2,8 @@ package io.systole.daemons.runtime;
 
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
+import io.systole.daemons.access.RequestGate;
+import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcServer;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
@@ -64,5 +66,10 @@ public interface RoleContext {
   /** Where the role that is called {@code role} listens on this node. */
   default Path socket(String role) {
     return configuration().socket(role);
+  }
+
+  /** Checks the rights of those who send requests to a role of this node. */
+  default RequestGate gate(String served) {
+    return new RequestGate(served, node(), ClientOptions.of(socket("cib"), role(), build()));
   }
 }

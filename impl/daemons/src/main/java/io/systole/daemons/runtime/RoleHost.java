@@ -272,7 +272,7 @@ public final class RoleHost implements AutoCloseable {
   /** Brings what clients may ask to the loop. */
   private final class OnLoop implements ServerHandler {
 
-    private final RequestGate gate = new RequestGate(context);
+    private final RequestGate gate = context.gate(context.role());
 
     @Override
     public void requested(IpcRequest request) {

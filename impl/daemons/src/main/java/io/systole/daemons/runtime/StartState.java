@@ -1,6 +1,7 @@
 package io.systole.daemons.runtime;
 
 import com.google.common.base.Ascii;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +38,13 @@ public final class StartState {
     List<Element> changed =
         listed.children(SET).stream()
             .flatMap(set ->
-                set.children("nvpair").stream()
-                    .filter(pair -> pair.attribute("name", "").equals(STANDBY))
+                NvPair.in(set).stream()
+                    .filter(pair -> pair.name().equals(STANDBY))
+                    .map(pair -> pair.element())
                     .map(pair -> Element.of(SET, "id", set.id()).plus(pair.with("value", value))))
             .toList();
     String set = "nodes-" + listed.id();
-    Element added =
-        Element.of("nvpair", "id", set + "-" + STANDBY, "name", STANDBY, "value", value);
+    Element added = NvPair.of(set + "-" + STANDBY, STANDBY, value);
     Element entry =
         listed.withChildren(
             changed.isEmpty() ? List.of(Element.of(SET, "id", set).plus(added)) : changed);

@@ -2,8 +2,8 @@ package io.systole.daemons.scheduler;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;

@@ -1,6 +1,7 @@
 package io.systole.daemons.snapshots;
 
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
@@ -122,7 +123,7 @@ public final class StateKeeper implements AutoCloseable {
         cib.status()
             .withChildren(
                 cib.status().children().stream()
-                    .map(state -> state.withoutChildren(part -> part.is("transient_attributes")))
+                    .map(state -> state.withoutChildren(part -> part.is(NodeState.TRANSIENT)))
                     .toList());
     return cib.root()
         .without("num_updates")

@@ -28,9 +28,9 @@ final class Summaries {
         cib.version().toString(),
         dc,
         Values.isTrue(cib.root().attribute("have-quorum", "")),
-        cib.status().children("node_state").stream()
-            .filter(state -> new NodeState(state).isMember())
-            .map(state -> state.attribute("uname", ""))
+        NodeState.in(cib.status()).stream()
+            .filter(NodeState::isMember)
+            .map(NodeState::uname)
             .collect(toImmutableList()),
         planned.graph(),
         planned.decisions(),

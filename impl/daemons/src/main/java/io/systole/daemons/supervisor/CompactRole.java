@@ -2,7 +2,6 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.health.NodeHealth;
-import io.systole.daemons.log.LogRotation;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;

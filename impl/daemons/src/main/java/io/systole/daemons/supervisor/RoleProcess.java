@@ -2,7 +2,7 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.daemons.Exit;
+import io.systole.daemons.runtime.Exit;
 import io.systole.node.disk.LocalDisk;
 import io.systole.posix.PrivateFiles;
 import io.systole.posix.ProcessStatus;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.io.MoreFiles;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.daemons.runtime.RoleException;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
-import io.systole.cib.EditResult;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.store.CibStore;

@@ -3,7 +3,7 @@ package io.systole.daemons.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.Cib;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;

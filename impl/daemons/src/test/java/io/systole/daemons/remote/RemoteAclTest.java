@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
-import io.systole.cib.EditResult;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.daemons.cib.AclLists;
 import io.systole.daemons.cib.CibNode;
 import io.systole.node.access.RemoteTls;

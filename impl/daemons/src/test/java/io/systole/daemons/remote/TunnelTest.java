@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
-import io.systole.cib.PatchCodec;
-import io.systole.cib.Patchset;
+import io.systole.cib.edit.PatchCodec;
+import io.systole.cib.edit.Patchset;
 import io.systole.remote.TunnelMessage;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;

@@ -8,7 +8,9 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.options.ResourceOption;
+import io.systole.cib.options.SetKind;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -61,12 +63,11 @@ public final class NewCib {
 
   public static Cib cib() {
     Element options =
-        set("cluster_property_set", "cib-bootstrap-options", words(OPTIONS, ClusterOption::word));
+        NvPair.set(
+            SetKind.CLUSTER_OPTIONS, "cib-bootstrap-options", words(OPTIONS, ClusterOption::word));
     Element defaults =
-        set(
-            "meta_attributes",
-            "rsc_defaults-meta_attributes",
-            words(DEFAULTS, ResourceOption::word));
+        NvPair.set(
+            SetKind.OPTIONS, "rsc_defaults-meta_attributes", words(DEFAULTS, ResourceOption::word));
     Element empty = Cib.empty().root();
     Element configuration =
         StatusHistories.changed(
@@ -88,12 +89,5 @@ public final class NewCib {
       Map<T, String> values, Function<T, String> word) {
     return values.entrySet().stream()
         .collect(toImmutableMap(one -> word.apply(one.getKey()), Map.Entry::getValue));
-  }
-
-  private static Element set(String kind, String id, Map<String, String> values) {
-    Element.Builder set = Element.builder(kind).attribute("id", id);
-    values.forEach((name, value) ->
-        set.child(Element.of("nvpair", "id", id + "-" + name, "name", name, "value", value)));
-    return set.build();
   }
 }

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.journal.JournalFiles;
-import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +21,12 @@ public final class NodeFolders {
 
   public static final String TRACE_SUFFIX = ".ndjson";
 
+  /** The folder of the kept plans, in the state folder. */
+  public static final String PLANS = "plans";
+
   /** The entries that the daemons keep in the state folder. */
   private static final ImmutableSet<String> OURS =
-      ImmutableSet.of(
-          "cib", "cib-history", "executor", JournalFiles.FOLDER, SnapshotFiles.FOLDER, "secrets");
+      ImmutableSet.of("cib", "cib-history", "executor", JournalFiles.FOLDER, PLANS, "secrets");
 
   /** Not for us, but in the root of each file system. */
   private static final String LOST_AND_FOUND = "lost+found";

@@ -2,7 +2,7 @@ package io.systole.node.journal;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.SecretRule;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.node.journal.ClusterEvent.ConfigurationChanged;
 import io.systole.node.journal.ClusterEvent.Decided;
 import io.systole.node.journal.ClusterEvent.EventsDropped;

@@ -1,10 +1,11 @@
 package io.systole.node.secrets;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.cib.CibEdit;
-import io.systole.cib.PatchChange;
-import io.systole.cib.SecretNames;
-import io.systole.cib.SecretRule;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.PatchChange;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.secrets.SecretNames;
+import io.systole.cib.secrets.SecretRule;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class HiddenSecrets {
 
   private static final String NAME = "name";
   private static final String VALUE = "value";
-  private static final String PAIR = "nvpair";
+  private static final String PAIR = NvPair.TAG;
 
   private HiddenSecrets() {}
 

@@ -2,7 +2,6 @@ package io.systole.node.secrets;
 
 import com.google.common.collect.ImmutableSetMultimap;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.disk.RememberedFiles;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

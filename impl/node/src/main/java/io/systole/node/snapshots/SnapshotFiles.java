@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.store.FileLayer;
 import io.systole.node.disk.Disk;
+import io.systole.node.disk.NodeFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.List;
 public final class SnapshotFiles {
 
   /** The folder's name in the state folder. */
-  public static final String FOLDER = "plans";
+  public static final String FOLDER = NodeFolders.PLANS;
 
   /** The most that all files take together. */
   static final long MAX_BYTES = 128L << 20;

@@ -2,9 +2,9 @@ package io.systole.protocol.cib;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.cib.EditFault;
-import io.systole.cib.EditResult;
-import io.systole.cib.StoredCib;
+import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;

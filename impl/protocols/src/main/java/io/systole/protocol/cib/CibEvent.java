@@ -1,7 +1,7 @@
 package io.systole.protocol.cib;
 
-import io.systole.cib.CibChange;
-import io.systole.cib.StoredCib;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OmittedIfEmpty;

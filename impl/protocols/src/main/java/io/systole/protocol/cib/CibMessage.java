@@ -1,8 +1,8 @@
 package io.systole.protocol.cib;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibChange;
 import io.systole.cib.lineage.Lineage;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;

@@ -3,10 +3,10 @@ package io.systole.protocol.cib;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.lineage.Lineage;
 import io.systole.cib.lineage.LineageCodec;
 import io.systole.cib.values.Values;

@@ -1,7 +1,7 @@
 package io.systole.protocol.cib;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Machine;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;

@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;

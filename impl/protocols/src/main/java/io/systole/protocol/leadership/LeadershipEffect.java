@@ -1,7 +1,7 @@
 package io.systole.protocol.leadership;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;

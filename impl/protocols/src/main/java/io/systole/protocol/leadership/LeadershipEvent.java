@@ -2,7 +2,7 @@ package io.systole.protocol.leadership;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;

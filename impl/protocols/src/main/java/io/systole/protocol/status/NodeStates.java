@@ -2,8 +2,8 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Obstacle;
 import io.systole.xml.Element;

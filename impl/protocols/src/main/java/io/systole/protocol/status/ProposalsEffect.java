@@ -1,7 +1,7 @@
 package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.operations.Order;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.operations.Company;
 import java.util.Optional;

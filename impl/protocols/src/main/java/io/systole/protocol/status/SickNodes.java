@@ -2,8 +2,8 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.nodes.Admission;

@@ -2,7 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;

@@ -1,6 +1,6 @@
 package io.systole.protocol.cib;
 
-import io.systole.cib.StoredCib;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
-import io.systole.cib.EditResult;
-import io.systole.cib.StoredCib;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.EditResult;
 import io.systole.cib.lineage.Basis;
+import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;

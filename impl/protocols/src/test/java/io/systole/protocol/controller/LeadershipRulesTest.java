@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.EditResult;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

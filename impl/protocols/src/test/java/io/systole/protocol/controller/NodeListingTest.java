@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEdits;
-import io.systole.cib.EditResult;
 import io.systole.cib.NodeState;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEdits;
+import io.systole.cib.edit.EditResult;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

@@ -14,7 +14,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.io.Resources;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;

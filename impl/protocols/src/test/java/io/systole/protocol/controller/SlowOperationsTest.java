@@ -8,9 +8,9 @@ import static io.systole.protocol.controller.TestGraphs.unordered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.CibChange;
-import io.systole.cib.CibEdit;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.EditResult;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;

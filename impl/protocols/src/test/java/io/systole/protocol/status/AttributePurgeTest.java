@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEdits;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEdits;
+import io.systole.cib.edit.EditResult;
 import io.systole.protocol.controller.TestCluster;
 import io.systole.protocol.controller.Timer;
 import io.systole.xml.Element;

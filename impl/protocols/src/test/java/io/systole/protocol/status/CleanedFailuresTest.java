@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEdits;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEdits;
+import io.systole.cib.edit.EditResult;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.TestCluster;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdits;
-import io.systole.cib.EditResult;
+import io.systole.cib.edit.CibEdits;
+import io.systole.cib.edit.EditResult;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibEdit;
 import io.systole.protocol.status.ProposalQueue.Batch;
 import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;

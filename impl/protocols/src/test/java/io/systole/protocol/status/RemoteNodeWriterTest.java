@@ -8,7 +8,7 @@ import static io.systole.protocol.status.RemoteSteps.modified;
 import static io.systole.protocol.status.RemoteSteps.remote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.cib.CibEdit;
+import io.systole.cib.edit.CibEdit;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;

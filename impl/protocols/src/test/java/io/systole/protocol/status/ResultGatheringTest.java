@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEdits;
 import io.systole.cib.CibVersion;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEdits;
 import io.systole.cib.history.ClaimSection;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.TestCluster;

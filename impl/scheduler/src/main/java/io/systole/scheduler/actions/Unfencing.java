@@ -3,8 +3,8 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 
-import io.systole.cib.SecretNames;
 import io.systole.cib.history.ParameterDigest;
+import io.systole.cib.secrets.SecretNames;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;

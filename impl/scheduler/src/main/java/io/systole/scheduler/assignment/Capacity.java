@@ -1,7 +1,7 @@
 package io.systole.scheduler.assignment;
 
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;

@@ -1,6 +1,7 @@
 package io.systole.scheduler.display;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.NodeState;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -61,11 +62,7 @@ final class HistorySection {
   }
 
   private List<Element> states() {
-    return view.cluster()
-        .cib()
-        .child("status")
-        .map(status -> List.<Element>copyOf(status.children("node_state")))
-        .orElse(List.of());
+    return NodeState.all(view.cluster().cib()).stream().map(NodeState::element).toList();
   }
 
   /** The node that a state is of, if it is online and shown. */

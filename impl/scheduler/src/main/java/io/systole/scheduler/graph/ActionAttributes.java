@@ -1,6 +1,6 @@
 package io.systole.scheduler.graph;
 
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;

@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.StatusHistories;
 import io.systole.scheduler.actions.Action;
@@ -63,10 +64,9 @@ record ForgottenMigrations(Agenda agenda) {
   /** The lost cluster nodes that have not joined since the status began. */
   private List<Node> withoutHistory() {
     Set<String> heard =
-        agenda.underWay.present().cib().child("status").stream()
-            .flatMap(status -> status.children("node_state").stream())
-            .filter(state -> state.child("lrm").isPresent())
-            .map(state -> state.attribute("uname", ""))
+        NodeState.all(agenda.underWay.present().cib()).stream()
+            .filter(state -> state.element().child("lrm").isPresent())
+            .map(NodeState::uname)
             .collect(toImmutableSet());
     return agenda.cluster.nodes().stream()
         .filter(node -> node.isMember() && node.unclean() && !heard.contains(node.name()))

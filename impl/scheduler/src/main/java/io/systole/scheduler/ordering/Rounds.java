@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
+import io.systole.cib.NodeState;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.ordering.NotificationRound.Place;
@@ -116,8 +117,8 @@ final class Rounds {
         && !node.online()
         && !node.expectedUp()
         && subjects.named(place.name()).stream().noneMatch(one -> one.status().managed())
-        && cluster.cib().child("status").stream()
-            .flatMap(status -> status.children("node_state").stream())
+        && NodeState.all(cluster.cib()).stream()
+            .map(NodeState::element)
             .filter(state -> state.id().equals(node.id()))
             .flatMap(Element::descendants)
             .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));

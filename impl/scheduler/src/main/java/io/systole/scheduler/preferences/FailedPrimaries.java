@@ -5,8 +5,8 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.PrimaryHold;
 import io.systole.cib.options.ResourceOption;
-import io.systole.cib.resources.PrimaryHold;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
@@ -178,11 +178,7 @@ public final class FailedPrimaries {
   }
 
   private Optional<NodeState> state(Node node) {
-    return cluster.cib().child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .filter(one -> NodeName.same(one.attribute("uname", ""), node.name()))
-        .findFirst()
-        .map(NodeState::new);
+    return NodeState.of(cluster.cib(), node.name());
   }
 
   /** The scheduler skips the histories of some nodes, and those that only show an absence. */

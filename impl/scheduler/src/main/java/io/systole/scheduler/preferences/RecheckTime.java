@@ -1,6 +1,6 @@
 package io.systole.scheduler.preferences;
 
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.rules.Rules;
 import io.systole.scheduler.state.ClusterState;

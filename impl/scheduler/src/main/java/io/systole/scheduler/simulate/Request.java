@@ -2,8 +2,8 @@ package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.display.Section;
+import io.systole.scheduler.state.Origin;
 import java.util.OptionalLong;
 
 /**

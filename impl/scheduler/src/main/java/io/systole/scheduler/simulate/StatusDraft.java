@@ -1,6 +1,8 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.options.NvPair;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -26,7 +28,7 @@ final class StatusDraft {
     cib.child("status")
         .ifPresent(status -> {
           for (Element child : status.children()) {
-            if (child.is("node_state")) {
+            if (child.is(NodeState.TAG)) {
               nodes.put(NodeName.key(child.attribute("uname", child.id())), new NodeDraft(child));
             } else if (!child.is("ledger")) {
               // No DC would end the entries of the ledger here.
@@ -67,7 +69,7 @@ final class StatusDraft {
       count("num_updates");
     }
     return nodes.computeIfAbsent(
-        NodeName.key(name), _ -> new NodeDraft(Element.of("node_state", "id", id, "uname", name)));
+        NodeName.key(name), _ -> new NodeDraft(Element.of(NodeState.TAG, "id", id, "uname", name)));
   }
 
   @Nullable NodeDraft known(String name) {
@@ -115,7 +117,7 @@ final class StatusDraft {
     /** Forgets the histories and the transient attributes, as when a node has been fenced. */
     void forget() {
       histories = null;
-      state = state.withoutChildren(c -> c.is("lrm") || c.is("transient_attributes"));
+      state = state.withoutChildren(c -> c.is("lrm") || c.is(NodeState.TRANSIENT));
     }
 
     /** Puts a child in the place of one of the same name. */
@@ -125,10 +127,8 @@ final class StatusDraft {
 
     /** Returns a transient attribute. */
     Optional<String> attribute(String name) {
-      return attributes().children().getFirst().children("nvpair").stream()
-          .filter(pair -> pair.attribute("name", "").equals(name))
-          .map(pair -> pair.attribute("value", "0"))
-          .findFirst();
+      return NvPair.named(attributes().children().getFirst(), name)
+          .map(pair -> pair.element().attribute("value", "0"));
     }
 
     /** Sets a transient attribute. */
@@ -137,16 +137,13 @@ final class StatusDraft {
       Element set = attributes.children().getFirst();
       Element changed =
           set.withoutChildren(pair -> pair.attribute("name", "").equals(name))
-              .plus(
-                  Element.of("nvpair", "id", set.id() + "-" + name, "name", name, "value", value));
+              .plus(NvPair.of(set.id() + "-" + name, name, value));
       replace(attributes.withChild(0, changed));
     }
 
     private Element attributes() {
       Element attributes =
-          state
-              .child("transient_attributes")
-              .orElse(Element.of("transient_attributes", "id", id()));
+          state.child(NodeState.TRANSIENT).orElse(Element.of(NodeState.TRANSIENT, "id", id()));
       return attributes.children().isEmpty()
           ? attributes.plus(Element.of("instance_attributes", "id", "status-" + id()))
           : attributes;

@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class Watchdog {
     set.children().stream()
         .filter(pair -> !pair.attribute("name", "").equals(OPTION))
         .forEach(pairs::add);
-    pairs.add(Element.of("nvpair", "id", set.id() + "-" + OPTION, "name", OPTION, "value", value));
+    pairs.add(NvPair.of(set.id() + "-" + OPTION, OPTION, value));
     Element newOptions = put(options, set.withChildren(pairs));
     return put(cib, put(configuration, newOptions));
   }

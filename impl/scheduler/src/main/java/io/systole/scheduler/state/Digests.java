@@ -2,9 +2,8 @@ package io.systole.scheduler.state;
 
 import com.google.common.base.Splitter;
 import io.systole.cib.history.ParameterDigest;
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
-import io.systole.scheduler.Origin;
+import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.SetKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.systole.scheduler.state;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
@@ -108,7 +109,7 @@ public final class FailureAges {
    */
   public FailureAges updated(Element cib, long nowSeconds, Duration newElapsed) {
     Update update = new Update(nowSeconds, newElapsed);
-    cib.child("status").ifPresent(status -> status.children("node_state").forEach(update::node));
+    NodeState.all(cib).forEach(update::node);
     return new FailureAges(update.found, newElapsed);
   }
 
@@ -129,12 +130,12 @@ public final class FailureAges {
       this.now = now;
     }
 
-    void node(Element state) {
+    void node(NodeState node) {
+      Element state = node.element();
       state
           .at("lrm", "lrm_resources")
           .ifPresent(all -> all.children().forEach(history -> history(state.id(), history)));
-      state.child("transient_attributes").stream()
-          .flatMap(all -> all.children().stream())
+      node.transientSets()
           .flatMap(set -> set.children().stream())
           .filter(pair -> FailCountKey.ofTime(pair.attribute("name", "")).isPresent())
           .forEach(pair -> attribute(date(state.id(), pair.attribute("value", ""))));

@@ -27,7 +27,7 @@ public final class HistoryChanges {
   /** The {@code <lrm_resource>} elements of a node. */
   public static List<Element> histories(ClusterState cluster, Node node) {
     return cluster.cib().child("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
+        .flatMap(status -> status.children(NodeState.TAG).stream())
         .filter(state -> state.id().equals(node.id()))
         .flatMap(state -> histories(state).stream())
         .toList();
@@ -54,7 +54,7 @@ public final class HistoryChanges {
 
   public static Element removal(Node node, String resource) {
     String history = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(resource) + "]";
-    return Element.of("delete", "xpath", NodeState.path(node.name()) + history);
+    return Element.of("delete", "xpath", CibXPath.nodeState(node.name()) + history);
   }
 
   /**
@@ -111,7 +111,7 @@ public final class HistoryChanges {
         Element.of("lrm_resources").plus(Element.of("lrm_resource", "id", id).plus(operation));
     return Element.of("modify", "section", "status", "create", "true")
         .plus(
-            Element.of("node_state", "id", node.id())
+            Element.of(NodeState.TAG, "id", node.id())
                 .plus(Element.of("lrm", "id", node.id()).plus(histories)));
   }
 }

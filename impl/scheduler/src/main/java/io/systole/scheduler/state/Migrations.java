@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
@@ -151,7 +152,7 @@ final class Migrations {
 
   private List<HistoryEntry> entries(Resource resource, Node node) {
     List<HistoryEntry> entries = new ArrayList<>();
-    for (Element state : cluster.status.children("node_state")) {
+    for (Element state : cluster.status.children(NodeState.TAG)) {
       if (!state.id().equals(node.id)) {
         continue;
       }

@@ -1,10 +1,11 @@
 package io.systole.scheduler.state;
 
 import com.google.common.base.CharMatcher;
+import io.systole.cib.NodeState;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.NodeAttributes;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
-import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -51,7 +52,7 @@ final class NodeReader {
 
   /** Adds the nodes of which only the histories of their connections are left. */
   private void addRemovedNodes() {
-    for (Element state : cluster.status.children("node_state")) {
+    for (Element state : cluster.status.children(NodeState.TAG)) {
       cluster.histories.of(state).connections().forEach(this::addIfRemoved);
     }
   }

@@ -2,12 +2,12 @@ package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.OperationOptions;
-import io.systole.cib.resources.SetKind;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;

@@ -1,8 +1,8 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
 import java.util.LinkedHashMap;

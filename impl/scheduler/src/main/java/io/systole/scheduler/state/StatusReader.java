@@ -2,7 +2,7 @@ package io.systole.scheduler.state;
 
 import io.systole.cib.NodeState;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
@@ -23,7 +23,7 @@ final class StatusReader {
   void read() {
     readTickets();
     Map<Node, Element> states = new LinkedHashMap<>();
-    for (Element state : cluster.status.children("node_state")) {
+    for (Element state : cluster.status.children(NodeState.TAG)) {
       Node node = cluster.nodesById.get(state.id());
       if (node == null) {
         node = cluster.node(state.attribute("uname", ""));
@@ -59,7 +59,7 @@ final class StatusReader {
   }
 
   private void readAttributes(Node node, Element state) {
-    for (Element section : state.children("transient_attributes")) {
+    for (Element section : state.children(NodeState.TRANSIENT)) {
       cluster.sets.read(
           section,
           SetKind.UTILIZATION,

@@ -1,7 +1,8 @@
 package io.systole.scheduler.why;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.resources.SetKind;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.SetKind;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.state.Resource;
@@ -9,6 +10,7 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Gathers the elements of the configuration that decided something. */
@@ -64,11 +66,10 @@ final class Evidence {
 
   private boolean addPair(Element parent, SetKind set, String name) {
     for (Element pairs : parent.children(set.tag())) {
-      for (Element pair : pairs.children("nvpair")) {
-        if (pair.attribute("name", "").equals(name)) {
-          found.add(pair);
-          return true;
-        }
+      Optional<NvPair> pair = NvPair.named(pairs, name);
+      if (pair.isPresent()) {
+        found.add(pair.get().element());
+        return true;
       }
     }
     return false;

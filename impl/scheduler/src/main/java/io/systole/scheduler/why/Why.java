@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Contribution;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Plans;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
 import io.systole.testing.cibs.CibBuilder;

@@ -3,9 +3,9 @@ package io.systole.scheduler.ordering;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.LivePlan;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.PastFindings;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Trait;

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.EditResult;
-import io.systole.cib.Patchset;
-import io.systole.scheduler.Origin;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.Patchset;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
 import io.systole.scheduler.graph.GraphBuilder;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.RecordedHistory;
 import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.Generators;

@@ -3,8 +3,8 @@ package io.systole.scheduler.simulate;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;

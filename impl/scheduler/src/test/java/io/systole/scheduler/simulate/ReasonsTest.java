@@ -8,8 +8,8 @@ import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.systole.scheduler.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.Origin;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.Collection;

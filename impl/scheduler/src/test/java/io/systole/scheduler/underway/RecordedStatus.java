@@ -2,8 +2,8 @@ package io.systole.scheduler.underway;
 
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.StatusHistories;
-import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.edits.Pairs;
 import io.systole.admin.listing.AlertList;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;

@@ -6,7 +6,7 @@ import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.CibVersion;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.tools.ActionSyntax;
 import io.systole.tools.Arguments;
 import io.systole.tools.Command;

@@ -8,7 +8,7 @@ import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.DeleteFenceLevels;
 import io.systole.admin.edits.LevelTarget;
 import io.systole.admin.listing.FenceLevelList;
-import io.systole.cib.Shown;
+import io.systole.cib.secrets.Shown;
 import io.systole.tools.Arguments;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;

@@ -3,7 +3,7 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ResourceDefinition;
-import io.systole.cib.resources.References;
+import io.systole.cib.options.References;
 import io.systole.tools.Command.Example;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;

@@ -6,7 +6,7 @@ import io.systole.admin.access.SavedCib;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.view.CibQuestion;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.simulate.CibSource;

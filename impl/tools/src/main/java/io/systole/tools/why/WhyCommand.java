@@ -7,7 +7,7 @@ import io.systole.admin.status.StatusReport;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
-import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LooksBack;

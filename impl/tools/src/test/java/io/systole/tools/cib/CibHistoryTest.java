@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.EditResult;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.EditResult;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.schema.MessageGrammars;
 import io.systole.testing.LoneNode;
 import io.systole.tools.ExitCode;

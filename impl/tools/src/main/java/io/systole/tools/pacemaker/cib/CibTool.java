@@ -9,7 +9,7 @@ import io.systole.admin.documents.Documents;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.tools.Context;

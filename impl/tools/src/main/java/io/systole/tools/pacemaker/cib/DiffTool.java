@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.documents.DocumentDiff;
 import io.systole.admin.documents.DocumentPatch;
 import io.systole.admin.documents.Documents;
-import io.systole.cib.PatchCodec;
+import io.systole.cib.edit.PatchCodec;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;

@@ -1,0 +1,210 @@
+package io.systole.cib.edit;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.cib.Author;
+import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.cib.CibVersion;
+import io.systole.cib.acl.Acl;
+import io.systole.cib.acl.CibUser;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.OmittedIfEmpty;
+import io.systole.xml.Digest;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A client's request to change the CIB. Its edits are applied atomically. It can be conditional on
+ * a CIB version and on the epoch of a coordinator.
+ *
+ * @param edits in the order in which they are made
+ * @param ifVersion the version that the client has seen; if its num_updates is 0, changes of the
+ *     status since then do not matter
+ * @param epoch of the coordinator that asks; where a greater one is known the change is refused
+ * @param dryRun whether to report the result without applying it
+ * @param user whose rights count, by the lists of the CIB that is changed; empty for an
+ *     unrestricted caller
+ * @param author empty if the client states none
+ * @param outcome empty until the change is proposed; older versions send none
+ */
+public record CibChange(
+    ImmutableList<CibEdit> edits,
+    Optional<CibVersion> ifVersion,
+    Optional<Epoch> epoch,
+    boolean dryRun,
+    Optional<CibUser> user,
+    @OmittedIfEmpty Optional<Author> author,
+    Optional<Outcome> outcome) {
+
+  /**
+   * The result of a change, as the proposing node has computed it.
+   *
+   * @param from the version for which that holds, as {@code ifVersion}
+   * @param configuration the digest of the configuration afterwards
+   */
+  public record Outcome(CibVersion from, Digest configuration) {}
+
+  /** A change as a client asks for it. */
+  public CibChange(
+      ImmutableList<CibEdit> edits,
+      Optional<CibVersion> ifVersion,
+      Optional<Epoch> epoch,
+      boolean dryRun,
+      Optional<CibUser> user) {
+    this(edits, ifVersion, epoch, dryRun, user, Optional.empty(), Optional.empty());
+  }
+
+  public static CibChange of(CibEdit... edits) {
+    return of(ImmutableList.copyOf(edits));
+  }
+
+  public static CibChange of(ImmutableList<CibEdit> edits) {
+    return new CibChange(edits, Optional.empty(), Optional.empty(), false, Optional.empty());
+  }
+
+  /** This change, made by a coordinator in office. */
+  public CibChange under(Epoch coordinator) {
+    return new CibChange(
+        edits, ifVersion, Optional.of(coordinator), dryRun, user, author, Optional.empty());
+  }
+
+  /** This change, asked for by somebody. */
+  public CibChange by(Optional<CibUser> newUser) {
+    return new CibChange(edits, ifVersion, epoch, dryRun, newUser, author, Optional.empty());
+  }
+
+  /** This change, with its author. */
+  public CibChange from(Author writer) {
+    return new CibChange(
+        edits, ifVersion, epoch, dryRun, user, Optional.of(writer), Optional.empty());
+  }
+
+  /** This change, only for a configuration that it was judged on, if it is for none yet. */
+  public CibChange boundTo(CibVersion version) {
+    return ifVersion.isPresent()
+        ? this
+        : new CibChange(edits, Optional.of(version), epoch, dryRun, user, author, Optional.empty());
+  }
+
+  /**
+   * This change with the record of its authors, and with attributes of {@code <cib>} about itself.
+   * A user with access lists may write neither. The lists have allowed that user's change for this
+   * configuration, so its result is proposed in its place, without the user.
+   *
+   * @param after the result of the change
+   * @param record the edits of the record
+   */
+  public CibChange signed(Cib before, Cib after, List<CibEdit> record, Element signature) {
+    List<CibEdit> notes =
+        ImmutableList.<CibEdit>builder()
+            .addAll(record)
+            .add(new CibEdit.Modify("", signature, false))
+            .build();
+    boolean restricted = user.flatMap(known -> Acl.of(before, known)).isPresent();
+    if (!restricted && edits.size() + notes.size() <= CibEdits.MAX_EDITS) {
+      return with(Iterables.concat(edits, notes), user);
+    }
+    CibEdit result = new CibEdit.Replace("configuration", after.configuration());
+    return (signature.has("update-user") || !record.isEmpty())
+            && CibChange.of(result).applyTo(before) instanceof EditResult.Applied same
+            && same.cib().equals(after)
+        ? with(Iterables.concat(List.of(result), notes), Optional.empty())
+            .boundTo(before.version().ofConfiguration())
+        : this;
+  }
+
+  private CibChange with(Iterable<CibEdit> newEdits, Optional<CibUser> newUser) {
+    return new CibChange(
+        ImmutableList.copyOf(newEdits),
+        ifVersion,
+        epoch,
+        dryRun,
+        newUser,
+        author,
+        Optional.empty());
+  }
+
+  /** The name of the user, or the name in the signature. */
+  public Optional<String> userName() {
+    return user.map(CibUser::name)
+        .or(() ->
+            !edits.isEmpty() && edits.getLast() instanceof CibEdit.Modify note
+                ? note.fragment().attribute("update-user")
+                : Optional.empty());
+  }
+
+  /** This change with what this build has made of it. To be called last, before it is proposed. */
+  public CibChange withOutcome(Cib before, EditResult result) {
+    boolean meetsStatus =
+        ifVersion.filter(version -> version.numUpdates() > 0).isPresent()
+            || edits.stream().anyMatch(CibChange::mayDependOnStatus);
+    CibVersion from = meetsStatus ? before.version() : before.version().ofConfiguration();
+    Outcome known = new Outcome(from, configuration(before, result));
+    return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
+  }
+
+  /** Whether this build has made something else of the change than that of its proposer. */
+  public boolean isMisread(Cib before, EditResult result) {
+    return outcome
+        .filter(known -> seen(known.from(), before.version()))
+        .filter(known -> !known.configuration().equals(configuration(before, result)))
+        .isPresent();
+  }
+
+  private static Digest configuration(Cib before, EditResult result) {
+    return (result instanceof EditResult.Applied applied ? applied.cib() : before)
+        .configurationDigest();
+  }
+
+  private static boolean mayDependOnStatus(CibEdit edit) {
+    return switch (edit) {
+      case CibEdit.Modify(String section, Element root, _) when section.isEmpty() ->
+          !root.is("cib") || root.child(CibSection.STATUS.tag()).isPresent();
+      case CibEdit.Erase _, CibEdit.Bump _ -> false;
+      case CibEdit.Replace(String section, Element root) when section.isEmpty() -> !root.is("cib");
+      default -> edit.section().isEmpty() || edit.section().equals(CibSection.STATUS.tag());
+    };
+  }
+
+  /** Makes the edits, unless the CIB is another than the client has seen. */
+  public EditResult applyTo(Cib cib) {
+    if (ifVersion.isPresent() && !seen(ifVersion.get(), cib.version())) {
+      return new EditResult.Refused(
+          EditFault.OUTDATED,
+          lenientFormat(
+              "the CIB has version %s, and the change is for %s", cib.version(), ifVersion.get()),
+          "query the CIB again and repeat the change on it");
+    }
+    return user.flatMap(known -> Acl.of(cib, known))
+        .map(acl -> new RestrictedEdits(acl, edits).applyTo(cib))
+        .orElseGet(() -> CibEdits.apply(cib, edits));
+  }
+
+  /** Whether every edit is about the status, so that no configuration can hang on the change. */
+  public boolean isAboutStatus() {
+    return edits.stream().allMatch(edit -> edit.section().equals(CibSection.STATUS.tag()));
+  }
+
+  /** Whether an edit is about more than the status and what the cluster notes on {@code <cib>}. */
+  public boolean mayConfigure() {
+    return edits.stream()
+        .anyMatch(edit -> !edit.section().equals(CibSection.STATUS.tag()) && !isNote(edit));
+  }
+
+  private static boolean isNote(CibEdit edit) {
+    return edit instanceof CibEdit.Modify(var _, Element root, var _)
+        && root.is("cib")
+        && root.children().isEmpty()
+        && CibEdits.NOTED.containsAll(root.attributes().keySet());
+  }
+
+  private static boolean seen(CibVersion wanted, CibVersion actual) {
+    return wanted.numUpdates() == 0
+        ? wanted.equals(actual.ofConfiguration())
+        : wanted.equals(actual);
+  }
+}

@@ -1,0 +1,35 @@
+package io.systole.cib.edit;
+
+import com.google.common.base.Ascii;
+import java.util.Optional;
+
+/** The machine-readable reason why an edit is refused. */
+public enum EditFault {
+  /** The element to change does not exist. */
+  MISSING,
+  /** The element to create exists already. */
+  EXISTS,
+  /** The CIB has changed since the change was made up. */
+  OUTDATED,
+  /** The result would be no valid CIB. */
+  INVALID,
+  /** Whoever asks may not. */
+  DENIED,
+  /** The change itself makes no sense. */
+  NONSENSE;
+
+  /** As it is written in messages. */
+  public String word() {
+    return Ascii.toLowerCase(name());
+  }
+
+  /** The inverse of {@link #word}. */
+  public static Optional<EditFault> of(String word) {
+    for (EditFault fault : values()) {
+      if (fault.word().equals(word)) {
+        return Optional.of(fault);
+      }
+    }
+    return Optional.empty();
+  }
+}

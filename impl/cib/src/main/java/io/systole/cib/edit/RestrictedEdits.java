@@ -1,0 +1,125 @@
+package io.systole.cib.edit;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.CibVersion;
+import io.systole.cib.acl.Acl;
+import io.systole.cib.acl.AclMask;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Edits of a user whom access control lists restrict. They are made on a copy of the CIB in which
+ * what he may not read has no more than its name and id, and only then carried over. So neither
+ * what comes of them nor the refusal depends on a hidden value.
+ */
+final class RestrictedEdits {
+
+  /** An attribute that no element has. */
+  private static final String MARK = "systole-written";
+
+  private final Acl acl;
+  private final ImmutableList<CibEdit> edits;
+
+  RestrictedEdits(Acl acl, ImmutableList<CibEdit> edits) {
+    this.acl = acl;
+    this.edits = edits;
+  }
+
+  EditResult applyTo(Cib cib) {
+    EditResult result = CibEdits.apply(cib, edits, this::edited);
+    return switch (result) {
+      case EditResult.Applied applied ->
+          acl.forbidden(cib.root(), applied.cib().root()).isPresent() ? refused(cib) : applied;
+      case EditResult.Refused _ -> refused(cib);
+    };
+  }
+
+  private Element edited(Element root, ImmutableList<CibEdit> asked)
+      throws EditRefused, CibException {
+    AclMask mask = acl.mask(root);
+    CibVersion version = CibVersion.of(root);
+    Element copy = version.writtenTo(mask.copy());
+    Element changed = CibEdits.edited(copy, asked);
+    if (mask.carriedOver(plain(mask, allWritten(copy))).isEmpty()) {
+      throw denied();
+    }
+    // The right to raise the version is checked later, with all other differences.
+    return CibVersion.of(changed)
+        .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(RestrictedEdits::denied));
+  }
+
+  /** With the version as the mask's copy has it, which may be none. */
+  private static Element plain(AclMask mask, Element changed) {
+    Element plain = changed;
+    for (String name : CibEdits.VERSION) {
+      Optional<String> old = mask.copy().attribute(name);
+      plain = old.isPresent() ? plain.with(name, old.get()) : plain.without(name);
+    }
+    return plain;
+  }
+
+  /**
+   * The copy as it would be if the edits changed each element that they are to write, even where it
+   * has the wanted value already.
+   */
+  private Element allWritten(Element copy) throws CibException {
+    try {
+      return CibEdits.edited(
+          copy,
+          edits.stream().map(RestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
+    } catch (EditRefused e) {
+      // A patch includes the expected result of each element, and that result lacks the mark.
+      return copy;
+    }
+  }
+
+  private static CibEdit marked(CibEdit edit) {
+    return switch (edit) {
+      case CibEdit.Modify modify ->
+          new CibEdit.Modify(modify.section(), marked(modify.fragment()), modify.create());
+      case CibEdit.At at when at.way() == CibEdit.At.Way.MODIFY ->
+          new CibEdit.At(at.path(), at.way(), at.element().map(RestrictedEdits::marked), at.all());
+      case CibEdit.At _,
+          CibEdit.Create _,
+          CibEdit.Replace _,
+          CibEdit.Delete _,
+          CibEdit.Patch _,
+          CibEdit.Erase _,
+          CibEdit.Bump _ ->
+          edit;
+    };
+  }
+
+  /**
+   * Marks what a fragment is to write: the element that all others in it only lead to. A fragment
+   * with several such elements repeats what is around the change, which may be read-only.
+   */
+  private static Element marked(Element fragment) {
+    return switch (fragment.children().size()) {
+      case 0 -> fragment.with(MARK, "");
+      case 1 -> fragment.withChild(0, marked(fragment.children().getFirst()));
+      default -> fragment;
+    };
+  }
+
+  /** Computes the refusal on the CIB that the user may see, so that it reveals nothing hidden. */
+  private EditResult.Refused refused(Cib cib) {
+    return acl.seen(cib)
+        .map(seen -> CibEdits.apply(seen, edits))
+        .flatMap(RestrictedEdits::refusal)
+        .orElseGet(() -> denied().result());
+  }
+
+  private static Optional<EditResult.Refused> refusal(EditResult result) {
+    return result instanceof EditResult.Refused refused ? Optional.of(refused) : Optional.empty();
+  }
+
+  private static EditRefused denied() {
+    return new EditRefused(
+        EditFault.DENIED,
+        "you may not change all that the change touches",
+        "ask an administrator for the right (section acls)");
+  }
+}

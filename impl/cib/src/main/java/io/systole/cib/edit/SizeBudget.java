@@ -1,0 +1,35 @@
+package io.systole.cib.edit;
+
+import io.systole.xml.Element;
+import io.systole.xml.XmlLimits;
+import java.util.Map;
+
+/**
+ * The remaining size that a message or a CIB may use. Nested elements count each time they are
+ * added.
+ */
+public final class SizeBudget {
+
+  private long elements;
+  private long characters;
+
+  public SizeBudget(XmlLimits most) {
+    this.elements = most.maxElements();
+    this.characters = most.maxBytes();
+  }
+
+  /** Whether an element has room with all below it. */
+  public boolean take(Element element) {
+    elements--;
+    characters -= element.name().length() + element.text().length();
+    for (Map.Entry<String, String> attribute : element.attributes().entrySet()) {
+      characters -= attribute.getKey().length() + attribute.getValue().length();
+    }
+    for (Element child : element.children()) {
+      if (elements < 0 || characters < 0 || !take(child)) {
+        return false;
+      }
+    }
+    return elements >= 0 && characters >= 0;
+  }
+}

@@ -1,0 +1,125 @@
+package io.systole.cib.history;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.primitives.Longs;
+import io.systole.cib.edit.CibEdit;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How long the last successful operations and fencings of one node took. It is a {@code
+ * <durations>} element in the status. Forecasts and reports read it, and no decision does.
+ *
+ * @param devices the last use of each fence device for a fencing from this node
+ */
+public record DurationSection(
+    String node, ImmutableMap<Key, Long> millis, ImmutableMap<String, Use> devices) {
+  private static final String ELEMENT = "durations";
+  private static final String ID_PREFIX = "durations-";
+
+  /**
+   * One kind of call.
+   *
+   * @param resource its id in the configuration; empty for a fencing
+   * @param action such as {@code start} or {@code pre-promote}
+   */
+  public record Key(String resource, String action) {
+    /** A fencing, without the configured delays. */
+    public static final Key FENCING = new Key("", "fence");
+
+    private static final Comparator<Key> ORDER =
+        Comparator.comparing(Key::resource).thenComparing(Key::action);
+
+    /** The key of a graph's {@code <rsc_op>}. */
+    public static Key of(Element order) {
+      String id = order.child("primitive").map(Element::id).orElse("");
+      String operation = order.attribute("operation", "");
+      Element meta = order.child("attributes").orElse(order);
+      return new Key(
+          id.replaceFirst(":\\d+$", ""),
+          operation.equals("notify")
+              ? meta.attribute("CRM_meta_notify_type", "")
+                  + "-"
+                  + meta.attribute("CRM_meta_notify_operation", "")
+              : operation);
+    }
+  }
+
+  /** A call of a fence device, with its time in seconds since 1970. */
+  public record Use(long seconds, boolean worked) {}
+
+  /** The section of a node. It is empty if the node has stored none. */
+  public static DurationSection of(Element cib, String node) {
+    return all(cib)
+        .getOrDefault(node, new DurationSection(node, ImmutableMap.of(), ImmutableMap.of()));
+  }
+
+  /** By the name of the node. */
+  public static ImmutableMap<String, DurationSection> all(Element cib) {
+    ImmutableMap.Builder<String, DurationSection> all = ImmutableMap.builder();
+    cib.child("status").stream()
+        .flatMap(status -> status.children(ELEMENT).stream())
+        .map(DurationSection::read)
+        .forEach(one -> all.put(one.node, one));
+    return all.buildKeepingLast();
+  }
+
+  /** The element with the section of a node, if a status has one. */
+  public static Stream<Element> elementOf(Element status, String node) {
+    return status.children(ELEMENT).stream()
+        .filter(one -> NodeName.same(one.id(), ID_PREFIX + node));
+  }
+
+  /**
+   * The edit that stores this section in place of the node's last one. Each entry has an id, since
+   * Pacemaker's {@code crm_diff} makes a wrong patch of siblings without one.
+   */
+  public CibEdit storedIn(Element cib) {
+    Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);
+    millis.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(Key.ORDER))
+        .forEach(one ->
+            section.child(
+                Element.of("took", "resource", one.getKey().resource)
+                    .with("action", one.getKey().action)
+                    .with("millis", one.getValue().toString())
+                    .with("id", one.getKey().resource + ":" + one.getKey().action)));
+    ImmutableSortedMap.copyOf(devices)
+        .forEach((id, use) ->
+            section.child(
+                Element.of("used", "device", id, "at", Long.toString(use.seconds))
+                    .with("worked", Boolean.toString(use.worked))
+                    .with("id", id + ":used")));
+    return all(cib).containsKey(node)
+        ? new CibEdit.Replace("status", section.build())
+        : new CibEdit.Create("status", section.build());
+  }
+
+  private static DurationSection read(Element section) {
+    Map<Key, Long> millis = new LinkedHashMap<>();
+    for (Element one : section.children("took")) {
+      Key task = new Key(one.attribute("resource", ""), one.attribute("action", ""));
+      Optional.ofNullable(Longs.tryParse(one.attribute("millis", "")))
+          .filter(took -> took >= 0 && took <= Integer.MAX_VALUE)
+          .ifPresent(took -> millis.put(task, took));
+    }
+    Map<String, Use> devices = new LinkedHashMap<>();
+    for (Element one : section.children("used")) {
+      Optional.ofNullable(Longs.tryParse(one.attribute("at", "")))
+          .ifPresent(seconds ->
+              devices.put(
+                  one.attribute("device", ""),
+                  new Use(seconds, one.attribute("worked", "").equals("true"))));
+    }
+    return new DurationSection(
+        section.id().replaceFirst("^" + ID_PREFIX, ""),
+        ImmutableMap.copyOf(millis),
+        ImmutableMap.copyOf(devices));
+  }
+}

@@ -1,0 +1,74 @@
+package io.systole.cib.history;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.options.References;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+
+/**
+ * The location constraint that keeps a clone away from the node on which its primary has failed
+ * (ADR 70).
+ *
+ * @param resource the id of the clone
+ */
+public record PrimaryHold(String id, String resource, String node) {
+
+  /** The reason for its score. */
+  public static final String REASON = "it has failed there as a primary, and is held";
+
+  private static final String PREFIX = "failed-primary-";
+  private static final String TAG = "rsc_location";
+
+  /** A new hold, whose id no element of the configuration has. */
+  public static PrimaryHold of(Element configuration, String resource, String node) {
+    String id = PREFIX + resource + "-on-" + node.replaceAll("[^\\w.-]", "_");
+    References references = References.of(configuration);
+    while (references.find(id) != null) {
+      id += "_";
+    }
+    return new PrimaryHold(id, resource, node);
+  }
+
+  /** The holds in a {@code <configuration>}. */
+  public static ImmutableList<PrimaryHold> all(Element configuration) {
+    return configuration.child("constraints").stream()
+        .flatMap(all -> all.children(TAG).stream())
+        .filter(one -> isId(one.id()) && one.has("rsc") && one.has("node"))
+        .map(one -> new PrimaryHold(one.id(), one.attribute("rsc", ""), one.attribute("node", "")))
+        .collect(toImmutableList());
+  }
+
+  /** The holds that the ledger has as duties, and that the configuration lacks. */
+  public static ImmutableList<PrimaryHold> owed(Cib cib) {
+    Element configuration = cib.configuration();
+    return DutySection.read(cib.status()).stream()
+        .filter(duty -> duty.task() == Duty.Kind.HOLD)
+        .filter(duty -> References.of(configuration).find(duty.resource()) != null)
+        .filter(duty -> !exists(configuration, duty.resource(), duty.node().value()))
+        .map(duty -> of(configuration, duty.resource(), spelling(cib, duty.node())))
+        .collect(toImmutableList());
+  }
+
+  /** Whether a constraint with this id is a hold. */
+  public static boolean isId(String id) {
+    return id.startsWith(PREFIX);
+  }
+
+  /** Whether a {@code <configuration>} holds this clone on this node. */
+  public static boolean exists(Element configuration, String resource, String node) {
+    return all(configuration).stream()
+        .anyMatch(one -> one.resource.equals(resource) && NodeName.same(one.node, node));
+  }
+
+  public Element constraint() {
+    return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
+  }
+
+  /** A duty has the node's name in lower case. */
+  private static String spelling(Cib cib, NodeName node) {
+    return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
+  }
+}

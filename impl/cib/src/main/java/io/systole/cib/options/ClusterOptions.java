@@ -1,0 +1,46 @@
+package io.systole.cib.options;
+
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the cluster options (Pacemaker Explained, "Cluster Options"). The set {@code
+ * cib-bootstrap-options} counts first, then the others by score, and of equal ones the last.
+ */
+public final class ClusterOptions {
+
+  private ClusterOptions() {}
+
+  /**
+   * The options of a CIB at a moment. A set whose rule does not hold then is left out.
+   *
+   * @param cib the whole document
+   */
+  public static OptionValues of(Element cib, long nowEpochSeconds) {
+    return of(cib.at("configuration", "crm_config"), new AttributeSets(cib), nowEpochSeconds);
+  }
+
+  private static OptionValues of(
+      Optional<Element> section, AttributeSets sets, long nowEpochSeconds) {
+    Map<String, String> values = new LinkedHashMap<>();
+    section.ifPresent(crmConfig ->
+        sets.read(crmConfig, SetKind.CLUSTER_OPTIONS, sets.at(nowEpochSeconds), values));
+    return OptionValues.of(values);
+  }
+
+  /**
+   * The options of a CIB that hold at any moment: every set with a rule is left out. Access rights
+   * depend on these alone, so that nobody gains one by waiting.
+   *
+   * @param cib the whole document
+   */
+  public static OptionValues withoutRules(Element cib) {
+    return of(
+        cib.at("configuration", "crm_config")
+            .map(section -> section.withoutChildren(set -> set.child("rule").isPresent())),
+        new AttributeSets(cib),
+        0);
+  }
+}

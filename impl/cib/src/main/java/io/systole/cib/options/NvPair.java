@@ -1,0 +1,50 @@
+package io.systole.cib.options;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A name and its value in a set of options or attributes, as they are written. {@link
+ * AttributeSets} finds the value that is in effect, by references, rules and scores.
+ *
+ * @param element the {@code <nvpair>}
+ */
+public record NvPair(Element element) {
+  public static final String TAG = "nvpair";
+
+  /** A new {@code <nvpair>}. */
+  public static Element of(String id, String name, String value) {
+    return Element.of(TAG, "id", id, "name", name, "value", value);
+  }
+
+  /** A new set. The id of each pair is that of the set, a hyphen and the pair's name. */
+  public static Element set(SetKind kind, String id, Map<String, String> values) {
+    Element.Builder set = Element.builder(kind.tag()).attribute("id", id);
+    values.forEach((name, value) -> set.child(of(id + "-" + name, name, value)));
+    return set.build();
+  }
+
+  /** The pairs of a set. */
+  public static ImmutableList<NvPair> in(Element set) {
+    return set.children(TAG).stream().map(NvPair::new).collect(toImmutableList());
+  }
+
+  /** The first pair of a set that has this name. */
+  public static Optional<NvPair> named(Element set, String name) {
+    return in(set).stream().filter(pair -> pair.name().equals(name)).findFirst();
+  }
+
+  /** Empty if the pair only refers to another one. */
+  public String name() {
+    return element.attribute("name", "");
+  }
+
+  /** Empty if the pair has none. */
+  public String value() {
+    return element.attribute("value", "");
+  }
+}

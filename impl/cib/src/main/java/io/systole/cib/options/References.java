@@ -1,0 +1,129 @@
+package io.systole.cib.options;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the references in a CIB: {@code id-ref}, and the template of a resource. */
+public final class References {
+
+  private static final String OPERATIONS = "operations";
+  private static final String TEMPLATE = "template";
+  private static final String STAND_IN = "id-ref";
+
+  private final Element cib;
+
+  /** Made when the first reference is resolved: many readers of a CIB meet none. */
+  private volatile @Nullable Map<String, Element> byId;
+
+  private References(Element cib) {
+    this.cib = cib;
+  }
+
+  /** The references of a CIB. */
+  public static References of(Element cib) {
+    return new References(cib);
+  }
+
+  /** The element that has an id, or null. */
+  public @Nullable Element find(String id) {
+    Map<String, Element> index = byId;
+    if (index == null) {
+      index = new LinkedHashMap<>();
+      index(cib, index);
+      byId = index;
+    }
+    return index.get(id);
+  }
+
+  /** Histories of operations are left out, since nothing refers to them. */
+  private static void index(Element element, Map<String, Element> into) {
+    if (!element.id().isEmpty()) {
+      into.putIfAbsent(element.id(), element);
+    }
+    if (!element.is("lrm")) {
+      element.children().forEach(child -> index(child, into));
+    }
+  }
+
+  /** The element that counts in place of one with {@code id-ref}; any other one itself. */
+  public Element resolve(Element element) {
+    if (!element.has(STAND_IN)) {
+      return element;
+    }
+    Element found = find(element.attribute(STAND_IN, ""));
+    return found == null ? element : found;
+  }
+
+  /** The value of each {@code id-ref} in an element, at any depth. */
+  public static Stream<String> idsUsedIn(Element element) {
+    return element.descendants().flatMap(one -> one.attribute(STAND_IN).stream());
+  }
+
+  /** The template that a resource is made from, if there is one. */
+  public Optional<Element> template(Element resource) {
+    return resource
+        .attribute(TEMPLATE)
+        .flatMap(id -> Optional.ofNullable(find(id)))
+        .filter(found -> found.is(TEMPLATE));
+  }
+
+  /** Returns the template id of a resource if no such template exists. */
+  public Optional<String> missingTemplate(Element resource) {
+    return resource.attribute(TEMPLATE).filter(_ -> template(resource).isEmpty());
+  }
+
+  /**
+   * A resource with all that its template adds (Pacemaker Explained, "Reusing Resource
+   * Definitions"). Its own attributes and operations count before those of the template.
+   */
+  public Element withTemplate(Element resource) {
+    Optional<Element> template = template(resource);
+    return template.isEmpty() ? resource : merged(resource, template.get());
+  }
+
+  private Element merged(Element resource, Element template) {
+    Element.Builder merged =
+        Element.builder(resource.name())
+            .attributes(template.attributes())
+            .attributes(resource.attributes())
+            .remove(TEMPLATE);
+    template.children().stream().filter(c -> !c.is(OPERATIONS)).forEach(merged::child);
+    resource.children().stream().filter(c -> !c.is(OPERATIONS)).forEach(merged::child);
+    List<Element> operations = new ArrayList<>();
+    resource
+        .child(OPERATIONS)
+        .map(this::resolve)
+        .ifPresent(own -> operations.addAll(own.children()));
+    template
+        .child(OPERATIONS)
+        .map(this::resolve)
+        .ifPresent(added ->
+            added.children().stream()
+                .filter(t -> operations.stream().noneMatch(own -> sameOperation(own, t)))
+                .toList()
+                .forEach(operations::add));
+    return merged.child(Element.builder(OPERATIONS).children(operations).build()).build();
+  }
+
+  private static boolean sameOperation(Element a, Element b) {
+    // Operations with the same name differ by role, and may have another interval in each role.
+    return a.attribute("name", "").equals(b.attribute("name", ""))
+        && a.attribute("role", "").equals(b.attribute("role", ""));
+  }
+
+  /** The operations of a resource, its template applied, as {@code <op>}. */
+  public ImmutableList<Element> operations(Element resource) {
+    return resource.child(OPERATIONS).stream()
+        .map(this::resolve)
+        .flatMap(all -> all.children("op").stream())
+        .map(this::resolve)
+        .collect(ImmutableList.toImmutableList());
+  }
+}
