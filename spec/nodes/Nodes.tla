@@ -61,7 +61,10 @@ Certainty ==
   {Joined(1, Everybody), Joined(1, {1, 2}), Joined(1, {1, 3}), Ended(1, 2, "off", TRUE),
    TermEnd(2, None, In(Lost, 2)), [TermEnd(2, Some(2), In(Lost, 2)) EXCEPT !.term = 0],
    TermEnd(2, Some(2), In(View({1, 3}, {1}), 2)), Completed(2, Alone, {1}, Everybody)}
-    \cup {TermEnd(2, Some(2), s) : s \in Situations(Lost)}
+    \cup {TermEnd(2, Some(2), s) : s \in Situations(Lost) \cup {[In(Lost, 2) EXCEPT !.policy.enabled = FALSE]}}
+    \cup {[TermEnd(2, Some(2), In(Lost, 2)) EXCEPT !.loss[fact] = ~@] :
+            fact \in {"wereWorking", "fenceable", "delayed", "unmanaged"}}
+    \cup {TermEnd(2, <<2, 5>>, In(Lost, 2))}
     \cup {[type |-> "DevicesCorrected", absent |-> {2, 3}, plannable |-> plannable, situation |-> s] :
             plannable \in BOOLEAN, s \in Situations(Lost)}
 
@@ -83,11 +86,18 @@ Restless ==
    Planned(2, "reboot", [In(Silent, 2) EXCEPT !.policy.holdLimit = 0])}
     \cup {[type |-> "FencingsCounted", target |-> 2, lately |-> count] : count \in 1..3}
 
+Faults ==
+  {Completed(1, All, Everybody, Everybody), Completed(1, Silent, {1, 3}, Everybody), Plain("HoldPassed"),
+   Ended(1, 2, "off", TRUE)}
+    \cup [type : {"FaultsObserved"}, members : {Everybody, {1, 3}}, recorded : [{2} -> {"", "old"}],
+          reported : {<<>>} \cup [{2} -> {"its own"}]]
+
 Events ==
   CASE Alphabet = "returns" -> Returns [] Alphabet = "results" -> Results
     [] Alphabet = "remote" -> Remote [] Alphabet = "admission" -> Admission
     [] Alphabet = "early" -> Early [] Alphabet = "certainty" -> Certainty
     [] Alphabet = "silence" -> Silence [] Alphabet = "restless" -> Restless
+    [] Alphabet = "faults" -> Faults
 
 InBounds(s) ==
   /\ \A count \in Values(s.tracker.fencingFailures) : count < 2
@@ -119,7 +129,7 @@ Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 FencedIsNotAwaited == \A n \in N!Missing(node) : ~N!IsFenced(node, n)
 
-OnlyTheDcRecords == node.dcRound = None => Among(does, "RecordWithoutController") = {}
+OnlyTheDcRecords == node.dcRound = None => Among(does, "RecordWithoutController") \cup Among(does, "RecordFaults") = {}
 
 OnlyAnAwaitedNodeIsGivenUp ==
   [][node'.tracker.givenUp \subseteq node.tracker.givenUp \cup node.tracker.awaited]_vars

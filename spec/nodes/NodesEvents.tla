@@ -43,8 +43,8 @@ Heard(n, asOf, own, reachable) ==
    reachable |-> reachable]
 
 TermEnd(epoch, lost, situation) ==
-  [type |-> "TermEnded", round |-> Epoch(epoch), term |-> epoch - 1, lost |-> lost,
-   situation |-> situation]
+  [type |-> "TermEnded", round |-> Epoch(epoch), term |-> epoch - 1, situation |-> situation,
+   loss |-> [missing |-> lost, wereWorking |-> TRUE, fenceable |-> TRUE, delayed |-> FALSE, unmanaged |-> FALSE]]
 
 LastCall(members, voters, situation) ==
   [type |-> "LastCallPassed", members |-> members, voters |-> voters, situation |-> situation]

@@ -242,13 +242,20 @@ FencingPlanned(s, e) ==
        ELSE Ask(begun, n, e.task, e.situation))
 
 (* 2. The plan is certain to have it: the replica was in the last term, and nobody has come. *)
+CertainLoss(loss, policy) ==
+  IF /\ Len(loss.missing) = 1 /\ loss.wereWorking /\ loss.fenceable
+     /\ policy.enabled /\ ~loss.delayed /\ ~loss.unmanaged
+  THEN loss.missing ELSE None
+
+Lost(e) == CertainLoss(e.loss, e.situation.policy)
+
 IsCertain(s, e) ==
   LET last == Number(e.round) - 1
       view == The(e.situation.view)
-  IN /\ IsSome(e.lost) /\ ~IsFenced(s, The(e.lost))
+  IN /\ IsSome(Lost(e)) /\ ~IsFenced(s, The(Lost(e)))
      /\ e.situation.fencer /\ e.term = last
      /\ IsQuorate(e.situation) /\ view.nodes = view.members
-     /\ \A n \in view.nodes \cup {The(e.lost)} : At(s.tracker.lastMember, n, -1) = last
+     /\ \A n \in view.nodes \cup {The(Lost(e))} : At(s.tracker.lastMember, n, -1) = last
 
 TermEndedOutcome(s, e) ==
   IF s.early.epoch = Number(e.round) THEN "ALREADY_CONSIDERED"
@@ -258,8 +265,8 @@ TermEnded(self, s, e) ==
   LET d == [ReleaseEarly(self, Draft(s)) EXCEPT !.to.early = NoEarly(Number(e.round))]
   IN Guarded(TermEndedOutcome(s, e), s,
        IF ~IsCertain(d.to, e) THEN d
-       ELSE Emit(Requested([d EXCEPT !.to.early.target = e.lost], The(e.lost), e.round),
-                 Of("FenceEarly", "fence", Unplanned(e.situation, e.round, The(e.lost)))))
+       ELSE Emit(Requested([d EXCEPT !.to.early.target = Lost(e)], The(Lost(e)), e.round),
+                 Of("FenceEarly", "fence", Unplanned(e.situation, e.round, The(Lost(e))))))
 
 EarlyFencingDeclined(self, s, e) ==
   LET d == Answered(Draft(s), e.target, e.epoch)
@@ -340,6 +347,21 @@ MemberOverdueOutcome(s, n) ==
 MemberOverdue(s, n) ==
   Guarded(MemberOverdueOutcome(s, n), s, Taken(s, <<Of("RepeatRound", "round", Dc(s).epoch)>>))
 
+-----------------------------------------------------------------------------
+(* The DC names the fault of each node that takes no orders. A node's own report is the most exact. *)
+
+FaultOf(s, e, n) ==
+  IF n \in Dc(s).members THEN ""
+  ELSE IF Has(e.reported, n) THEN e.reported[n]
+  ELSE IF e.recorded[n] # "" \/ IsFenced(s, n) THEN e.recorded[n]
+  ELSE IF n \in e.members
+  THEN IF Bars(s, n) THEN "it joins when its fencing has ended" ELSE "its controller did not complete the join"
+  ELSE IF n \in Missing(s) THEN "its controller is missing" ELSE ""
+
+FaultsObserved(s, e) ==
+  LET wrong == IF IsDc(s) /\ ~IsHeld(s) THEN {n \in DOMAIN e.recorded : FaultOf(s, e, n) # e.recorded[n]} ELSE {}
+  IN EmitIf(Draft(s), wrong # {}, Of("RecordFaults", "faults", [n \in wrong |-> FaultOf(s, e, n)]))
+
 Step(self, s, e) ==
   CASE e.type = "ViewChanged" -> ViewChanged(self, s, e)
     [] e.type = "GroupsReentered" -> Draft([s EXCEPT !.tracker = Forgetful])
@@ -351,6 +373,7 @@ Step(self, s, e) ==
     [] e.type = "HoldPassed" -> HoldPassed(s)
     [] e.type = "ReturnLimitPassed" -> ReturnLimitPassed(s, e.node)
     [] e.type = "MemberOverdue" -> MemberOverdue(s, e.node)
+    [] e.type = "FaultsObserved" -> FaultsObserved(s, e)
     [] e.type = "FencingPlanned" -> FencingPlanned(s, e)
     [] e.type = "TermEnded" -> TermEnded(self, s, e)
     [] e.type = "LastCallPassed" -> LastCallPassed(self, s, e)

@@ -3,7 +3,7 @@
 (* The machine alone, with any event of an alphabet in any state. These    *)
 (* graphs are compared with the code.                                      *)
 (***************************************************************************)
-EXTENDS Integers, Drafts
+EXTENDS Integers, TLC, Drafts
 
 CONSTANT Alphabet
 VARIABLES node, does
@@ -45,11 +45,37 @@ Running ==
     \cup {Of("ActionUnrunnable", "action", 2), Of("RemoteFenced", "node", 4),
           Of("RunEnded", "complete", FALSE)}
 
+Changes ==
+  Beginning \cup [type : {"ChangeSeen"}, change : {"REMOTE_CONNECTION", "CONFIGURATION", "TICKET", "ATTRIBUTES",
+                                                   "ATTRIBUTES_OF_DISCONNECTED_NODE", "HISTORY_REMOVAL"}]
+
+Failed(op) ==
+  [node |-> 2, resource |-> "db", operation |-> op, intervalMillis |-> 0, asExpected |-> FALSE,
+   at |-> Some("20"), deviceStart |-> FALSE, promotedWithoutScore |-> FALSE]
+Counted == 2 :> ("fail-count-db#start_0" :> "INFINITY" @@ "last-failure-db#start_0" :> "20")
+Facts ==
+  {[dc |-> 1, attributes |-> attributes, fatalStart |-> fatal, fatalStop |-> fatal] :
+     fatal \in BOOLEAN,
+     attributes \in {<<>>, Counted, 1 :> ("#start-retries-db" :> "2") @@ 2 :> ("#hold-db" :> "true")}}
+Failures ==
+  {Failed(op) : op \in {"start", "stop", "promote", "migrate_to"}}
+    \cup {[Failed("start") EXCEPT !.at = None], [Failed("start") EXCEPT !.deviceStart = TRUE]}
+    \cup {[Failed("monitor") EXCEPT !.intervalMillis = every, !.promotedWithoutScore = promoted] :
+            every \in {0, 10000}, promoted \in BOOLEAN}
+
+Results ==
+  {Plain("BecameDc"), Of("HoldsScored", "holds", <<[node |-> 2, name |-> "#hold-db"]>>)}
+    \cup [type : {"ResultRead"}, facts : Facts,
+          result : {[r EXCEPT !.asExpected = expected] : r \in Failures, expected \in BOOLEAN}]
+    \cup [type : {"FailuresFound"}, failures : {<<r>> : r \in Failures}, facts : Facts]
+    \cup [type : {"DeviceRetryDue"}, device : {"db"}, failedOn : {<<>>, <<1, 2>>}, running : BOOLEAN, facts : Facts]
+
 Events ==
   CASE Alphabet = "asking" -> Asking [] Alphabet = "starving" -> Starving
-    [] Alphabet = "running" -> Running
+    [] Alphabet = "running" -> Running [] Alphabet = "changes" -> Changes
+    [] Alphabet = "results" -> Results
 
-InBounds(s) == s.questions <= 1
+InBounds(s) == s.questions <= 1 /\ (Alphabet = "results" => s.owed = {})
 
 Outcomes(kind) ==
   {"NOT_DC"} \cup
@@ -87,5 +113,21 @@ OrdersAreOfARunningPlan == Among(does, "RequestOrder") # {} => node.stage = "RUN
 PlanSeesTheDcsAttributes == Among(does, "AskScheduler") # {} => node.owed = {}
 
 LedgerOpensAfterTheStates == Among(does, "OpenLedger") # {} => node.stage # "SETTLING"
+
+(* A law about the effects that each event of a type would have now. *)
+ForEach(type, Law(_, _)) == \A e \in {e \in Events : e.type = type} : Law(e, N!Step(1, node, e).does)
+
+CountedFailureIsNotCountedAgain ==
+  ForEach("FailuresFound", LAMBDA e, effects :
+    e.facts.attributes = Counted /\ e.failures[1].operation = "start" => Among(effects, "UpdateAttribute") = {})
+
+(* Otherwise a failed stop could be repeated on a node that is not fenced. *)
+FailedStopIsFatal ==
+  ForEach("ResultRead", LAMBDA e, effects :
+    e.result = Failed("stop") /\ e.facts.fatalStop /\ node.stage # "OFF"
+      => \E set \in Among(effects, "SetAttribute") : set.value = "INFINITY")
+
+WorkingDeviceKeepsItsFailures ==
+  ForEach("DeviceRetryDue", LAMBDA e, effects : e.running => Among(effects, "UpdateAttribute") = {})
 
 =============================================================================

@@ -4,7 +4,7 @@
 (* (protocol.planning.Planner). States, events and effects have the fields *)
 (* of the Java records, without graphs, requests and reasons.              *)
 (***************************************************************************)
-EXTENDS Integers, Sequences, Drafts, Maps
+EXTENDS ResultRules
 
 MaxChanges == 6
 NoLinks == [awaited |-> <<>>, waiting |-> {}, stalled |-> {}]
@@ -74,11 +74,15 @@ PlanWanted(s, level) ==
       counted == IF level = "OUTDATED" THEN [s EXCEPT !.demand.changes = changes] ELSE s
   IN AsDc(s, Raise(Draft(counted), level))
 
+(* The plan after a stopped connection connects the node again, so the present one may end first. *)
+LevelOf(change) ==
+  CASE change \in {"REMOTE_CONNECTION", "TICKET", "HISTORY_REMOVAL"} -> "REFUTED"
+    [] change \in {"CONFIGURATION", "ATTRIBUTES"} -> "OUTDATED"
+    [] change = "ATTRIBUTES_OF_DISCONNECTED_NODE" -> "INCOMPLETE"
+
 RetryDue(s) == AsDc(s, Want(Draft([s EXCEPT !.owed = {}])))
 
-AttributeWanted(s, e) ==
-  AsDc(s, Taken([s EXCEPT !.owed = @ \cup {e.attribute}],
-                <<[e EXCEPT !.type = "SetAttribute"], Start("SCHEDULE_RETRY")>>))
+AttributeWanted(s, e) == AsDc(s, SetBeforePlanning(Draft(s), e.attribute, e.value))
 
 AttributeSeen(s, e) == AsDc(s, Draft([s EXCEPT !.owed = @ \ {e.attribute}]))
 
@@ -186,6 +190,11 @@ Step(self, s, e) ==
     [] e.type = "StatesWritten" -> StatesWritten(s)
     [] e.type = "CibCaughtUp" -> CibCaughtUp(s)
     [] e.type = "PlanWanted" -> PlanWanted(s, e.level)
+    [] e.type = "ChangeSeen" -> PlanWanted(s, LevelOf(e.change))
+    [] e.type = "ResultRead" -> ResultRead(s, e)
+    [] e.type = "FailuresFound" -> FailuresFound(s, e)
+    [] e.type = "DeviceRetryDue" -> DeviceRetryDue(s, e)
+    [] e.type = "HoldsScored" -> HoldsScored(s, e)
     [] e.type = "RetryDue" -> RetryDue(s)
     [] e.type = "AttributeWanted" -> AttributeWanted(s, e)
     [] e.type = "AttributeSeen" -> AttributeSeen(s, e)

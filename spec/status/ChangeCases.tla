@@ -83,6 +83,6 @@ EachNewResultIsPassedOnce ==
 CleanUpRefutesThePlan ==
   After("CibChanged", LAMBDA c, e, a :
     c.scope = Dc /\ Has(ResourceOf(c.cib, 2, "db").entries, Last) /\ ~Has(ResourceOf(e.cib, 2, "db").entries, Last)
-      => Want("REFUTED") \in Among(a.does, "Plan"))
+      => \E seen \in Among(a.does, "Plan") : Planner!LevelOf(seen.event.change) = "REFUTED")
 
 =============================================================================

@@ -1,11 +1,11 @@
 ------------------------------- MODULE Changes -------------------------------
 (***************************************************************************)
 (* The results and the reasons to plan that the DC finds in a new CIB      *)
-(* (CibDifference, PlanReasons).                                           *)
+(* (CibDifference, ChangeReader).                                          *)
 (***************************************************************************)
 EXTENDS Failures
 
-Want(level) == ToPlanner(Of("PlanWanted", "level", level))
+ChangeSeen(change) == ToPlanner(Of("ChangeSeen", "change", change))
 
 (* The history and the attributes of such a node go on purpose. *)
 WasFenced(d, n) == IsFencedRemote(StateOf(d.cib, n)) \/ n \in The(d.x.dcRound).fenced
@@ -29,13 +29,14 @@ Reasons(d, before) ==
       away == {n \in attributes : IsDisconnected(d, n)}
       forgotten == {n \in 1..4 : ~WasFenced(d, n) /\ \E r \in Range(Gone(before, d.cib, n)) :
                       ~IsForeseen(before, d.cib, r)}
-      connected == EmitIf(d, Differ(LAMBDA state : Text(state.facts, "connection_key")) # {}, Want("REFUTED"))
+      connected == EmitIf(d, Differ(LAMBDA state : Text(state.facts, "connection_key")) # {},
+                          ChangeSeen("REMOTE_CONNECTION"))
       configured == IF ConfigurationOf(before) = ConfigurationOf(d.cib) THEN connected
-                    ELSE Emit(ReleaseScored(connected), Want("OUTDATED"))
-  IN EmitAll(configured, If(before.granted # d.cib.granted, Want("REFUTED"))
-                           \o Each(away, LAMBDA n : Want("INCOMPLETE"))
-                           \o If(attributes # away, Want("OUTDATED"))
-                           \o Each(forgotten, LAMBDA n : Want("REFUTED")))
+                    ELSE Emit(ReleaseScored(connected), ChangeSeen("CONFIGURATION"))
+  IN EmitAll(configured, If(before.granted # d.cib.granted, ChangeSeen("TICKET"))
+                           \o Each(away, LAMBDA n : ChangeSeen("ATTRIBUTES_OF_DISCONNECTED_NODE"))
+                           \o If(attributes # away, ChangeSeen("ATTRIBUTES"))
+                           \o Each(forgotten, LAMBDA n : ChangeSeen("HISTORY_REMOVAL")))
 
 (* A failure leaves two entries and is passed once. Failures go first: they may end the plan. *)
 NewResults(before, after) ==

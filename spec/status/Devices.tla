@@ -1,7 +1,7 @@
 ------------------------------- MODULE Devices -------------------------------
 (***************************************************************************)
-(* The devices that a node's fencer receives (FenceDeviceConfig,           *)
-(* DeviceCorrection), the watchdogs among them (WatchdogFencing), and the  *)
+(* The devices that a node's fencer receives (FenceDeviceConfig), the      *)
+(* watchdogs among them (WatchdogAttributes), and the                      *)
 (* copy of the attributes in the CIB (TransientAttributesWriter).          *)
 (***************************************************************************)
 EXTENDS NodeStates
@@ -9,13 +9,14 @@ EXTENDS NodeStates
 Timeout == "watchdog-timeout"
 ResetTime == "watchdog-reset-time"
 
-WatchdogOption(cib) == Option(cib, "fencing-watchdog-timeout", "0")
-ReliesOnWatchdogs(cib) == WatchdogOption(cib) # "0"
-Recorded(cib, n, name) == Seconds(Text(Permanent(cib, n), name))
+Policy == INSTANCE WatchdogPolicy
 
-(* The cluster waits at least twice a watchdog's timeout. -1 means just that. *)
-IsLongEnough(cib, timeout) ==
-  timeout > 0 /\ (WatchdogOption(cib) = "-1" \/ Seconds(WatchdogOption(cib)) >= 2 * timeout)
+PolicyOf(cib) ==
+  LET option == Option(cib, "fencing-watchdog-timeout", "0")
+  IN [automatic |-> option = "-1", configured |-> Seconds(option),
+      ignoresQuorum |-> Option(cib, "no-quorum-policy", "stop") = "ignore"]
+
+Recorded(cib, n, name) == Seconds(Text(Permanent(cib, n), name))
 
 Announce(d) ==
   LET Set(next, name, value) == EmitIf(next, Text(ValuesOf(d, Self), name) # value, Update(Self, name, Some(value)))
@@ -33,24 +34,20 @@ WithWatchdogs(d) ==
                      @@ (IF reset = At(Permanent(d.cib, n), ResetTime, "0") THEN <<>> ELSE ResetTime :> reset)
         IN [cib EXCEPT !.nodes[IdOf(d, n)].values = new @@ @]
       copied == Fold(Copy, d.written, Sorted({n \in Members(d.x) : Has(ValuesOf(d, n), Timeout)}))
-      any == IF \E n \in 1..4 : IsLongEnough(d.cib, Recorded(d.cib, n, Timeout)) THEN "true" ELSE "false"
+      any == IF \E n \in 1..4 : Policy!IsLongEnough(PolicyOf(d.cib), Recorded(d.cib, n, Timeout))
+             THEN "true" ELSE "false"
   IN IF Option(d.cib, "have-watchdog", "false") = any THEN copied
      ELSE WithOption(copied, Bootstrap, "have-watchdog", any)
 
-(* The seconds to wait for a node's reset, or why that proves nothing. *)
-WatchdogOf(cib, n) ==
-  LET timeout == Recorded(cib, n, Timeout)
-      reset == Recorded(cib, n, ResetTime)
-      Refusal(why) == ("refusal-" \o Uname(n)) :> why
-  IN IF ~ReliesOnWatchdogs(cib) \/ timeout = 0 THEN <<>>
-     ELSE IF Option(cib, "no-quorum-policy", "stop") = "ignore" THEN Refusal("QUORUM_IGNORED")
-     ELSE IF ~IsLongEnough(cib, timeout) THEN Refusal("WATCHDOG_TIMEOUT")
-     ELSE IF reset = 0 THEN Refusal("OLD_TARGET")
-     ELSE ("wait-" \o Uname(n)) :> ToString(Larger(reset, Larger(2 * timeout, Seconds(WatchdogOption(cib)))))
+(* The parameter of the watchdog device for a node. *)
+WatchdogOf(d, n) ==
+  LET target == Policy!Target(PolicyOf(d.cib), IsQuorate(d.x), Recorded(d.cib, n, Timeout),
+                              Recorded(d.cib, n, ResetTime))
+  IN IF target = None THEN <<>>
+     ELSE IF Has(The(target), "wait") THEN ("wait-" \o Uname(n)) :> ToString(The(target).wait)
+     ELSE ("refusal-" \o Uname(n)) :> The(target).refusal
 
-WatchdogConflict(d) ==
-  IF ~ReliesOnWatchdogs(d.cib) \/ IsLongEnough(d.cib, d.x.watchdog) THEN ""
-  ELSE IF d.x.watchdog = 0 THEN "no watchdog" ELSE "too short"
+WatchdogConflict(d) == Policy!Conflict(PolicyOf(d.cib), d.x.watchdog)
 
 -----------------------------------------------------------------------------
 IsBanned(cib, at) ==
@@ -80,13 +77,12 @@ Equipment(d) ==
   LET cib == IF IsSome(d.held) THEN The(d.held) ELSE d.cib
   IN [devices |-> DevicesIn(cib, d.at), levels |-> LevelsIn(cib)]
 
-(* A node that waits without quorum may be the one that is to be fenced. *)
 ForFencer(d) ==
   Equipment(d) @@
   [type |-> "PushDevices", epoch |-> <<d.x.seen, Self>>,
    evidence |-> Option(d.cib, "recovery-on-evidence", "false") = "true" /\ IsFencingEnabled(d.cib)
-                  /\ ~ReliesOnWatchdogs(d.cib),
-   watchdogs |-> IF IsQuorate(d.x) THEN WatchdogOf(d.cib, 1) @@ WatchdogOf(d.cib, 2) ELSE <<>>]
+                  /\ ~Policy!IsSet(PolicyOf(d.cib)),
+   watchdogs |-> WatchdogOf(d, 1) @@ WatchdogOf(d, 2)]
 
 (* Before the first CIB there are no levels yet, which is not the same as none. *)
 Push(d) ==

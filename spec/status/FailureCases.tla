@@ -62,7 +62,8 @@ CountedFailureIsNotCountedAgain ==
 FailedStopIsFatal ==
   After("ResultSeen", LAMBDA c, e, a :
     c.scope = Dc /\ LastIs(ResourceOf(c.cib, 2, "db"), "stop", 1) /\ e.resource = "db"
-      => BeforePlanning(2, "fail-count-db#stop_0", "INFINITY") \in Among(a.does, "Plan"))
+      => \E set \in Among(a.does, "SetAttribute") :
+           set.attribute = [node |-> 2, name |-> "fail-count-db#stop_0"] /\ set.value = "INFINITY")
 
 WorkingDeviceKeepsItsFailures ==
   After("DeviceRetryDue", LAMBDA c, e, a :

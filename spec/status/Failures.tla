@@ -1,97 +1,71 @@
 ------------------------------ MODULE Failures ------------------------------
 (***************************************************************************)
-(* The attributes that the DC derives from results: fail counts            *)
-(* (FailureCounter), retries of fence devices (DeviceRetries) and holds of *)
-(* promoted instances (PromotionHolds).                                    *)
+(* Reads the results from which the planner derives attributes             *)
+(* (ResultReader), and removes failures that were cleared                  *)
+(* (CleanedFailures). The decisions are those of PlanningNode.             *)
 (***************************************************************************)
 EXTENDS Histories
 
-About(name, op, every) == name \o "#" \o op \o "_" \o ToString(every)
-CountName(r) == "fail-count-" \o About(r.resource, r.entry.op, r.entry.every)
-TimeName(r) == "last-failure-" \o About(r.resource, r.entry.op, r.entry.every)
+Planner == INSTANCE PlanningNode
 
-(* A probe counts for nothing. Nor does a migration: the resource may still start on either node. *)
-Increment(d, entry) ==
-  LET Offset(name, default) ==
-        IF (IF IsSome(d.x.plan) THEN At(The(d.x.plan).attributes, name, "INFINITY") ELSE default) = "INFINITY"
-        THEN "INFINITY" ELSE "value++"
-      fatal == Option(d.cib, "start-failure-is-fatal", "true") = "true"
-  IN IF entry.every > 0 \/ entry.op \in {"promote", "demote"} THEN "value++"
-     ELSE IF entry.op = "start" THEN Offset("failed-start-offset", IF fatal THEN "INFINITY" ELSE "1")
-     ELSE IF entry.op = "stop" THEN Offset("failed-stop-offset", "INFINITY")
-     ELSE ""
+(* An answer has the planner's effects in place of its event. *)
+Derive(d, event) == EmitAll(d, Planner!Step(Self, [Planner!Initial EXCEPT !.stage = "IDLE"], event).does)
 
-(* The date goes first. Beside the date of an earlier failure the new count could expire at once. *)
-Count(d, r) ==
-  LET value == Increment(d, r.entry)
-  IN IF value = "" THEN d
-     ELSE EmitIf(EmitIf(d, r.entry.at # 0, Update(r.node, TimeName(r), Some(ToString(r.entry.at)))),
-                 value # "INFINITY" \/ Text(ValuesOf(d, r.node), CountName(r)) # "INFINITY",
-                 BeforePlanning(r.node, CountName(r), value))
-
-(* Somebody has cleared a count. Without the failure, the next DC cannot count it once more. *)
-CountCleared(d, n, name) ==
-  Fold(LAMBDA next, r : ForgetFailure(next, n, r.resource), d,
-       SelectSeq(ResultsOf(d.cib, n), LAMBDA r : IsDc(d.x) /\ r.slot = Failure /\ CountName(r) = name))
-
-ClearFailures(d, n, resource) ==
-  LET names == {kind \o About(resource, op[1], op[2]) :
-                  kind \in {"fail-count-", "last-failure-"}, op \in {<<"start", 0>>, <<"monitor", 10000>>}}
-  IN ForgetFailure(EmitAll(d, Mapped(InOrder(DOMAIN ValuesOf(d, n) \cap names), LAMBDA name : Update(n, name, None))),
-                   n, resource)
-
------------------------------------------------------------------------------
-(* A fence device that runs nowhere is started again after a pause that grows. *)
-
-Retries == "#start-retries-" \o Device
-RetriesSoFar(d) == Larger(0, Number(Text(ValuesOf(d, Self), Retries)))
-Pause(d) == Emit(d, [type |-> "StartDeviceRetry", device |-> Device, failures |-> RetriesSoFar(d) + 1])
-
-DeviceSeen(d, r) ==
-  IF r.resource # Device \/ r.entry.op # "start" THEN d
-  ELSE IF ~IsAsExpected(r.entry) THEN Pause(d)
-  ELSE EmitIf(d, RetriesSoFar(d) > 0, Update(Self, Retries, None))
-
-(* Without its failures the device could move away from a node on which it works. *)
-DeviceRetryDue(d) ==
-  LET Failed(n) == SelectSeq(ResultsOf(d.cib, n), LAMBDA r :
-                               r.resource = Device /\ r.slot = Failure /\ r.entry.op = "start")
-      failures == Flat(Sorted(Members(d.x)), Failed)
-  IN IF failures = <<>> THEN d
-     ELSE IF \E n \in Members(d.x) : LastIs(ResourceOf(d.cib, n, Device), "start", 0) THEN Pause(d)
-     ELSE EmitAll(d, Flat(failures, LAMBDA r :
-                            <<Update(r.node, CountName(r), None), Update(r.node, TimeName(r), None)>>)
-                       \o <<Update(Self, Retries, Some("value++"))>>)
-
------------------------------------------------------------------------------
-(* An instance that a probe has found promoted stays so, until its agent gives a score. *)
-
-Hold(name) == "#hold-" \o name
 HasScore(d, n, name) == Has(ValuesOf(d, n) @@ Permanent(d.cib, n), "master-" \o name)
 
-HoldSeen(d, r) ==
-  IF Has(ValuesOf(d, r.node), Hold(r.resource))
-  THEN EmitIf(d, r.entry.op \in {"start", "stop", "promote", "demote"}, Update(r.node, Hold(r.resource), None))
-  ELSE EmitIf(d, r.entry.op = "monitor" /\ r.entry.every = 0 /\ r.entry.rc \in {8, 191}
-                /\ ~HasScore(d, r.node, r.resource),
-              BeforePlanning(r.node, Hold(r.resource), "true"))
+OperationResult(d, r) ==
+  [node |-> r.node, resource |-> r.resource, operation |-> r.entry.op, intervalMillis |-> r.entry.every,
+   asExpected |-> IsAsExpected(r.entry), at |-> If(r.entry.at # 0, ToString(r.entry.at)),
+   deviceStart |-> r.resource = Device /\ r.entry.op = "start",
+   promotedWithoutScore |-> r.entry.rc \in {8, 191} /\ ~HasScore(d, r.node, r.resource)]
 
-(* A permanent score does not pass the attribute manager. *)
-ReleaseScored(d) ==
-  EmitAll(d, Flat(<<1, 2, 3, 4>>, LAMBDA n :
-    Mapped(SelectSeq(<<"db", "web">>, LAMBDA name : Has(ValuesOf(d, n), Hold(name)) /\ HasScore(d, n, name)),
-           LAMBDA name : Update(n, Hold(name), None))))
+(* The running plan states which failures are fatal. Without a plan, the cluster options do. *)
+ResultFacts(d) ==
+  LET IsFatal(name, default) ==
+        (IF IsSome(d.x.plan) THEN At(The(d.x.plan).attributes, name, "INFINITY") ELSE default) = "INFINITY"
+  IN [dc |-> Self, attributes |-> IF IsSome(d.attributes) THEN The(d.attributes) ELSE <<>>,
+      fatalStart |-> IsFatal("failed-start-offset",
+                             IF Option(d.cib, "start-failure-is-fatal", "true") = "true" THEN "INFINITY" ELSE "1"),
+      fatalStop |-> IsFatal("failed-stop-offset", "INFINITY")]
 
------------------------------------------------------------------------------
-ResultSeen(d, r) == HoldSeen(DeviceSeen(IF IsAsExpected(r.entry) THEN d ELSE Count(d, r), r), r)
+ResultSeen(d, r) == Derive(d, [type |-> "ResultRead", result |-> OperationResult(d, r), facts |-> ResultFacts(d)])
 
-(* A new DC counts the failures of the time without a DC. Their dates differ from the counted ones. *)
+(* A new DC reads the last failure of each resource. *)
 CatchUp(d) ==
   LET nodes == Sorted(Members(d.x)) \o Sorted(NodesWhose(d.cib, IsRemote) \ Members(d.x))
       failures == SelectSeq(Flat(nodes, LAMBDA n : ResultsOf(d.cib, n)),
                             LAMBDA r : r.slot = Failure /\ ~IsPending(r.entry) /\ ~IsAsExpected(r.entry))
-      IsNew(r) == r.entry.at # 0 /\ Text(ValuesOf(d, r.node), TimeName(r)) # ToString(r.entry.at)
   IN IF IsDc(d.x) /\ IsSome(d.attributes)
-     THEN Fold(LAMBDA next, r : DeviceSeen(IF IsNew(r) THEN Count(next, r) ELSE next, r), d, failures) ELSE d
+     THEN Derive(d, [type |-> "FailuresFound", facts |-> ResultFacts(d),
+                     failures |-> Mapped(failures, LAMBDA r : OperationResult(d, r))])
+     ELSE d
+
+Retries == Planner!Retries(Device)
+
+DeviceRetryDue(d) ==
+  LET Failed(n) == SelectSeq(ResultsOf(d.cib, n), LAMBDA r :
+                               r.resource = Device /\ r.slot = Failure /\ r.entry.op = "start")
+  IN Derive(d, [type |-> "DeviceRetryDue", device |-> Device, facts |-> ResultFacts(d),
+                failedOn |-> Mapped(Flat(Sorted(Members(d.x)), Failed), LAMBDA r : r.node),
+                running |-> \E n \in Members(d.x) : LastIs(ResourceOf(d.cib, n, Device), "start", 0)])
+
+(* A permanent score does not pass the attribute manager. *)
+ReleaseScored(d) ==
+  Derive(d, Of("HoldsScored", "holds", Flat(<<1, 2, 3, 4>>, LAMBDA n :
+    Mapped(SelectSeq(<<"db", "web">>, LAMBDA name : Has(ValuesOf(d, n), Planner!Hold(name)) /\ HasScore(d, n, name)),
+           LAMBDA name : [node |-> n, name |-> Planner!Hold(name)]))))
+
+-----------------------------------------------------------------------------
+(* Somebody has cleared a count. Without the failure, the next DC cannot count it once more. *)
+CountCleared(d, n, name) ==
+  Fold(LAMBDA next, r : ForgetFailure(next, n, r.resource), d,
+       SelectSeq(ResultsOf(d.cib, n), LAMBDA r :
+                   IsDc(d.x) /\ r.slot = Failure /\ Planner!CountName(OperationResult(d, r)) = name))
+
+ClearFailures(d, n, resource) ==
+  LET names == {kind \o Planner!About(resource, op[1], op[2]) :
+                  kind \in {"fail-count-", "last-failure-"}, op \in {<<"start", 0>>, <<"monitor", 10000>>}}
+  IN ForgetFailure(EmitAll(d, Mapped(InOrder(DOMAIN ValuesOf(d, n) \cap names), LAMBDA name : Update(n, name, None))),
+                   n, resource)
 
 =============================================================================

@@ -6,7 +6,7 @@
 (***************************************************************************)
 EXTENDS RemoteStates
 
-Queued(d, gathered) == Emit(d, Of("Results", "gathered", gathered))
+Queued(d, gathered) == Emit(d, Of("ProposeResults", "gathered", gathered))
 Written(d, cib) == Queued([d EXCEPT !.written = cib], FALSE)
 Added(d, n, name, resource) == WithResource(d.written, IdOf(d, n), n, name, resource)
 
@@ -142,6 +142,6 @@ WriteHistory(d, e) ==
                     LAMBDA s : [s EXCEPT !.node = Self, !.history = OwnHistory(d.cib, e.told),
                                 !.places = OwnPlaces(d.x)])
       whole == Reconciled([ForgetCleaned(d, Self, e.told.resources) EXCEPT !.written = replaced], e.told)
-  IN Propose(Emit(whole, Plain("ResultsOutdated")), IF e.forRound THEN "HISTORY" ELSE "RESULTS", whole.written)
+  IN Propose(Emit(whole, Plain("DropResults")), IF e.forRound THEN "HISTORY" ELSE "RESULTS", whole.written)
 
 =============================================================================

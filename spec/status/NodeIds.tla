@@ -70,6 +70,6 @@ MoveWaitingResults(d, before) ==
   LET old == MemberId(d.x, before, Self)
       id == MemberId(d.x, d.cib, Self)
   IN EmitIf(d, ~d.synchronised /\ d.x.queue # <<>> /\ old # id,
-            [type |-> "IdChanged", old |-> old, id |-> id])
+            [type |-> "RenumberResults", old |-> old, id |-> id])
 
 =============================================================================

@@ -1,10 +1,12 @@
 ------------------------------ MODULE NodeStates ------------------------------
 (***************************************************************************)
 (* The states of cluster nodes (NodeStates, PeerWriter, RoundRecord,       *)
-(* CertainFencing, SickNodes). The scheduler fences a node that is         *)
+(* LossReader, FaultAttributes). The scheduler fences a node that is       *)
 (* expected to be a member and is not online.                              *)
 (***************************************************************************)
 EXTENDS RemoteStates
+
+NodesMachine == INSTANCE NodesNode
 
 Shutdown == "shutdown"
 DiskFault == "#sick-disk"
@@ -101,19 +103,15 @@ NodeLetGo(d, n) ==
 Suspends(meta) ==
   Text(meta, "is-managed") = "false" \/ Text(meta, "maintenance") = "true" \/ Text(meta, "maintenance-mode") = "true"
 
-(* One working node is lost, and nothing could keep the scheduler from fencing it at once. *)
-CertainLoss(cib, view) ==
+NodeLoss(cib, view) ==
   LET lost == NodesWhose(cib, LAMBDA state : IsExpectedUp(state) /\ state.node \notin view.nodes)
-      n == CHOOSE one \in lost : TRUE
-      state == StateOf(cib, n)
-  IN IF Cardinality(lost) # 1 THEN None
-     ELSE If(/\ HasJoined(state) /\ HasController(state) /\ ~Has(state.values, Shutdown)
-             /\ IsFencingEnabled(cib) /\ Has(cib.resources, Device)
-             /\ Option(cib, "transition-delay", "0s") = "0s"
-             /\ Option(cib, "priority-fencing-delay", "0s") = "0s"
-             /\ \E id \in EntryIds(cib, n) : cib.nodes[id].kind \in {"", "member"}
-             /\ \A set \in Values(cib.options) : ~Suspends(set)
-             /\ \A resource \in Values(cib.resources) : ~Suspends(resource.meta), n)
+      WasWorking(state) == HasJoined(state) /\ HasController(state) /\ ~Has(state.values, Shutdown)
+  IN [missing |-> Sorted(lost), wereWorking |-> \A n \in lost : WasWorking(StateOf(cib, n)),
+      fenceable |-> /\ Has(cib.resources, Device)
+                    /\ \A n \in lost : \E id \in EntryIds(cib, n) : cib.nodes[id].kind \in {"", "member"},
+      delayed |-> \E name \in {"transition-delay", "priority-fencing-delay"} : Option(cib, name, "0s") # "0s",
+      unmanaged |-> \/ \E set \in Values(cib.options) : Suspends(set)
+                    \/ \E resource \in Values(cib.resources) : Suspends(resource.meta)]
 
 NodeAsked(d, n) ==
   [type |-> "NodeFacts",
@@ -124,7 +122,8 @@ NodeAsked(d, n) ==
    leaving |-> Has(ValuesOf(d, n), Shutdown),
    letGo |-> \/ IsExpectedDown(StateOf(d.cib, n))
              \/ \E batch \in Range(d.x.queue) : batch.purpose = "SHUTDOWN" /\ batch.subject = Uname(n),
-   certainLoss |-> CertainLoss(d.cib, The(d.x.view))]
+   loss |-> NodeLoss(d.cib, The(d.x.view)),
+   certainLoss |-> NodesMachine!CertainLoss(NodeLoss(d.cib, The(d.x.view)), [enabled |-> IsFencingEnabled(d.cib)])]
 
 (* The scheduler sees the DC's own ledger, quorum and id. Only a lost quorum may cause a panic. *)
 Question(d) ==
@@ -152,22 +151,24 @@ FaultAttributeChanged(d, e) ==
   EmitIf(IF e.node = Self /\ \E fault \in Range(OwnFaults(d)) : fault[1] = e.name THEN ReportFaults(d) ELSE d,
          e.name = DiskFault /\ IsSome(e.value) /\ d.x.leading, Plain("StartDiskGrace"))
 
-FaultOf(d, n) ==
-  LET written == Text(StateOf(d.cib, n).facts, "systole_fault")
-  IN IF n \in Members(d.x) THEN ""
-     ELSE IF Has(ValuesOf(d, n), DaemonFault) THEN ValuesOf(d, n)[DaemonFault]
-     ELSE IF written # "" \/ n \in d.x.fenced THEN written
-     ELSE IF n \in The(d.x.view).members
-     THEN IF n \in d.x.barred THEN "it joins when its fencing has ended" ELSE "its controller did not complete the join"
-     ELSE IF n \in d.x.awaited \cup d.x.givenUp THEN "its controller is missing" ELSE ""
-
 MayKeepUp(x) == IsDc(x) /\ x.settled /\ IsCurrent(x)
 
+FaultsObserved(d) ==
+  LET view == The(d.x.view)
+  IN [type |-> "FaultsObserved", members |-> view.members,
+      recorded |-> [n \in {n \in view.nodes : HasState(d.cib, n)} |-> Text(StateOf(d.cib, n).facts, "systole_fault")],
+      reported |-> [n \in {n \in view.nodes : Has(ValuesOf(d, n), DaemonFault)} |-> ValuesOf(d, n)[DaemonFault]]]
+
+NodesState(x) ==
+  [NodesMachine!Initial EXCEPT !.dcRound = x.dcRound, !.tracker.fencings = [n \in x.fenced |-> x.seen],
+     !.tracker.awaited = x.awaited, !.tracker.givenUp = x.givenUp, !.tracker.admission.barred = x.barred]
+
+(* The machine Nodes decides on the faults that are read here, and its effect is written here. *)
 RecordFaults(d) ==
-  LET wrong == {n \in The(d.x.view).nodes :
-                  HasState(d.cib, n) /\ ~Is(StateOf(d.cib, n), "systole_fault", FaultOf(d, n))}
-      Record(cib, n) == WithFacts(cib, StateId(d.cib, n), n, [systole_fault |-> FaultOf(d, n)])
-  IN IF ~MayKeepUp(d.x) THEN d ELSE IF The(d.x.dcRound).held THEN d
-     ELSE ProposeIfChanged(d, "UPKEEP", Fold(Record, d.written, Sorted(wrong)))
+  LET Write(next, effect) ==
+        Propose(next, "UPKEEP", Fold(LAMBDA cib, n :
+          WithFacts(cib, StateId(d.cib, n), n, [systole_fault |-> effect.faults[n]]),
+          next.written, Sorted(DOMAIN effect.faults)))
+  IN IF MayKeepUp(d.x) THEN Fold(Write, d, NodesMachine!Step(Self, NodesState(d.x), FaultsObserved(d)).does) ELSE d
 
 =============================================================================

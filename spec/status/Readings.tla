@@ -108,8 +108,8 @@ Released(x, action) ==
          IF KeyIn(Text(entry, "intent")) # {} THEN entry.intent ELSE KeyOf(x, Number(Text(entry, "action")), 0))
 
 Task(d, action) ==
-  LET ForPlanner(event) == <<Of("ForPlanner", "event", event)>>
-      unrunnable == ForPlanner(Of("ActionUnrunnable", "action", action.id))
+  LET ForPlanner(event) == <<event>>
+      unrunnable == <<Plain("Unrunnable")>>
       n == IF action.node = 0 THEN action.router ELSE action.node
       awaited == KeyIn(Text(action.marks, "intent")) \cap {intent.key : intent \in Range(UnderWay(d.x))}
   IN IF action.kind = "pseudo_event"

@@ -18,10 +18,20 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.systole.cib.options.ClusterOption;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerMessage;
+import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.join.JoinRound;
+import io.systole.protocol.nodes.DcRound;
+import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.operations.Holdings;
 import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.planning.PlanLinks;
+import io.systole.protocol.status.StatusState;
+import io.systole.protocol.transition.TransitionRun;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,12 +209,39 @@ class ArchitectureTest {
             "..protocol.leadership",
             "..protocol.planning",
             "..protocol.operations",
+            "..protocol.proposals",
             "..protocol.controller")
         .and()
         .haveSimpleNameNotEndingWith("Codec")
         .should()
         .accessClassesThat()
         .resideInAPackage(HOUSE + ".xml")
+        .check(HOUSE_CLASSES);
+  }
+
+  /** The status receives typed facts. It knows neither another machine's state nor its parts. */
+  @Test
+  void theStatusUsesTheStateOfNoOtherMachine() {
+    Class<?>[] states =
+        Stream.concat(
+                Stream.of(ControllerState.class.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .filter(state -> state != StatusState.class),
+                Stream.of(
+                    ControllerState.class,
+                    JoinRound.class,
+                    NodeTracker.class,
+                    DcRound.class,
+                    TransitionRun.class,
+                    PlanLinks.class,
+                    Holdings.class,
+                    LedgerState.Writes.class))
+            .toArray(Class<?>[]::new);
+    noClasses()
+        .that()
+        .resideInAPackage("..protocol.status")
+        .should()
+        .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(states))
         .check(HOUSE_CLASSES);
   }
 

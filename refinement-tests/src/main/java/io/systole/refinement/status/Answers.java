@@ -15,20 +15,23 @@ import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.nodes.DcRound;
-import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.nodes.FencingPolicy;
+import io.systole.protocol.nodes.NodeLoss;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
+import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEffect;
-import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.status.ClaimReader;
 import io.systole.protocol.status.LedgerTakeover;
+import io.systole.protocol.status.LossReader;
+import io.systole.protocol.status.NodeReader;
 import io.systole.protocol.status.OrderReader;
 import io.systole.protocol.status.PlanReader;
 import io.systole.protocol.status.PlanTask;
 import io.systole.protocol.status.StatusState;
-import io.systole.protocol.status.StatusView;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -39,81 +42,96 @@ import java.util.stream.Stream;
 /**
  * Asks the readers of {@code protocol.status}, and gives their answers as the specification does.
  */
-record Answers(StatusView view, SpecCib cib, SpecScope scope) {
+record Answers(StatusState status, SpecCib cib, SpecScope scope) {
 
   static final RecordValues VALUES = new RecordValues(SpecCib.NAMES);
 
   List<Tla> to(SpecEvent.Question question) {
-    OrderReader orders = new OrderReader(view);
-    PlanReader plan = new PlanReader(view);
+    OrderReader orders = new OrderReader(status, SpecCib.SELF);
+    CibFacts facts = facts();
     return switch (question) {
       case SpecEvent.NodeAsked asked -> List.of(node(asked.node()));
       case SpecEvent.QuestionAsked _ -> values(CibReader.read(question(), cib));
       case SpecEvent.LimitsAsked _ ->
-          List.of(
-              fields("limits", view.limits(dcRound()), "at", view.state().capacity().nowSeconds()));
-      case SpecEvent.InheritedAsked asked -> values(LedgerTakeover.inherited(view, asked.intent()));
+          List.of(fields("limits", facts.limits(), "at", status.capacity().nowSeconds()));
+      case SpecEvent.InheritedAsked asked ->
+          values(
+              LedgerTakeover.inherited(
+                  status.cib(),
+                  facts.ids(),
+                  scope.dcRound().orElseThrow().members(),
+                  asked.intent()));
       case SpecEvent.AbsenteesAsked _ ->
           List.of(
-              fields("type", "Absent", "nodes", LedgerTakeover.absentPerformers(view, dcRound())));
+              fields(
+                  "type",
+                  "Absent",
+                  "nodes",
+                  LedgerTakeover.absentPerformers(
+                      status,
+                      state().ledger().underWay(),
+                      scope.dcRound().orElseThrow().members())));
       case SpecEvent.ClaimsAsked asked -> List.of(inheritance(asked.writer()));
       case SpecEvent.ReturnsAsked asked ->
           values(
               Map.of(
                   "returned",
-                  Set.copyOf(reader(Optional.of(asked.writer()), asked.epoch()).returned())));
+                  Set.copyOf(
+                      reader(Optional.of(asked.writer()), asked.epoch())
+                          .returned(state().nodes().tracker().fencings()))));
       case SpecEvent.SightingAsked asked -> List.of(sighting(asked));
-      case SpecEvent.FencingAsked asked ->
-          values(new ClaimReader(view).fencingOrdered(asked.node()));
-      case SpecEvent.WitnessAsked asked ->
-          values(Map.of("next", orders.witnessAfter(asked.node())));
+      case SpecEvent.FencingAsked asked -> values(facts.fencingOrdered(asked.node()));
+      case SpecEvent.WitnessAsked asked -> values(Map.of("next", facts.witnessAfter(asked.node())));
       case SpecEvent.PlanArrived(Map<String, String> attributes, long at) -> {
         Element graph = new SpecScope.Plan(List.of(), attributes).element();
-        yield values(plan.read(new PlannerEffect.ReadPlan(7, graph, at)));
+        yield values(PlanReader.read(new PlannerEffect.ReadPlan(7, graph, at), status.options()));
       }
       case SpecEvent.ActionAsked(TransitionKey key) ->
           List.of(
               fields(
                   "awaiting",
-                  plan.awaiting(key).map(PlanReader::planned),
+                  facts.awaiting(key).map(PlanReader::planned),
                   "ofFencing",
-                  plan.actionOf(SpecScope.REBOOT)));
-      case SpecEvent.TaskAsked _ -> task(plan.task(firstAction()));
+                  facts.actionOf(SpecScope.REBOOT)));
+      case SpecEvent.TaskAsked _ -> task(firstAction());
       case SpecEvent.OrderArrived(SpecAction action) -> {
-        Order order = action.order(view.scope().join().seen());
+        Order order = action.order(state().seen());
         yield values(
             order,
             Map.of("cancels", OrderReader.cancels(order)),
             SpecAction.Contents.of(orders.forExecutor(order).without("transition-key")));
       }
       case SpecEvent.OrderRecorded(Intent intent) -> {
-        OrdersEvent.OrderRecorded event = (OrdersEvent.OrderRecorded) orders.recorded(intent);
+        OrdersEvent.OrderRecorded event = facts.orderRecorded(intent);
         yield values(event, SpecAction.Contents.of(event.order().operation()));
       }
       case SpecEvent.Executed ended -> {
         Element result = CibWriter.resource(ended.node(), ended.resource(), ended.result());
         yield values(orders.executed(ended.key(), 0, result));
       }
-      case SpecEvent.HistoryTold told -> history(orders, told);
+      case SpecEvent.HistoryTold told -> history(told);
     };
   }
 
-  private DcRound dcRound() {
-    return view.scope().nodes().dcRound().orElseThrow();
+  private CibFacts facts() {
+    return scope.facts(status);
+  }
+
+  private ControllerState state() {
+    return scope.state(status);
   }
 
   private ClaimReader reader(Optional<NodeName> writer, long epoch) {
-    StatusState old = view.state();
-    Cib written = writer.map(dc -> CibWriter.withClaimsOf(old.cib(), dc, epoch)).orElse(old.cib());
-    StatusState state =
-        new StatusState(
-            written, 0, old.replica(), Optional.empty(), Optional.empty(), old.capacity());
-    return new ClaimReader(new StatusView(state, view.scope()));
+    Cib written =
+        writer.map(dc -> CibWriter.withClaimsOf(status.cib(), dc, epoch)).orElse(status.cib());
+    return scope.facts(status.holding(written, 0)).claims();
   }
 
   private Tla inheritance(Optional<NodeName> writer) {
     ClaimReader reader = reader(writer, 0);
-    var inherited = (LedgerEvent.ClaimsInherited) reader.inheritance();
+    var inherited =
+        (LedgerEvent.ClaimsInherited)
+            reader.inheritance(state().ledger().holdings().around().allowed());
     Set<Map<String, Object>> found =
         inherited.found().stream()
             .map(one ->
@@ -124,13 +142,14 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
         Map.of(
             "present", inherited.around().present(),
             "unfenced", inherited.around().unfenced(),
-            "fenced", Set.copyOf(reader.fenced()),
+            "fenced", Set.copyOf(state().nodes().tracker().fencedNodes()),
             "found", found));
   }
 
   private Tla sighting(SpecEvent.SightingAsked asked) {
     Optional<Sighting> seen =
-        new ClaimReader(view)
+        facts()
+            .sightings()
             .seen(asked.node(), asked.resource(), Optional.empty())
             .map(event -> ((LedgerEvent.ResourceSeen) event).sighting());
     return fields(
@@ -142,21 +161,33 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
 
   private Tla node(NodeName node) {
     View members = scope.view().orElseThrow();
+    NodeReader view = new NodeReader(status);
+    NodeLoss loss = LossReader.read(status, members);
     return VALUES.of(
         Map.of(
-            "type", "NodeFacts",
-            "expectations", view.expectations(),
-            "clusterNodes", view.clusterNodes(),
-            "remote", view.isRemote(node),
-            "withoutDisk", view.withoutDisk(members),
-            "leaving", view.isLeaving(node),
-            "letGo", view.isLetGo(node),
-            "certainLoss", view.certainLoss(members)));
+            "type",
+            "NodeFacts",
+            "expectations",
+            view.expectations(),
+            "clusterNodes",
+            view.clusterNodes(),
+            "remote",
+            facts().isRemote(node),
+            "withoutDisk",
+            view.withoutDisk(members),
+            "leaving",
+            view.isLeaving(node),
+            "letGo",
+            facts().isLetGo(node),
+            "loss",
+            loss,
+            "certainLoss",
+            loss.certainTarget(FencingPolicy.of(status.options()))));
   }
 
   private Cib question() {
     try {
-      return Cib.of(view.question(dcRound()));
+      return Cib.of(facts().schedulerInput());
     } catch (CibException e) {
       throw new AssertionError("the scheduler would receive no CIB", e);
     }
@@ -168,39 +199,49 @@ record Answers(StatusView view, SpecCib cib, SpecScope scope) {
   }
 
   /** Keys are whole texts here, and each digest is the same word. */
-  private static List<Tla> task(PlanTask task) {
-    if (task instanceof PlanTask.Release(ImmutableList<TransitionKey> keys)) {
-      return List.of(fields("type", "Release", "keys", Lists.transform(keys, String::valueOf)));
-    }
-    if (!(task instanceof PlanTask.ForPlanner(PlannerEvent.OperationDue due))) {
-      return values(task);
-    }
-    Intent intent = due.request().intent();
-    Tla.Function details = (Tla.Function) VALUES.of(intent.details());
-    Tla digest = Tla.of(intent.details().digest().replaceFirst("^[0-9a-f]{32}$", "digest"));
-    Tla.Function request = (Tla.Function) VALUES.of(due.request());
-    return List.of(
-        VALUES.of(task),
-        request
-            .with("key", Tla.of(intent.key().toString()))
-            .with(
-                "intent",
-                ((Tla.Function) VALUES.of(intent))
-                    .with("details", details.with("digest", digest))));
+  private List<Tla> task(GraphAction action) {
+    CibFacts facts = facts();
+    PlanTask task = facts.task(action);
+    return switch (task) {
+      case PlanTask.Release(ImmutableList<TransitionKey> keys) ->
+          List.of(fields("type", "Release", "keys", Lists.transform(keys, String::valueOf)));
+      case PlanTask.Operate operation ->
+          List.of(VALUES.of(facts.operationDue(action, operation)), request(operation.request()));
+      case PlanTask.Await await -> values(facts.awaitDue(action, await));
+      case PlanTask.Fence fence ->
+          List.of(
+              ((Tla.Function) VALUES.of(fence))
+                  .with("empty", Tla.of(facts.holdsNothing(fence.target()))));
+      default -> values(task);
+    };
   }
 
-  private List<Tla> history(OrderReader orders, SpecEvent.HistoryTold told) {
+  private static Tla request(OrderRequest order) {
+    Intent intent = order.intent();
+    Tla.Function details = (Tla.Function) VALUES.of(intent.details());
+    Tla digest = Tla.of(intent.details().digest().replaceFirst("^[0-9a-f]{32}$", "digest"));
+    Tla.Function request = (Tla.Function) VALUES.of(order);
+    return request
+        .with("key", Tla.of(intent.key().toString()))
+        .with(
+            "intent",
+            ((Tla.Function) VALUES.of(intent)).with("details", details.with("digest", digest)));
+  }
+
+  private List<Tla> history(SpecEvent.HistoryTold told) {
     Element history = told.told().element();
-    var standing = (ParticipationEvent.HistoryArrived) orders.standing(history);
+    var standing = facts().ownHistory(history);
     String conflict =
         standing
             .conflict()
             .map(text -> text.contains("has no watchdog") ? "no watchdog" : "too short")
             .orElse("");
-    Epoch seen = view.scope().join().seen();
+    Epoch seen = state().seen();
     return values(
         Map.of("holding", standing.holding(), "conflict", conflict, "inView", standing.hadView()),
-        orders.history(history, Lists.transform(told.outstanding(), action -> action.order(seen))));
+        facts()
+            .historyArrived(
+                history, Lists.transform(told.outstanding(), action -> action.order(seen))));
   }
 
   private static List<Tla> values(Object... values) {

@@ -2,10 +2,10 @@ package io.systole.refinement.status;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
-import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
@@ -19,19 +19,26 @@ import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.nodes.Nodes;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
-import io.systole.protocol.status.ProposalQueue;
-import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.planning.PlanStage;
+import io.systole.protocol.planning.Planner;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.status.SeenResult;
 import io.systole.protocol.status.Status;
 import io.systole.protocol.status.StatusEffect;
 import io.systole.protocol.status.StatusEvent;
 import io.systole.protocol.status.StatusState;
-import io.systole.protocol.status.StatusView;
 import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.refinement.alphabet.RecordReader;
 import io.systole.xml.Element;
@@ -67,14 +74,14 @@ public final class CaseRun {
     arrived = start.cib();
     written = CibWriter.cib(arrived);
     state =
-        new StatusState(
-            written,
-            ARRIVAL,
-            StatusState.INITIAL.replica(),
-            start.attributes(),
-            Optional.empty(),
-            StatusState.INITIAL.capacity());
-    step(new StatusEvent.TimeSeen(ARRIVAL));
+        StatusState.INITIAL
+            .holding(written, ARRIVAL)
+            .withAttributes(start.attributes())
+            .withDaemonFault(daemonFault());
+  }
+
+  private Optional<String> daemonFault() {
+    return scope.state(StatusState.INITIAL).participation().daemonFault();
   }
 
   /** Spec: {@code Status!Answer}. */
@@ -92,35 +99,57 @@ public final class CaseRun {
   }
 
   private void take(SpecEvent event) {
+    CibFacts facts = scope.facts(state);
     switch (event) {
       case SpecEvent.CibChanged(SpecCib cib, long at) -> {
         arrived = cib;
         written = CibWriter.cib(cib);
-        step(new StatusEvent.CibChanged(written, at));
+        step(facts.cibChanged(written, at));
       }
-      case SpecEvent.EditsMade _ -> step(new StatusEvent.CibChanged(written, state.cibAtSeconds()));
+      case SpecEvent.EditsMade _ -> step(facts.cibChanged(written, state.cibAtSeconds()));
       case SpecEvent.LedgerChanged changed -> {
         var claims =
             new ClaimSection.Update(ImmutableList.of(), ImmutableList.of(), ImmutableList.of(), 0);
-        step(new StatusEvent.LedgerChanged(changed.entries(), claims));
+        step(
+            new StatusEvent.LedgerChanged(
+                changed.entries(), claims, new Epoch(scope.seen(), SpecCib.SELF)));
       }
       case SpecEvent.ScopeChanged changed -> scope = changed.scope();
       case SpecEvent.ChangesHeld changes ->
-          step(new StatusEvent.ChangesHeld(changes.held().map(CibWriter::cib)));
+          step(facts.changesHeld(changes.held().map(CibWriter::cib)));
       case SpecEvent.PlanStarted(int batch, int migrations, long at) -> {
         var limits = Map.of("batch-limit", "" + batch, "migration-limit", "" + migrations);
-        step(new StatusEvent.PlanStarted(new SpecScope.Plan(List.of(), limits).run().graph(), at));
+        step(
+            new StatusEvent.PlanStarted(
+                new SpecScope.Plan(List.of(), limits).run().graph(), at, members()));
       }
       case SpecEvent.ResultSeen(NodeName node, String resource) -> {
         Element history = SeenResult.resource(state.cib().nodeState(node), resource).orElseThrow();
-        step(
-            new StatusEvent.ResultSeen(
-                new SeenResult(node, resource, history.children().getFirst())));
+        derive(facts.resultRead(new SeenResult(node, resource, history.children().getFirst())));
       }
-      case SpecEvent.Write write -> step(new StatusEvent.HistoryChanged(change(write)));
+      case SpecEvent.AttributesArrived all ->
+          step(new StatusEvent.AttributesArrived(all.values(), scope.resetMillis()));
+      case SpecEvent.AttributeChanged one ->
+          step(facts.attributeChanged(one.node(), one.name(), one.value()));
+      case SpecEvent.ViewChanged(View view) ->
+          step(new StatusEvent.ViewChanged(scope.view(), view));
+      case SpecEvent.FaultsChanged _ -> step(new StatusEvent.FaultsChanged(daemonFault()));
+      case SpecEvent.WatchdogChanged _ ->
+          step(new StatusEvent.WatchdogChanged(scope.resetMillis()));
+      case SpecEvent.PeerChanged(NodesEffect change) -> write(change);
+      case SpecEvent.LedgerWanted _ -> step(new StatusEvent.LedgerWanted(members()));
+      case SpecEvent.EditPlanned one -> step(new StatusEvent.EditPlanned(one.edit(), facts.ids()));
+      case SpecEvent.NodeLetGo(NodeName node) -> step(new StatusEvent.NodeLetGo(node, facts.ids()));
+      case SpecEvent.StatesWritten _ -> facts.failuresFound().ifPresent(this::derive);
+      case SpecEvent.DeviceRetryDue(String device) ->
+          facts.deviceRetryDue(device).ifPresent(this::derive);
+      case SpecEvent.DevicesDue _ -> facts.devicesDue().ifPresent(this::step);
+      case SpecEvent.AttributesDue _ -> facts.attributesDue().ifPresent(this::step);
+      case SpecEvent.FaultsDue _ -> facts.faultsObserved().ifPresent(this::decide);
+      case SpecEvent.Write write ->
+          step(new StatusEvent.HistoryChanged(change(write), facts.ids()));
       case SpecEvent.Question question ->
-          does.addAll(
-              new Answers(new StatusView(state, scope.real()), arrived, scope).to(question));
+          does.addAll(new Answers(state, arrived, scope).to(question));
     }
   }
 
@@ -153,27 +182,60 @@ public final class CaseRun {
     };
   }
 
+  private ImmutableSortedSet<NodeName> members() {
+    return scope.dcRound().orElseThrow().members();
+  }
+
+  /** Spec: {@code NodeStates!RecordFaults}. */
+  private void decide(NodesEvent event) {
+    new Nodes(SpecCib.SELF).step(scope.state(state).nodes(), event).effects().forEach(this::write);
+  }
+
+  private void write(NodesEffect change) {
+    CibFacts facts = scope.facts(state);
+    step(
+        change instanceof NodesEffect.RecordStandings round
+            ? facts.roundCompleted(round)
+            : new StatusEvent.PeerChanged((NodesEffect.Recording) change, facts.ids()));
+  }
+
+  /** Spec: {@code Failures!Derive}. */
+  private void derive(PlannerEvent event) {
+    new Planner()
+        .step(PlannerState.INITIAL.withStage(PlanStage.IDLE), event)
+        .effects()
+        .forEach(effect -> does.add(Answers.VALUES.of(effect)));
+  }
+
   private void step(StatusEvent event) {
-    Step<StatusState, StatusEffect> step = new Status(scope.real()).step(state, event);
+    ControllerConstants own = scope.constants();
+    Step<StatusState, StatusEffect> step =
+        new Status(own.self(), own.watchdogTimeout(), own.facts(), own.places()).step(state, event);
     state = step.state();
-    step.effects().forEach(effect -> does.add(carryOut(effect)));
+    for (StatusEffect effect : step.effects()) {
+      if (effect instanceof StatusEffect.Plan(PlannerEvent.OfResults results)) {
+        derive(results);
+      } else {
+        does.add(carryOut(effect));
+      }
+    }
   }
 
   /** The specification has the CIB after the edits, and no XML in an effect. */
   private Tla carryOut(StatusEffect effect) {
     Map<String, Object> fields = new TreeMap<>();
     switch (effect) {
-      case StatusEffect.Queue(ProposalsEvent.EditsWanted(ProposalQueue.Batch batch)) -> {
-        apply(batch.round(), batch.edits());
+      case StatusEffect.Propose batch -> {
+        apply(batch.edits());
         fields.putAll(
             Map.of("type", "Propose", "purpose", batch.purpose(), "subject", batch.subject()));
       }
-      case StatusEffect.Queue(ProposalsEvent.ResultsWanted results) -> {
-        apply(results.round(), results.edits());
-        fields.putAll(Map.of("type", "Results", "gathered", results.further().isPresent()));
+      case StatusEffect.ProposeResults results -> {
+        apply(results.edits());
+        fields.putAll(Map.of("type", "ProposeResults", "gathered", results.further().isPresent()));
       }
       case StatusEffect.Configure(ImmutableList<CibEdit> edits) -> {
-        apply(scope.real().join().seen(), edits);
+        apply(edits);
         fields.put("type", "Configure");
       }
       case StatusEffect.PassResult(SeenResult result) -> {
@@ -186,9 +248,7 @@ public final class CaseRun {
         fields.put("reported", Lists.transform(opened.reported(), Intent::key));
       }
       case StatusEffect.PushDevices push -> fields.putAll(devices(push));
-      case StatusEffect.Queue(ProposalsEvent event) -> {
-        return Answers.VALUES.of(event);
-      }
+
       default -> {
         return Answers.VALUES.of(effect);
       }
@@ -196,8 +256,7 @@ public final class CaseRun {
     return Answers.VALUES.of(fields);
   }
 
-  private void apply(Epoch round, ImmutableList<CibEdit> edits) {
-    Preconditions.checkState(round.number() == scope.seen(), "edits of the round %s", round);
+  private void apply(ImmutableList<CibEdit> edits) {
     written =
         switch (CibEdits.apply(written, edits)) {
           case EditResult.Applied applied -> applied.cib();

@@ -1,16 +1,23 @@
 package io.systole.refinement.status;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.status.PlanTask;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The events of {@code StatusNode.tla} that have other fields than the code's. */
+/**
+ * The events of {@code StatusNode.tla} that have other fields than the code's. A case has the facts
+ * of the other machines in its scope, and not in each event.
+ */
 public sealed interface SpecEvent {
 
   record CibChanged(SpecCib cib, long at) implements SpecEvent {}
@@ -20,6 +27,36 @@ public sealed interface SpecEvent {
   record PlanStarted(int batch, int migrations, long at) implements SpecEvent {}
 
   record ResultSeen(NodeName node, String resource) implements SpecEvent {}
+
+  record AttributesArrived(ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> values)
+      implements SpecEvent {}
+
+  record AttributeChanged(NodeName node, String name, Optional<String> value)
+      implements SpecEvent {}
+
+  record ViewChanged(View view) implements SpecEvent {}
+
+  record FaultsChanged() implements SpecEvent {}
+
+  record WatchdogChanged() implements SpecEvent {}
+
+  record PeerChanged(NodesEffect change) implements SpecEvent {}
+
+  record LedgerWanted() implements SpecEvent {}
+
+  record EditPlanned(PlanTask.Edit edit) implements SpecEvent {}
+
+  record NodeLetGo(NodeName node) implements SpecEvent {}
+
+  record StatesWritten() implements SpecEvent {}
+
+  record DeviceRetryDue(String device) implements SpecEvent {}
+
+  record DevicesDue() implements SpecEvent {}
+
+  record AttributesDue() implements SpecEvent {}
+
+  record FaultsDue() implements SpecEvent {}
 
   record LedgerChanged(ImmutableList<Intent> entries) implements SpecEvent {}
 

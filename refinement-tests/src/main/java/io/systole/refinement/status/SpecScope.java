@@ -16,6 +16,10 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.Obstacle;
+import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.ControllerConstants;
+import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.election.ElectionState;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.join.JoinState;
@@ -31,13 +35,14 @@ import io.systole.protocol.nodes.ParticipationState;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.Claims;
 import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.operations.OrdersState;
 import io.systole.protocol.planning.PlanLinks;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.PlannerState;
+import io.systole.protocol.proposals.ProposalQueue;
 import io.systole.protocol.status.NodePlaces;
-import io.systole.protocol.status.NodeSettings;
-import io.systole.protocol.status.ProposalQueue;
-import io.systole.protocol.status.Scope;
+import io.systole.protocol.status.Purpose;
+import io.systole.protocol.status.StatusState;
 import io.systole.protocol.transition.ActionStatus;
 import io.systole.protocol.transition.TransitionRun;
 import io.systole.protocol.transition.TransitionState;
@@ -91,7 +96,7 @@ public record SpecScope(
       boolean held) {}
 
   /** A batch in the queue of proposals. */
-  public record Waiting(ProposalQueue.Purpose purpose, String subject, long round) {}
+  public record Waiting(Purpose purpose, String subject, long round) {}
 
   /** A plan whose actions have all begun. */
   public record Plan(List<SpecAction> actions, Map<String, String> attributes) {
@@ -117,13 +122,17 @@ public record SpecScope(
     }
   }
 
-  Scope real() {
+  CibFacts facts(StatusState status) {
+    return CibFacts.of(constants(), state(status));
+  }
+
+  ControllerState state(StatusState status) {
     Epoch epoch = new Epoch(seen, SpecCib.SELF);
-    return new Scope(
-        settings(),
+    return new ControllerState(
+        ElectionState.initial(SpecCib.SELF),
         join(epoch),
-        nodes(epoch),
         participation(),
+        nodes(epoch),
         leadership(epoch),
         planner(),
         new TransitionState(transition, plan.map(Plan::run)),
@@ -137,21 +146,24 @@ public record SpecScope(
             new LedgerState.Writes(
                 ledger, Claims.NONE, ImmutableList.of(), false, ImmutableSet.of()),
             Optional.empty()),
+        OrdersState.INITIAL,
+        status,
         proposals());
   }
 
-  private NodeSettings settings() {
+  ControllerConstants constants() {
     Map<ClusterOption, String> own = new TreeMap<>();
     for (ClusterOption option : ClusterOption.values()) {
       Optional.ofNullable(facts.get(option.word())).ifPresent(value -> own.put(option, value));
     }
-    return new NodeSettings(
+    return new ControllerConstants(
         SpecCib.SELF,
         engine,
         uuid,
         Duration.ofSeconds(watchdog),
         resetMillis,
         ImmutableSortedMap.copyOf(own),
+        false,
         NodePlaces.of(ownLimit, 2));
   }
 

@@ -14,7 +14,7 @@ import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.OrdersState;
 import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.planning.Readiness;
-import io.systole.protocol.status.ProposalQueue;
+import io.systole.protocol.proposals.ProposalQueue;
 import io.systole.protocol.status.StatusState;
 import io.systole.protocol.transition.TransitionState;
 import java.util.Optional;

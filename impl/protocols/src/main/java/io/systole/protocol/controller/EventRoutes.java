@@ -21,7 +21,7 @@ import io.systole.protocol.nodes.ParticipationEvent.FencedBoot;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.proposals.ProposalsEvent;
 import io.systole.protocol.status.StatusEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -71,13 +71,14 @@ final class EventRoutes {
           to.planner.send(new PlannerEvent.PlanFailed(failed.number()));
       case ControllerEvent.AttributeChanged changed ->
           to.status.send(
-              new StatusEvent.AttributeChanged(changed.node(), changed.name(), changed.value()));
+              facts.cib().attributeChanged(changed.node(), changed.name(), changed.value()));
       case ControllerEvent.AttributesTold all -> {
-        to.status.send(new StatusEvent.AttributesArrived(all.values()));
+        to.status.send(
+            new StatusEvent.AttributesArrived(all.values(), facts.listed().watchdogResetTime()));
         to.participation.sendIfAny(now ->
             Optional.of(new ParticipationEvent.ShutdownFound())
-                .filter(_ -> now.cib().isLeaving(now.self())));
-        to.status.send(new StatusEvent.FaultsChanged());
+                .filter(_ -> now.nodes().isLeaving(now.self())));
+        to.status.send(new StatusEvent.FaultsChanged(facts.state().participation().daemonFault()));
       }
       case ControllerEvent.LeaveRequested(long nowSeconds) -> {
         ElectionPhase phase = facts.state().election().phase();
@@ -117,7 +118,7 @@ final class EventRoutes {
     Facts facts = to.facts();
     switch (event) {
       case ControllerEvent.CibChanged(Cib cib, long nowSeconds) ->
-          to.status.send(new StatusEvent.CibChanged(cib, nowSeconds));
+          to.status.send(facts.cib().cibChanged(cib, nowSeconds));
       case ControllerEvent.CibStateChanged changed -> {
         to.status.send(new StatusEvent.ReplicaChanged(changed.synchronised()));
         to.leadership.send(new LeadershipEvent.ReplicaChanged(changed.survivors()));
@@ -141,8 +142,7 @@ final class EventRoutes {
           to.status.send(new StatusEvent.DiskChanged(changed.fault()));
       case ControllerEvent.NoticesChanged changed ->
           to.status.send(new StatusEvent.NoticesChanged(changed.notices()));
-      case ControllerEvent.ChangesHeld held ->
-          to.status.send(new StatusEvent.ChangesHeld(held.cib()));
+      case ControllerEvent.ChangesHeld held -> to.status.send(facts.cib().changesHeld(held.cib()));
       case ControllerEvent.EditsAccepted(long number, CibVersion version) ->
           to.proposals.send(new ProposalsEvent.EditsAccepted(number, version, facts.seen()));
       case ControllerEvent.EditsRefused refused ->
@@ -165,7 +165,7 @@ final class EventRoutes {
       case ControllerEvent.ResourceForgotten(TransitionKey key, String resource) ->
           to.orders.send(new OrdersEvent.ResourceForgotten(key, resource));
       case ControllerEvent.HistoryTold(Element history) ->
-          to.participation.send(facts.orders().standing(history));
+          to.participation.send(facts.cib().ownHistory(history));
     }
   }
 

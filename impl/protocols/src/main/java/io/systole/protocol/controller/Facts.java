@@ -14,6 +14,7 @@ import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.leadership.RoundFacts;
+import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.Expectations;
 import io.systole.protocol.nodes.FencingPolicy;
 import io.systole.protocol.nodes.NodeTracker;
@@ -22,12 +23,8 @@ import io.systole.protocol.nodes.Situation;
 import io.systole.protocol.operations.Authority;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ClaimReader;
-import io.systole.protocol.status.NodeSettings;
+import io.systole.protocol.status.NodeReader;
 import io.systole.protocol.status.OrderReader;
-import io.systole.protocol.status.PlanReader;
-import io.systole.protocol.status.Scope;
-import io.systole.protocol.status.StatusView;
 import java.util.Optional;
 
 /** Collects, for the event of one machine, the facts that other machines have. */
@@ -73,42 +70,25 @@ record Facts(Machines machines, ControllerState state) {
     return state.status().options();
   }
 
-  Scope scope() {
-    ControllerConstants constants = machines.constants();
-    NodeList list = machines.leadership().nodes(state.leadership());
-    return new Scope(
-        new NodeSettings(
-            self(),
-            list.nodes(),
-            constants.uuid(),
-            constants.watchdogTimeout(),
-            list.watchdogResetTime(),
-            constants.facts(),
-            constants.places()),
-        state.join(),
-        state.nodes(),
-        state.participation(),
-        state.leadership(),
-        state.planner(),
-        state.transition(),
-        state.ledger(),
-        state.proposals());
+  NodeList listed() {
+    return machines.leadership().nodes(state.leadership());
   }
 
-  StatusView cib() {
-    return new StatusView(state.status(), scope());
+  /** The round of which this node is the DC. There must be one. */
+  DcRound dcRound() {
+    return state.dc().orElseThrow();
   }
 
-  PlanReader plan() {
-    return new PlanReader(cib());
+  CibFacts cib() {
+    return new CibFacts(this);
   }
 
-  ClaimReader claims() {
-    return new ClaimReader(cib());
+  NodeReader nodes() {
+    return new NodeReader(state.status());
   }
 
   OrderReader orders() {
-    return new OrderReader(cib());
+    return new OrderReader(state.status(), self());
   }
 
   Authority authority() {
@@ -124,7 +104,7 @@ record Facts(Machines machines, ControllerState state) {
     View view = view().orElseThrow();
     JoinRound round = state.join().round().orElseThrow();
     NodeTracker tracker = state.nodes().tracker();
-    Expectations expected = cib().expectations();
+    Expectations expected = nodes().expectations();
     return new RoundFacts(
         view,
         SortedCollections.only(
@@ -133,9 +113,9 @@ record Facts(Machines machines, ControllerState state) {
         new RoundFacts.Peers(
             expected.up(),
             expected.down(),
-            SortedCollections.only(tracker.fencings().keySet(), tracker::isFenced),
+            tracker.fencedNodes(),
             tracker.givenUp(),
-            cib().withoutDisk(view)),
+            nodes().withoutDisk(view)),
         RoundFacts.Choices.of(options()),
         state.status().replica().synchronised(),
         state.join().held().map(HeldCib::replicas));
@@ -145,7 +125,7 @@ record Facts(Machines machines, ControllerState state) {
   PlannerEvent result(String label, Optional<TransitionKey> key, Ending ending) {
     Optional<TransitionKey> known = key.filter(one -> state.ledger().underWay(one).isPresent());
     return new PlannerEvent.ResultSeen(
-        label, known, ending, known.flatMap(plan()::awaiting).isPresent());
+        label, known, ending, known.flatMap(cib()::awaiting).isPresent());
   }
 
   /** The end of an operation that the ledger has under way. */

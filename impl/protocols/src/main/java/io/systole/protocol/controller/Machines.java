@@ -12,11 +12,11 @@ import io.systole.protocol.nodes.Participation;
 import io.systole.protocol.operations.Ledger;
 import io.systole.protocol.operations.Orders;
 import io.systole.protocol.planning.Planner;
-import io.systole.protocol.status.Proposals;
+import io.systole.protocol.proposals.Proposals;
 import io.systole.protocol.status.Status;
 import io.systole.protocol.transition.Transition;
 
-/** The machines of a controller, apart from {@link Status}, which is made for each of its steps. */
+/** The machines of a controller. */
 record Machines(
     ControllerConstants constants,
     Election election,
@@ -28,6 +28,7 @@ record Machines(
     Transition transition,
     Ledger ledger,
     Orders orders,
+    Status status,
     Proposals proposals) {
 
   static Machines of(ControllerConstants constants) {
@@ -46,6 +47,7 @@ record Machines(
         new Transition(),
         new Ledger(),
         new Orders(self, constants.places().count()),
+        new Status(self, constants.watchdogTimeout(), constants.facts(), constants.places()),
         new Proposals(Proposals.MAX_WAITING));
   }
 }

@@ -44,7 +44,7 @@ final class MessageRoutes {
                       read(order),
                       facts.seen(),
                       ledger.underWay(order.key()).isPresent(),
-                      facts.orders().witnessAfter(witness))
+                      facts.cib().witnessAfter(witness))
                   : new OrdersEvent.WitnessAsked(sender, witness, read(order), facts.authority()));
       case ControllerMessage.OrderEnded ended -> {
         Optional<Intent> intent = ledger.underWay(ended.key());

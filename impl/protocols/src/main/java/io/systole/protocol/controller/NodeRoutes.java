@@ -18,7 +18,7 @@ import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlanDemand;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.proposals.ProposalsEvent;
 import io.systole.protocol.status.StatusEvent;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.xml.Element;
@@ -37,12 +37,14 @@ final class NodeRoutes {
               Timer.of(daemon),
               TimerDurations.forDaemon(facts.machines().constants().startTimeout()));
       case ParticipationEffect.CancelLimit(Service daemon) -> to.cancel(Timer.of(daemon));
-      case ParticipationEffect.ReportFaults _ -> to.status.send(new StatusEvent.FaultsChanged());
+      case ParticipationEffect.ReportFaults _ ->
+          to.status.send(
+              new StatusEvent.FaultsChanged(facts.state().participation().daemonFault()));
       case ParticipationEffect.AskHistory _ ->
           to.emit(new ControllerEffect.AskHistory(facts.seen()));
       case ParticipationEffect.TakeHistory(Element history) ->
           to.orders.send(
-              facts.orders().history(history, facts.state().orders().outstanding().values()));
+              facts.cib().historyArrived(history, facts.state().orders().outstanding().values()));
       case ParticipationEffect.EnterGroups(boolean again) -> {
         if (again) {
           to.nodes.send(new NodesEvent.GroupsReentered());
@@ -109,26 +111,29 @@ final class NodeRoutes {
           to.planner.send(new PlannerEvent.RetryDue(reason));
       case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
         // An earlier DC's fencing of a remote node ends the action, but no claim.
-        if (succeeded && task.fences() && to.facts().claims().areOn(target)) {
+        if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
           OrderRoutes.ofLedger(to, new LedgerEffect.ReportDoubt());
         }
         to.planner.sendWith(facts ->
             new PlannerEvent.FencingEnded(
-                facts.plan().actionOf(task),
+                facts.cib().actionOf(task),
                 succeeded,
                 target + (task.fences() ? " was fenced" : " was unfenced")));
       }
       case NodesEffect.SkipFencing(int action) -> PlanRoutes.confirm(to, action);
+      case NodesEffect.RecordStandings round ->
+          to.status.sendWith(facts -> facts.cib().roundCompleted(round));
       case NodesEffect.RecordFenced fenced -> recordFencing(to, fenced, fenced.node());
       case NodesEffect.RecordRemoteFenced fenced -> recordFencing(to, fenced, fenced.node());
-      case NodesEffect.Recording change -> to.status.send(new StatusEvent.PeerChanged(change));
+      case NodesEffect.Recording change ->
+          to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));
       case NodesEffect.Timing timing -> time(to, timing);
     }
   }
 
   /** The node's entries end first, so that the fencing also ends the claims that they leave. */
   private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
-    to.status.send(new StatusEvent.PeerChanged(change));
+    to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));
     to.ledger.send(new LedgerEvent.FencingConfirmed(node));
   }
 

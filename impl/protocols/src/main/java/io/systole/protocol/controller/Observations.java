@@ -14,11 +14,17 @@ import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerState;
-import io.systole.protocol.status.ProposalsEvent;
-import io.systole.protocol.status.StatusEvent;
+import io.systole.protocol.proposals.ProposalsEvent;
+import io.systole.protocol.status.LossReader;
 import java.util.Optional;
 
-/** After each event, shows the machines what the others have become. */
+/**
+ * After each event, shows the machines the new state of the others. Each step has had all its
+ * consequences before the next one reads the state.
+ *
+ * <p>The order of the steps and their conditions are decisions, and no specification has them.
+ * {@code RoutesTest} checks the order.
+ */
 final class Observations {
 
   private Observations() {}
@@ -28,15 +34,30 @@ final class Observations {
       flush(to);
       return;
     }
+    // 1. Release the result of an early fencing. It may open an epoch, which step 2 has to see.
     to.then(facts -> ofEarlyFencing(to, before, facts.state()));
+    // 2. Follow the round. This may open an epoch or end the DC's round, so it precedes all steps
+    // that act under an epoch.
     ofRound(to);
-    to.status.send(new StatusEvent.DevicesDue());
+    // 3. Send the fencer its devices under that epoch, before a plan can request a fencing.
+    to.status.sendIfAny(facts -> facts.cib().devicesDue());
+    // 4. Open the ledger, admit orders, and end a plan that has had its turn. The scheduler is
+    // asked only with an open ledger and without a running plan.
     ofPlan(to);
+    // 5. A DC that is starved by changing attributes asks now. After step 6 it would have to wait
+    // for the next copy of the attributes, and then for the one after that.
     ask(to, /* early= */ true);
-    to.status.send(new StatusEvent.AttributesDue());
-    to.status.send(new StatusEvent.FaultsDue());
+    // 6. Copy the attributes into the CIB. Steps 6 and 7 wait until the CIB has all earlier edits,
+    // so only one of them writes. The attributes go first, because plans depend on them.
+    to.status.sendIfAny(facts -> facts.cib().attributesDue());
+    // 7. Record the faults of nodes that take no orders.
+    to.nodes.sendIfAny(facts -> facts.cib().faultsObserved());
+    // 8. Propose the edits of the event and of steps 1 to 7. A later edit would wait for the next
+    // event, which may never come.
     flush(to);
+    // 9. Any other DC asks only now, so that the edits of steps 6 and 7 hold its question back.
     ask(to, /* early= */ false);
+    // 10. Time the silence of voters. Steps 1 and 2 may have called an election.
     to.nodes.sendIfAny(facts -> votingChanged(before.election(), facts.state().election()));
   }
 
@@ -48,8 +69,8 @@ final class Observations {
   }
 
   /**
-   * A new plan withdraws the orders that are not sent, so it must still find the lost node
-   * unfenced. This comes first, since the result of the fencing may open an epoch.
+   * Releases the result of an early fencing once the plan has sent its first orders. The result
+   * leads to a new plan, which would withdraw the orders that are not sent.
    */
   private static void ofEarlyFencing(Router to, ControllerState before, ControllerState now) {
     if (now.nodes().early().target().isEmpty()) {
@@ -70,6 +91,7 @@ final class Observations {
         : planner.rests(state.readiness());
   }
 
+  /** The election learns the epoch last, because the leadership may open a new one. */
   private static void ofRound(Router to) {
     to.nodes.sendIfAny(Observations::termEnded);
     to.nodes.sendWith(facts ->
@@ -111,11 +133,13 @@ final class Observations {
             new NodesEvent.TermEnded(
                 round,
                 state.join().held().map(held -> held.summary().term().number()).orElse(-1L),
-                facts.view().flatMap(facts.cib()::certainLoss),
+                LossReader.read(state.status(), facts.view().orElseThrow()),
                 facts.situation()));
   }
 
-  /** This may open an epoch. */
+  /**
+   * Lets the leadership decide again on a round whose term is provisional. This may open an epoch.
+   */
   static void reviewTerm(Router to) {
     to.leadership.sendIfAny(facts ->
         facts
@@ -129,6 +153,7 @@ final class Observations {
                     dcRound.epoch(), dcRound.members(), facts.roundFacts())));
   }
 
+  /** Only an open ledger admits orders, and a plan has had its turn only after that admission. */
   private static void ofPlan(Router to) {
     to.planner.sendIfAny(facts ->
         Optional.of(new PlannerEvent.CibCaughtUp())
@@ -153,9 +178,9 @@ final class Observations {
         facts
             .state()
             .dc()
-            .map(dcRound ->
+            .map(_ ->
                 new LedgerEvent.DispatchDue(
-                    facts.cib().limits(dcRound), facts.state().status().capacity().nowSeconds())));
+                    facts.cib().limits(), facts.state().status().capacity().nowSeconds())));
   }
 
   private static void ask(Router to, boolean early) {

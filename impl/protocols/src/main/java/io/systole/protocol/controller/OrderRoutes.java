@@ -31,7 +31,8 @@ final class OrderRoutes {
     Facts facts = to.facts();
     switch (effect) {
       case LedgerEffect.WriteLedger write ->
-          to.status.send(new StatusEvent.LedgerChanged(write.entries(), write.claims()));
+          to.status.send(
+              new StatusEvent.LedgerChanged(write.entries(), write.claims(), facts.seen()));
       case LedgerEffect.ReportRefusal(RefusedOrder order) ->
           to.emit(new ControllerEffect.Warn(order.sentence()));
       case LedgerEffect.ReportDoubt _ ->
@@ -39,7 +40,7 @@ final class OrderRoutes {
               new PlannerEvent.PlanWanted(
                   PlanDemand.Level.REFUTED, "a claim has not ended as planned"));
       case LedgerEffect.SendOrder(Intent intent) -> {
-        to.orders.send(facts.orders().recorded(intent));
+        to.orders.send(facts.cib().orderRecorded(intent));
         if (intent.call().hasEffect()) {
           to.planner.send(new PlannerEvent.OrderSent());
         }
@@ -54,7 +55,7 @@ final class OrderRoutes {
           to.nodes.send(new NodesEvent.MemberOverdue(node));
       case LedgerEffect.ReportEnd(Intent intent, Ending ending) ->
           facts
-              .plan()
+              .cib()
               .awaiting(intent.key())
               .map(PlanReader::planned)
               .map(action -> new PlannerEvent.ActionEnded(action, ending == Ending.SUCCEEDED))
@@ -100,12 +101,13 @@ final class OrderRoutes {
           to.leadership.send(
               new LeadershipEvent.LeaveOrdered(
                   facts.state().join().offer(),
-                  SortedCollections.only(facts.reachable(), facts.cib()::isLeaving)));
+                  SortedCollections.only(facts.reachable(), facts.nodes()::isLeaving)));
       case OrdersEffect.StartPendingTimer(TransitionKey key) ->
           to.start(Timer.of(Timer.Kind.PENDING_ENTRY, key), TimerDurations.BEFORE_PENDING_ENTRY);
       case OrdersEffect.CancelPendingTimer(TransitionKey key) ->
           to.cancel(Timer.of(Timer.Kind.PENDING_ENTRY, key));
-      case OrdersEffect.Write change -> to.status.send(new StatusEvent.HistoryChanged(change));
+      case OrdersEffect.Write change ->
+          to.status.send(new StatusEvent.HistoryChanged(change, facts.cib().ids()));
     }
   }
 

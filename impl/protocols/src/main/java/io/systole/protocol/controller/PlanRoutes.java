@@ -5,10 +5,10 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
+import io.systole.cib.resources.Allowances;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.leadership.LeadershipEvent;
-import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.operations.Ending;
@@ -16,10 +16,11 @@ import io.systole.protocol.operations.InheritedOperation;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
+import io.systole.protocol.planning.NodeAttribute;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.planning.PlannerState;
 import io.systole.protocol.status.LedgerTakeover;
+import io.systole.protocol.status.PlanReader;
 import io.systole.protocol.status.PlanTask;
 import io.systole.protocol.status.StatusEvent;
 import io.systole.protocol.transition.TransitionEffect;
@@ -35,30 +36,29 @@ final class PlanRoutes {
 
   static void ofPlanner(Router to, PlannerEffect effect) {
     switch (effect) {
-      case PlannerEffect.CountFailures _ -> to.status.send(new StatusEvent.StatesWritten());
-      case PlannerEffect.OpenLedger _ -> {
-        to.status.send(new StatusEvent.LedgerWanted());
-        to.ledger.sendWith(facts -> facts.claims().inheritance());
-        // Before the entries end, since a migration may have reached the node after its fencing.
-        to.then(facts ->
-            facts.claims().returned().stream()
-                .filter(facts.claims()::areOn)
-                .map(LedgerEvent.FencingConfirmed::new)
-                .forEach(to.ledger::send));
-        to.then(facts -> facts.state().ledger().underWay().forEach(one -> inherit(to, facts, one)));
-        to.then(facts -> facts.claims().fenced().forEach(node -> fenced(to, node)));
-      }
-      case PlannerEffect.SetAttribute(PlannerState.Attribute attribute, String value) ->
+      case PlannerEffect.CountFailures _ ->
+          to.planner.sendIfAny(facts -> facts.cib().failuresFound());
+      case PlannerEffect.OpenLedger _ -> openLedger(to);
+      case PlannerEffect.SetAttribute(NodeAttribute attribute, String value) ->
           to.emit(
               new ControllerEffect.UpdateAttribute(
                   attribute.node(), attribute.name(), Optional.of(value)));
+      case PlannerEffect.UpdateAttribute(NodeName node, String name, Optional<String> value) ->
+          to.emit(new ControllerEffect.UpdateAttribute(node, name, value));
+      case PlannerEffect.StartDeviceRetry(String device, int failures) ->
+          to.start(
+              new Timer(Timer.Kind.DEVICE_RETRY, device),
+              TimerDurations.afterDeviceStart(failures, to.facts().options()));
       case PlannerEffect.AskScheduler(long number) -> ask(to, number);
-      case PlannerEffect.ReadPlan plan -> to.planner.sendWith(facts -> facts.plan().read(plan));
+      case PlannerEffect.ReadPlan plan ->
+          to.planner.sendWith(facts -> PlanReader.read(plan, facts.options()));
       case PlannerEffect.StartPlan(TransitionGraph graph, long nowSeconds) -> {
-        to.status.send(new StatusEvent.PlanStarted(graph, nowSeconds));
-        to.then(facts -> facts.claims().reported().forEach(to.ledger::send));
-        to.ledger.sendWith(
-            facts -> new LedgerEvent.SurroundingsRead(facts.claims().surroundings(nowSeconds)));
+        to.status.sendWith(
+            facts -> new StatusEvent.PlanStarted(graph, nowSeconds, facts.dcRound().members()));
+        to.then(facts -> facts.cib().sightings().reported().forEach(to.ledger::send));
+        to.ledger.sendWith(facts ->
+            new LedgerEvent.SurroundingsRead(
+                facts.cib().claims().surroundings(allowed(facts), nowSeconds)));
         // The ledger keeps the limits, since it also counts the operations of earlier plans.
         to.transition.send(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
       }
@@ -79,12 +79,33 @@ final class PlanRoutes {
     }
   }
 
+  private static void openLedger(Router to) {
+    to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
+    to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
+    // Before the entries end, since a migration may have reached the node after its fencing.
+    to.then(facts ->
+        facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
+            .filter(facts.state().ledger()::hasClaimsOn)
+            .map(LedgerEvent.FencingConfirmed::new)
+            .forEach(to.ledger::send));
+    to.then(facts -> facts.state().ledger().underWay().forEach(one -> inherit(to, facts, one)));
+    to.then(
+        facts -> facts.state().nodes().tracker().fencedNodes().forEach(node -> fenced(to, node)));
+  }
+
+  private static Allowances allowed(Facts facts) {
+    return facts.state().ledger().holdings().around().allowed();
+  }
+
   private static void inherit(Router to, Facts facts, Intent intent) {
-    InheritedOperation inherited = LedgerTakeover.inherited(facts.cib(), intent);
+    InheritedOperation inherited =
+        LedgerTakeover.inherited(
+            facts.state().status().cib(), facts.cib().ids(), facts.dcRound().members(), intent);
     if (inherited.succeeded().isPresent()) {
       Intent.Call call = intent.call();
       facts
-          .claims()
+          .cib()
+          .sightings()
           .seen(call.node(), call.resource(), Optional.of(intent.key()))
           .ifPresent(to.ledger::send);
     }
@@ -97,12 +118,18 @@ final class PlanRoutes {
   }
 
   private static void ask(Router to, long number) {
-    DcRound dcRound = to.state().dc().orElseThrow();
-    LedgerTakeover.absentPerformers(to.facts().cib(), dcRound)
+    ControllerState state = to.state();
+    LedgerTakeover.absentPerformers(
+            state.status(), state.ledger().underWay(), state.dc().orElseThrow().members())
         .forEach(node -> to.ledger.send(new LedgerEvent.NodeFenced(node)));
-    to.then(facts -> facts.claims().unreported().forEach(to.ledger::send));
+    to.then(facts ->
+        facts
+            .cib()
+            .sightings()
+            .unreported(facts.state().ledger().holdings().claims(), allowed(facts))
+            .forEach(to.ledger::send));
     to.then(
-        facts -> to.emit(new ControllerEffect.AskScheduler(number, facts.cib().question(dcRound))));
+        facts -> to.emit(new ControllerEffect.AskScheduler(number, facts.cib().schedulerInput())));
   }
 
   static void confirm(Router to, int action) {
@@ -137,29 +164,34 @@ final class PlanRoutes {
   }
 
   private static void perform(Router to, Facts facts, GraphAction action) {
-    switch (facts.plan().task(action)) {
-      case PlanTask.ForPlanner(PlannerEvent event) -> to.planner.send(event);
-      case PlanTask.Fence(NodeName target, FencingTask task, boolean empty) -> {
+    switch (facts.cib().task(action)) {
+      case PlanTask.Operate task -> to.planner.send(facts.cib().operationDue(action, task));
+      case PlanTask.Await task -> to.planner.send(facts.cib().awaitDue(action, task));
+      case PlanTask.Unrunnable _ -> to.planner.send(new PlannerEvent.ActionUnrunnable(action.id()));
+      case PlanTask.Fence(NodeName target, FencingTask task) -> {
         if (task.fences()) {
-          to.ledger.send(facts.claims().fencingOrdered(target));
+          to.ledger.send(facts.cib().fencingOrdered(target));
         }
-        to.nodes.send(new NodesEvent.FencingPlanned(target, task, empty, facts.situation()));
+        to.nodes.send(
+            new NodesEvent.FencingPlanned(
+                target, task, facts.cib().holdsNothing(target), facts.situation()));
       }
       case PlanTask.Shutdown(NodeName node) -> {
-        ImmutableSortedSet<NodeName> members = facts.state().dc().orElseThrow().members();
+        ImmutableSortedSet<NodeName> members = facts.dcRound().members();
         to.leadership.send(
             new LeadershipEvent.ShutdownPlanned(
                 node,
-                SortedCollections.only(members, member -> !facts.cib().isLeaving(member)),
+                SortedCollections.only(members, member -> !facts.nodes().isLeaving(member)),
                 SortedCollections.only(members, facts.cib()::isLetGo)));
       }
       case PlanTask.Release release ->
           release.keys().forEach(key -> to.ledger.send(new LedgerEvent.EntryReleased(key)));
       case PlanTask.ForgetResource edit -> {
-        to.status.send(new StatusEvent.EditPlanned(edit));
+        to.status.send(new StatusEvent.EditPlanned(edit, facts.cib().ids()));
         confirm(to, action.id());
       }
-      case PlanTask.Edit edit -> to.status.send(new StatusEvent.EditPlanned(edit));
+      case PlanTask.Edit edit ->
+          to.status.send(new StatusEvent.EditPlanned(edit, facts.cib().ids()));
     }
   }
 }

@@ -23,9 +23,9 @@ import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ProposalQueue.Batch;
-import io.systole.protocol.status.ProposalQueue.Purpose;
-import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.proposals.ProposalQueue.Batch;
+import io.systole.protocol.proposals.ProposalsEvent;
+import io.systole.protocol.status.Purpose;
 import io.systole.protocol.status.StatusEvent;
 import java.util.Optional;
 
@@ -38,13 +38,13 @@ final class RoundRoutes {
     to.nodes.send(new NodesEvent.SteppedDown());
     to.participation.send(new ParticipationEvent.ViewChanged());
     to.leadership.sendWith(facts -> new LeadershipEvent.ViewChanged(facts.view(), view));
-    to.status.send(new StatusEvent.ViewChanged(view));
+    to.status.sendWith(facts -> new StatusEvent.ViewChanged(facts.view(), view));
     enterView(to, view);
     to.election.send(new ElectionEvent.ViewChanged(view));
   }
 
   static void enterView(Router to, View view) {
-    to.nodes.sendWith(facts -> new NodesEvent.ViewChanged(view, facts.cib().expectations()));
+    to.nodes.sendWith(facts -> new NodesEvent.ViewChanged(view, facts.nodes().expectations()));
     to.join.send(new JoinEvent.ViewChanged(view));
   }
 
@@ -112,8 +112,8 @@ final class RoundRoutes {
         facts.view().orElseThrow(),
         complete.confirmed(),
         facts.state().leadership().part().confirmedOff(),
-        facts.cib().clusterNodes(),
-        facts.cib().expectations(),
+        facts.nodes().clusterNodes(),
+        facts.nodes().expectations(),
         FencingPolicy.of(facts.options()).holdLimit());
   }
 
@@ -144,8 +144,11 @@ final class RoundRoutes {
           to.proposals.sendWith(facts ->
               new ProposalsEvent.EditsWanted(
                   new Batch(Purpose.CONFIGURATION, facts.seen(), "", wanted.edits())));
-      case LeadershipEffect.LetGo(NodeName node) -> to.status.send(new StatusEvent.NodeLetGo(node));
-      case LeadershipEffect.AnnounceWatchdog _ -> to.status.send(new StatusEvent.WatchdogChanged());
+      case LeadershipEffect.LetGo(NodeName node) ->
+          to.status.sendWith(facts -> new StatusEvent.NodeLetGo(node, facts.cib().ids()));
+      case LeadershipEffect.AnnounceWatchdog _ ->
+          to.status.sendWith(
+              facts -> new StatusEvent.WatchdogChanged(facts.listed().watchdogResetTime()));
       case LeadershipEffect.StoreVotes(Votes votes) ->
           to.emit(new ControllerEffect.StoreVotes(votes));
       case LeadershipEffect.ReportVotes(VoteReport report) ->

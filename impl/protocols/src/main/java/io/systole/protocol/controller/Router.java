@@ -28,10 +28,9 @@ import io.systole.protocol.operations.OrdersState;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerState;
-import io.systole.protocol.status.ProposalQueue;
-import io.systole.protocol.status.ProposalsEffect;
-import io.systole.protocol.status.ProposalsEvent;
-import io.systole.protocol.status.Status;
+import io.systole.protocol.proposals.ProposalQueue;
+import io.systole.protocol.proposals.ProposalsEffect;
+import io.systole.protocol.proposals.ProposalsEvent;
 import io.systole.protocol.status.StatusEffect;
 import io.systole.protocol.status.StatusEvent;
 import io.systole.protocol.status.StatusState;
@@ -94,11 +93,7 @@ final class Router {
     transition = new Port<>(machines.transition(), state.transition(), this::inTurn);
     ledger = new Port<>(machines.ledger(), state.ledger(), each(OrderRoutes::ofLedger));
     orders = new Port<>(machines.orders(), state.orders(), each(OrderRoutes::ofOrders));
-    status =
-        new Port<>(
-            (own, event) -> new Status(facts().scope()).step(own, event),
-            state.status(),
-            each(StatusRoutes::ofStatus));
+    status = new Port<>(machines.status(), state.status(), each(StatusRoutes::ofStatus));
     proposals =
         new Port<>(machines.proposals(), state.proposals(), each(StatusRoutes::ofProposals));
   }

@@ -11,11 +11,12 @@ import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ProposalsEffect;
-import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.proposals.ProposalQueue;
+import io.systole.protocol.proposals.ProposalsEffect;
+import io.systole.protocol.proposals.ProposalsEvent;
+import io.systole.protocol.status.Purpose;
 import io.systole.protocol.status.SeenResult;
 import io.systole.protocol.status.StatusEffect;
-import io.systole.protocol.status.StatusEvent;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +29,16 @@ final class StatusRoutes {
 
   static void ofStatus(Router to, StatusEffect effect) {
     switch (effect) {
-      case StatusEffect.Queue(ProposalsEvent event) -> to.proposals.send(event);
+      case StatusEffect.Propose(Purpose purpose, String subject, var edits) ->
+          to.proposals.sendWith(facts ->
+              new ProposalsEvent.EditsWanted(
+                  new ProposalQueue.Batch(purpose, facts.seen(), subject, edits)));
+      case StatusEffect.ProposeResults results ->
+          to.proposals.sendWith(facts ->
+              new ProposalsEvent.ResultsWanted(facts.seen(), results.edits(), results.further()));
+      case StatusEffect.DropResults _ -> to.proposals.send(new ProposalsEvent.ResultsOutdated());
+      case StatusEffect.RenumberResults(String old, String id) ->
+          to.proposals.send(new ProposalsEvent.IdChanged(old, id));
       case StatusEffect.Configure wanted ->
           to.leadership.sendIfAny(facts ->
               facts
@@ -42,9 +52,9 @@ final class StatusRoutes {
       case StatusEffect.Plan(PlannerEvent event) -> to.planner.send(event);
       case StatusEffect.UpdateLedger(LedgerEvent event) -> to.ledger.send(event);
       case StatusEffect.PassResult(SeenResult result) -> {
-        to.status.send(new StatusEvent.ResultSeen(result));
+        to.planner.sendWith(facts -> facts.cib().resultRead(result));
         to.ledger.sendIfAny(
-            facts -> facts.claims().seen(result.node(), result.resource(), result.key()));
+            facts -> facts.cib().sightings().seen(result.node(), result.resource(), result.key()));
         to.planner.sendWith(facts ->
             facts.result(
                 result.resource() + " on " + result.node(),
@@ -64,10 +74,7 @@ final class StatusRoutes {
           to.nodes.sendWith(facts ->
               new NodesEvent.DevicesCorrected(
                   again.absent(), again.plannable(), facts.situation()));
-      case StatusEffect.StartDeviceRetry(String device, int failures) ->
-          to.start(
-              new Timer(Timer.Kind.DEVICE_RETRY, device),
-              TimerDurations.afterDeviceStart(failures, to.facts().options()));
+
       case StatusEffect.StartDiskGrace _ -> to.start(Timer.Kind.DISK_GRACE);
     }
   }

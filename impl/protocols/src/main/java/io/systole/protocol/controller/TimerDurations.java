@@ -4,7 +4,7 @@ import com.google.common.collect.Comparators;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
-import io.systole.protocol.status.ResultGathering;
+import io.systole.protocol.proposals.ResultGathering;
 import java.time.Duration;
 
 /** How long each timer runs, by the cluster's options. */

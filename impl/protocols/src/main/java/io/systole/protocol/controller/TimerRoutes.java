@@ -12,8 +12,7 @@ import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlanDemand;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ProposalsEvent;
-import io.systole.protocol.status.StatusEvent;
+import io.systole.protocol.proposals.ProposalsEvent;
 
 /** Passes each timer to the machine that has started it. */
 final class TimerRoutes {
@@ -64,7 +63,7 @@ final class TimerRoutes {
               new PlannerEvent.PlanWanted(PlanDemand.Level.OUTDATED, "it is time to look again"));
       case OPERATION -> to.ledger.send(new LedgerEvent.DeadlinePassed(timer.key()));
       case PENDING_ENTRY -> to.orders.send(new OrdersEvent.PendingDue(timer.key()));
-      case DEVICE_RETRY -> to.status.send(new StatusEvent.DeviceRetryDue(timer.subject()));
+      case DEVICE_RETRY -> facts.cib().deviceRetryDue(timer.subject()).ifPresent(to.planner::send);
       case PROPOSAL_RETRY -> to.proposals.send(new ProposalsEvent.Rested());
       case GATHERING -> to.proposals.send(new ProposalsEvent.GatheringPassed());
     }

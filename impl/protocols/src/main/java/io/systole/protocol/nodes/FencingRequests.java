@@ -92,7 +92,11 @@ final class FencingRequests {
     }
     results.releaseEarly(draft);
     NodeTracker tracker = draft.state().tracker();
-    Optional<NodeName> target = ended.lost().filter(node -> isCertain(tracker, ended, node));
+    Optional<NodeName> target =
+        ended
+            .loss()
+            .certainTarget(ended.situation().policy())
+            .filter(node -> isCertain(tracker, ended, node));
     draft.set(draft.state().with(new EarlyFencing(round.number(), target, Optional.empty())));
     target.ifPresent(node -> {
       draft.set(draft.state().withAdmission(old -> old.requested(node, round.number())));

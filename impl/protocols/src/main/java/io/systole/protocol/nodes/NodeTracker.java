@@ -57,6 +57,11 @@ public record NodeTracker(
     return asOf != null && counts(node, asOf);
   }
 
+  /** All nodes for which {@link #isFenced} holds. */
+  public ImmutableSortedSet<NodeName> fencedNodes() {
+    return SortedCollections.only(fencings.keySet(), this::isFenced);
+  }
+
   /** These nodes take part in an epoch: what was counted against them before is over. */
   public NodeTracker members(long epoch, Collection<NodeName> members) {
     TreeMap<NodeName, Long> last = new TreeMap<>(lastMember);

@@ -43,6 +43,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.HoldPassed _ -> MissingControllers.holdPassed(draft);
       case NodesEvent.ReturnLimitPassed(NodeName node) -> MissingControllers.giveUp(draft, node);
       case NodesEvent.MemberOverdue(NodeName node) -> Rounds.memberOverdue(draft, node);
+      case NodesEvent.FaultsObserved faults -> SickNodes.observed(draft, faults);
       case NodesEvent.FencingPlanned planned -> FencingRequests.planned(draft, planned);
       case NodesEvent.TermEnded ended -> requests.termEnded(draft, ended);
       case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);

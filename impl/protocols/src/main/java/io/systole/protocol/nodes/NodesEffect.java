@@ -42,11 +42,14 @@ public sealed interface NodesEffect {
   /** The action of the running plan needs no fencing. */
   record SkipFencing(int id) implements NodesEffect {}
 
+  /** Write the state of each cluster node, which begins the work of a DC. */
+  record RecordStandings(ImmutableSortedMap<NodeName, Standing> standings) implements NodesEffect {}
+
   /** A change of the CIB or of node attributes. */
   sealed interface Recording extends NodesEffect {}
 
-  /** Write the state of each cluster node, which begins the work of a DC. */
-  record RecordStandings(ImmutableSortedMap<NodeName, Standing> standings) implements Recording {}
+  /** Write why these nodes take no orders. An empty text ends a fault. */
+  record RecordFaults(ImmutableSortedMap<NodeName, String> faults) implements Recording {}
 
   record RecordWithoutController(NodeName node) implements Recording {}
 

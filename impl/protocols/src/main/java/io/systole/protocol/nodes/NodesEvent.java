@@ -1,5 +1,6 @@
 package io.systole.protocol.nodes;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -63,6 +64,20 @@ public sealed interface NodesEvent {
   /** An operation of the node is overdue, or its controller is silent. */
   record MemberOverdue(NodeName node) implements NodesEvent {}
 
+  /**
+   * The CIB has all edits of this DC.
+   *
+   * @param members of the view
+   * @param recorded the fault that the CIB has for each node of the view that has a state; may be
+   *     empty
+   * @param reported the faults that nodes report of their own daemons
+   */
+  record FaultsObserved(
+      ImmutableSortedSet<NodeName> members,
+      ImmutableSortedMap<NodeName, String> recorded,
+      ImmutableSortedMap<NodeName, String> reported)
+      implements NodesEvent {}
+
   // The four reasons to fence.
 
   /**
@@ -77,9 +92,9 @@ public sealed interface NodesEvent {
    * This node leads a round, and its replica has seen the end of its term.
    *
    * @param term the number of that term
-   * @param lost the node with whose fencing a plan for that replica's CIB is certain to begin
+   * @param loss as that replica's CIB shows it
    */
-  record TermEnded(Epoch round, long term, Optional<NodeName> lost, Situation situation)
+  record TermEnded(Epoch round, long term, NodeLoss loss, Situation situation)
       implements NodesEvent {}
 
   /** The last votes of an election have had their time. */

@@ -72,9 +72,7 @@ final class Rounds {
     draft.set(draft.state().with(Optional.of(dcRound)));
     RestlessNodes.holdBack(draft, round.confirmed(), round.holdLimit());
     Set<NodeName> known =
-        Sets.union(
-            Sets.union(view.members(), round.recorded()),
-            Sets.filter(tracker.fencings().keySet(), tracker::isFenced));
+        Sets.union(Sets.union(view.members(), round.recorded()), tracker.fencedNodes());
     draft.emit(
         new NodesEffect.RecordStandings(
             ImmutableSortedMap.copyOf(

@@ -2,6 +2,7 @@ package io.systole.protocol.operations;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 
 /**
@@ -15,13 +16,15 @@ import io.systole.kernel.NodeName;
  * @param batch how many operations may run in the cluster, without monitors; 0 for any number
  * @param migrations how many parts of migrations may run on a node; negative for any number
  */
+@RecordBuilder
 public record ActionLimits(
     ImmutableSortedSet<NodeName> members,
     boolean unheard,
     ImmutableSortedMap<NodeName, Places> places,
     Places otherPlaces,
     int batch,
-    int migrations) {
+    int migrations)
+    implements ActionLimitsBuilder.With {
 
   /**
    * How many operations a node runs at once.

@@ -9,6 +9,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.RefusedOrder;
+import io.systole.kernel.NodeName;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -101,6 +102,18 @@ public record LedgerState(
     return entries.values().stream()
         .filter(intent -> intent.isOpen() && !writes.unsent.contains(intent.key()))
         .collect(toImmutableList());
+  }
+
+  public boolean hasClaimsOn(NodeName node) {
+    return !holdings.claims().on(node).isEmpty();
+  }
+
+  /** Whether the node has a claim, or an operation that may give it one. */
+  public boolean mayHold(NodeName node) {
+    return hasClaimsOn(node)
+        || entries.values().stream()
+            .map(Intent::call)
+            .anyMatch(call -> call.changesRole() && call.node().equals(node));
   }
 
   /** The entries that belong into the CIB. */

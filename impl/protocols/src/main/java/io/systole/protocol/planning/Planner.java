@@ -10,9 +10,11 @@ import io.systole.protocol.planning.PlannerEffect.Wait;
 import java.util.stream.Stream;
 
 /**
- * Decides when the DC asks the scheduler, and how far a plan runs. Each event that a plan has not
- * foreseen ends it at once. The operations that have begun are in the ledger, and the next plan
- * takes them over.
+ * Decides when the DC asks the scheduler, and how far a plan runs. It also sets the node attributes
+ * that follow from results, such as fail counts, because the next plan has to see them.
+ *
+ * <p>Each event that a plan has not foreseen ends it at once. The operations that have begun are in
+ * the ledger, and the next plan takes them over.
  *
  * <p>Spec: {@code PlanningNode}.
  */
@@ -20,13 +22,14 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
 
   @Override
   public Step<PlannerState, PlannerEffect> step(PlannerState state, PlannerEvent event) {
-    if (state.stage() == PlanStage.OFF && !(event instanceof PlannerEvent.BecameDc)) {
+    if (state.stage() == PlanStage.OFF
+        && !(event instanceof PlannerEvent.BecameDc || event instanceof PlannerEvent.OfResults)) {
       return Step.refuse(state, PlannerRefusal.NOT_DC);
     }
     Draft<PlannerState, PlannerEffect> draft = new Draft<>(state);
     switch (event) {
       case PlannerEvent.BecameDc _ -> {
-        draft.set(PlannerState.off(state.questions()).at(PlanStage.SETTLING));
+        draft.set(PlannerState.off(state.questions()).withStage(PlanStage.SETTLING));
         RunningPlan.want(draft, "a round is complete");
       }
       case PlannerEvent.SteppedDown _ -> {
@@ -35,14 +38,18 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       }
       case PlannerEvent.StatesWritten _ -> statesWritten(draft);
       case PlannerEvent.CibCaughtUp _ -> caughtUp(draft);
-      case PlannerEvent.PlanWanted wanted -> wanted(draft, wanted);
+      case PlannerEvent.PlanWanted wanted -> wanted(draft, wanted.level(), wanted.reason());
+      case PlannerEvent.ChangeSeen(ChangeKind change, String node) ->
+          wanted(draft, change.level(), change.reason(node));
+      case PlannerEvent.OfResults results -> deriveAttributes(draft, results);
       case PlannerEvent.RetryDue(String reason) -> {
-        draft.set(state.owing(ImmutableSortedSet.of()));
+        draft.set(state.withOwed(ImmutableSortedSet.of()));
         RunningPlan.want(draft, reason);
       }
-      case PlannerEvent.AttributeWanted wanted -> attributeWanted(draft, wanted);
+      case PlannerEvent.AttributeWanted wanted ->
+          setBeforePlanning(draft, wanted.attribute(), wanted.value());
       case PlannerEvent.AttributeSeen seen ->
-          draft.set(state.owing(SortedCollections.without(state.owed(), seen.attribute())));
+          draft.set(state.withOwed(SortedCollections.without(state.owed(), seen.attribute())));
       case PlannerEvent.RemoteFenced(NodeName node) -> RunningPlan.remoteFenced(draft, node);
       case PlannerEvent.AskDue due -> ask(draft, due);
       case PlannerEvent.DelayPassed _ -> delayPassed(draft);
@@ -69,7 +76,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       draft.refuse(PlannerRefusal.OTHER_STAGE);
       return;
     }
-    draft.set(draft.state().at(PlanStage.IDLE));
+    draft.set(draft.state().withStage(PlanStage.IDLE));
     draft.emit(new PlannerEffect.CountFailures());
   }
 
@@ -83,23 +90,51 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
   }
 
   private static void wanted(
-      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.PlanWanted wanted) {
+      Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
     PlannerState state = draft.state();
-    if (wanted.level() == PlanDemand.Level.OUTDATED) {
+    if (level == PlanDemand.Level.OUTDATED) {
       // A plan must not overtake an attribute that it has to see.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
-      draft.set(state.with(state.demand().withChanges(changes)));
+      draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
-    RunningPlan.raise(draft, wanted.level(), wanted.reason());
+    RunningPlan.raise(draft, level, reason);
+  }
+
+  private static void deriveAttributes(
+      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.OfResults event) {
+    switch (event) {
+      case PlannerEvent.ResultRead(OperationResult result, ResultFacts facts) -> {
+        if (!result.asExpected()) {
+          FailureCounter.count(draft, result, facts);
+        }
+        DeviceRetries.seen(draft, result, facts);
+        PromotionHolds.seen(draft, result, facts);
+      }
+      case PlannerEvent.FailuresFound found -> {
+        for (OperationResult failure : found.failures()) {
+          if (FailureCounter.isNew(failure, found.facts())) {
+            FailureCounter.count(draft, failure, found.facts());
+          }
+          DeviceRetries.seen(draft, failure, found.facts());
+        }
+      }
+      case PlannerEvent.DeviceRetryDue due -> DeviceRetries.due(draft, due);
+      case PlannerEvent.HoldsScored scored ->
+          scored
+              .holds()
+              .forEach(hold -> draft.emit(PlannerEffect.removal(hold.node(), hold.name())));
+    }
   }
 
   /** The scheduler is asked once it can see the value, or after a pause if that never comes. */
-  private static void attributeWanted(
-      Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AttributeWanted wanted) {
+  static void setBeforePlanning(
+      Draft<PlannerState, PlannerEffect> draft, NodeAttribute attribute, String value) {
     PlannerState state = draft.state();
-    draft.set(state.owing(SortedCollections.with(state.owed(), wanted.attribute())));
-    draft.emit(new PlannerEffect.SetAttribute(wanted.attribute(), wanted.value()));
-    draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
+    if (state.stage() != PlanStage.OFF) {
+      draft.set(state.withOwed(SortedCollections.with(state.owed(), attribute)));
+      draft.emit(new PlannerEffect.SetAttribute(attribute, value));
+      draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
+    }
   }
 
   /** Only a starved DC asks before it writes further attributes. */
@@ -116,7 +151,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       draft.emit(new PlannerEffect.CancelTimer(Wait.SCHEDULE_RETRY));
       draft.emit(new PlannerEffect.AskScheduler(draft.state().questions()));
     } else if (demand.delay() == PlanDemand.Delay.NOT_BEGUN) {
-      draft.set(state.with(demand.with(PlanDemand.Delay.RUNNING)));
+      draft.set(state.withDemand(demand.with(PlanDemand.Delay.RUNNING)));
       draft.emit(new PlannerEffect.StartTimer(Wait.TRANSITION_DELAY));
     }
   }
@@ -124,7 +159,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
   private static void delayPassed(Draft<PlannerState, PlannerEffect> draft) {
     PlanDemand demand = draft.state().demand();
     if (demand.delay() == PlanDemand.Delay.RUNNING) {
-      draft.set(draft.state().with(demand.with(PlanDemand.Delay.OVER)));
+      draft.set(draft.state().withDemand(demand.with(PlanDemand.Delay.OVER)));
     }
   }
 
@@ -134,7 +169,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     if (!awaits(state, plan.number())) {
       draft.refuse(PlannerRefusal.NOT_ASKED);
     } else if (state.demand().endsPlan()) {
-      draft.set(state.at(PlanStage.IDLE));
+      draft.set(state.withStage(PlanStage.IDLE));
     } else {
       draft.emit(new PlannerEffect.ReadPlan(plan.number(), plan.graph(), plan.nowSeconds()));
     }
@@ -148,9 +183,9 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
     draft.set(
         state
-            .at(PlanStage.RUNNING)
-            .with(state.demand().with(PlanDemand.Delay.NOT_BEGUN))
-            .with(PlanLinks.NONE));
+            .withStage(PlanStage.RUNNING)
+            .withDemand(state.demand().with(PlanDemand.Delay.NOT_BEGUN))
+            .withLinks(PlanLinks.NONE));
     draft.emit(
         plan.recheck()
             .<PlannerEffect>map(PlannerEffect.StartRecheck::new)
@@ -160,7 +195,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
 
   private static void failed(Draft<PlannerState, PlannerEffect> draft, long number) {
     if (awaits(draft.state(), number)) {
-      draft.set(draft.state().at(PlanStage.IDLE));
+      draft.set(draft.state().withStage(PlanStage.IDLE));
       draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
     } else {
       draft.refuse(PlannerRefusal.NOT_ASKED);
@@ -169,7 +204,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
 
   private static void schedulerLost(Draft<PlannerState, PlannerEffect> draft) {
     if (draft.state().stage() == PlanStage.ASKED) {
-      draft.set(draft.state().at(PlanStage.IDLE));
+      draft.set(draft.state().withStage(PlanStage.IDLE));
       RunningPlan.want(draft, "the scheduler was restarted");
     }
   }

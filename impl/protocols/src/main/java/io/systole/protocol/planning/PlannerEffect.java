@@ -2,10 +2,12 @@ package io.systole.protocol.planning;
 
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The outputs of {@link Planner}. */
 public sealed interface PlannerEffect {
@@ -15,7 +17,19 @@ public sealed interface PlannerEffect {
 
   record OpenLedger() implements PlannerEffect {}
 
-  record SetAttribute(PlannerState.Attribute attribute, String value) implements PlannerEffect {}
+  /** Set a node attribute. The next plan waits until the CIB has it. */
+  record SetAttribute(NodeAttribute attribute, String value) implements PlannerEffect {}
+
+  /** Set or remove a node attribute for which no plan waits. The value {@code value++} adds one. */
+  record UpdateAttribute(NodeName node, String name, Optional<String> value)
+      implements PlannerEffect {}
+
+  static PlannerEffect removal(NodeName node, String attribute) {
+    return new UpdateAttribute(node, attribute, Optional.empty());
+  }
+
+  /** The pause grows with the failures in a row. */
+  record StartDeviceRetry(String device, int failures) implements PlannerEffect {}
 
   record AskScheduler(long number) implements PlannerEffect {}
 

@@ -1,5 +1,6 @@
 package io.systole.protocol.planning;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
@@ -29,15 +30,41 @@ public sealed interface PlannerEvent {
 
   record PlanWanted(PlanDemand.Level level, String reason) implements PlannerEvent {}
 
+  /** The CIB has a change that no plan has caused. The label names its node, if it has one. */
+  record ChangeSeen(ChangeKind change, String label) implements PlannerEvent {}
+
   /** A timer requests a new plan, whichever attributes are missing. */
   record RetryDue(String reason) implements PlannerEvent {}
 
   /** The DC sets an attribute that the next plan has to see. */
-  record AttributeWanted(PlannerState.Attribute attribute, String value) implements PlannerEvent {}
+  record AttributeWanted(NodeAttribute attribute, String value) implements PlannerEvent {}
 
-  record AttributeSeen(PlannerState.Attribute attribute) implements PlannerEvent {}
+  record AttributeSeen(NodeAttribute attribute) implements PlannerEvent {}
 
   record RemoteFenced(NodeName node) implements PlannerEvent {}
+
+  /** An event from which node attributes follow. The DC may have stepped down since it read it. */
+  sealed interface OfResults extends PlannerEvent {}
+
+  /** The CIB has a new result. */
+  record ResultRead(OperationResult result, ResultFacts facts) implements OfResults {}
+
+  /** A new DC has found these failures in the CIB. Some may be from the time without a DC. */
+  record FailuresFound(ImmutableList<OperationResult> failures, ResultFacts facts)
+      implements OfResults {}
+
+  /**
+   * The pause after a failed start of a fence device is over.
+   *
+   * @param failedOn the members whose history has a failed start of the device
+   * @param running whether the device runs on a member
+   */
+  record DeviceRetryDue(
+      String device, ImmutableList<NodeName> failedOn, boolean running, ResultFacts facts)
+      implements OfResults {}
+
+  /** The instances of these holds have a score now. No attribute manager sees a permanent one. */
+  record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
   // The scheduler.
 

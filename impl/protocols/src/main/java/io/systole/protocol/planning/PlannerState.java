@@ -1,7 +1,7 @@
 package io.systole.protocol.planning;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.kernel.NodeName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * The DC's planning.
@@ -10,24 +10,16 @@ import io.systole.kernel.NodeName;
  * @param questions how often the scheduler was asked. It is the number of the last question
  * @param owed the attributes that the scheduler should see before it plans
  */
+@RecordBuilder
 public record PlannerState(
     PlanStage stage,
     PlanDemand demand,
     long questions,
-    ImmutableSortedSet<Attribute> owed,
-    PlanLinks links) {
+    ImmutableSortedSet<NodeAttribute> owed,
+    PlanLinks links)
+    implements PlannerStateBuilder.With {
 
   public static final PlannerState INITIAL = off(0);
-
-  /** A transient attribute of a node. */
-  public record Attribute(NodeName node, String name) implements Comparable<Attribute> {
-
-    @Override
-    public int compareTo(Attribute other) {
-      int byNode = node.compareTo(other.node);
-      return byNode != 0 ? byNode : name.compareTo(other.name);
-    }
-  }
 
   static PlannerState off(long questions) {
     return new PlannerState(
@@ -51,22 +43,6 @@ public record PlannerState(
   /** Whether the DC runs no plan, could ask for one, and has no reason to. */
   public boolean rests(Readiness readiness) {
     return stage == PlanStage.IDLE && owed.isEmpty() && !demand.exists() && readiness.isComplete();
-  }
-
-  PlannerState at(PlanStage next) {
-    return new PlannerState(next, demand, questions, owed, links);
-  }
-
-  PlannerState with(PlanDemand next) {
-    return new PlannerState(stage, next, questions, owed, links);
-  }
-
-  PlannerState with(PlanLinks next) {
-    return new PlannerState(stage, demand, questions, owed, next);
-  }
-
-  PlannerState owing(ImmutableSortedSet<Attribute> next) {
-    return new PlannerState(stage, demand, questions, next, links);
   }
 
   PlannerState asking() {

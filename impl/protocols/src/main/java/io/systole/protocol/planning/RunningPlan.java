@@ -19,7 +19,7 @@ final class RunningPlan {
 
   static void raise(
       Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
-    draft.set(draft.state().with(draft.state().demand().raised(level, reason)));
+    draft.set(draft.state().withDemand(draft.state().demand().raised(level, reason)));
     if (draft.state().isRunning() && draft.state().demand().endsPlan()) {
       drop(draft);
     }
@@ -55,7 +55,7 @@ final class RunningPlan {
       PlannerState state = draft.state();
       due.key()
           .ifPresentOrElse(
-              key -> draft.set(state.with(state.links().awaiting(key, due.action().id()))),
+              key -> draft.set(state.withLinks(state.links().awaiting(key, due.action().id()))),
               () -> actionEnded(draft, due.action(), /* succeeded= */ true));
     }
   }
@@ -130,7 +130,7 @@ final class RunningPlan {
 
   /** A plan that waits for itself is made anew after a pause. */
   static void ended(Draft<PlannerState, PlannerEffect> draft, boolean complete) {
-    draft.set(draft.state().at(PlanStage.IDLE));
+    draft.set(draft.state().withStage(PlanStage.IDLE));
     progressed(draft);
     if (!complete) {
       draft.emit(new PlannerEffect.StartTimer(Wait.SCHEDULE_RETRY));
@@ -139,16 +139,16 @@ final class RunningPlan {
 
   /** The running plan has sent the orders that it could send. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
-    draft.set(draft.state().with(draft.state().demand().withChanges(0)));
+    draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }
 
   private static void drop(Draft<PlannerState, PlannerEffect> draft) {
-    draft.set(draft.state().at(PlanStage.IDLE));
+    draft.set(draft.state().withStage(PlanStage.IDLE));
     draft.emit(new PlannerEffect.DropPlan());
   }
 
   private static void stall(Draft<PlannerState, PlannerEffect> draft, int action) {
-    draft.set(draft.state().with(draft.state().links().stalling(action)));
+    draft.set(draft.state().withLinks(draft.state().links().stalling(action)));
   }
 
   /** Refuses the event unless a plan runs. */

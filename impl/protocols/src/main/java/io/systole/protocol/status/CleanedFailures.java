@@ -4,10 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
+import io.systole.cib.FailCountKey;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An administrator who cleans up after a failure removes it from the CIB. So do an expiry and the
@@ -18,44 +21,70 @@ final class CleanedFailures {
   private CleanedFailures() {}
 
   /**
-   * Has the executor forget the failures that a change has removed. While the node joins, a CIB may
-   * come from another partition, which has never seen them.
+   * The failures that a change has removed from this node and from the remote nodes that it holds.
    */
-  static void cibChanged(StatusStep step, Cib before, Cib after) {
-    if (step.scope().join().phase() != MemberPhase.CONFIRMED) {
-      return;
-    }
-    for (SeenResult gone : CibDifference.removed(before, after, state -> isOwn(step, state))) {
-      forget(step, gone);
-    }
+  static Stream<StatusEffect> removed(Cib before, Cib after, NodeName self) {
+    return CibDifference.removed(before, after, state -> isOwn(self, state)).stream()
+        .flatMap(CleanedFailures::forget);
   }
 
-  /** The same for a clean-up that this controller has not seen. */
-  static void historyTold(StatusStep step, NodeName node, Element history) {
-    ImmutableMap<String, Element> known = SeenResult.resources(step.cib().nodeState(node));
+  /** The failures of an executor's history that were cleaned up while this controller was away. */
+  static List<StatusEffect> missed(Cib cib, NodeName node, Element history) {
+    ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(node));
+    List<StatusEffect> effects = new ArrayList<>();
     for (Element resource : history.children()) {
       Element kept = withoutIn(resource, Optional.ofNullable(known.get(resource.id())));
       resource.children().stream()
           .filter(entry -> !kept.children().contains(entry))
-          .forEach(entry -> forget(step, new SeenResult(node, resource.id(), entry)));
+          .flatMap(entry -> forget(new SeenResult(node, resource.id(), entry)))
+          .forEachOrdered(effects::add);
     }
+    return effects;
+  }
+
+  /** Removes the failure whose count was deleted. Otherwise the next DC would count it again. */
+  static Stream<StatusEffect> ofDeletedCount(Cib cib, NodeName node, String attribute) {
+    return FailCountKey.ofCount(attribute).isEmpty()
+        ? Stream.empty()
+        : SeenResult.of(node, cib.nodeState(node)).stream()
+            .filter(result ->
+                SeenResult.isFailureEntry(result.operation())
+                    && FailCountKey.of(
+                            result.resource(),
+                            result.record().operation(),
+                            result.record().intervalMillis())
+                        .countAttribute()
+                        .equals(attribute))
+            .map(result ->
+                StatusEffect.upkeep(HistoryEdits.forgetFailure(cib, node, result.resource())));
+  }
+
+  /** Removes a resource's fail counts and its last failure on a node. */
+  static List<StatusEffect> clear(StatusState status, NodeName node, String resource) {
+    return Stream.concat(
+            status.attributesOf(node).keySet().stream()
+                .filter(name -> FailCountKey.isAbout(name, resource))
+                .map(name -> new StatusEffect.UpdateAttribute(node, name, Optional.empty())),
+            Stream.of(
+                StatusEffect.upkeep(HistoryEdits.forgetFailure(status.cib(), node, resource))))
+        .toList();
   }
 
   /** Whether it is the state of this node, or of a remote node that it holds. */
-  static boolean isOwn(StatusStep step, Element state) {
+  static boolean isOwn(NodeName self, Element state) {
     return state
         .attribute(RemoteNodeWriter.HOST, state.attribute("uname", ""))
-        .equals(step.self().value());
+        .equals(self.value());
   }
 
-  /** A failure that a command or the controller has written is in no journal. */
-  private static void forget(StatusStep step, SeenResult result) {
+  /** A failure that a command or the controller has written is in no executor's journal. */
+  private static Stream<StatusEffect> forget(SeenResult result) {
     Element entry = result.operation();
-    if (SeenResult.isFailureEntry(entry)
-        && SeenResult.callOf(entry) > 0
-        && result.at().isPresent()) {
-      step.emit(new StatusEffect.ForgetFailure(result.node(), result.resource(), entry));
-    }
+    return SeenResult.isFailureEntry(entry)
+            && SeenResult.callOf(entry) > 0
+            && result.at().isPresent()
+        ? Stream.of(new StatusEffect.ForgetFailure(result.node(), result.resource(), entry))
+        : Stream.empty();
   }
 
   /**

@@ -6,7 +6,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
-import io.systole.protocol.join.MemberPhase;
+import io.systole.cib.NodeState;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.Set;
@@ -18,19 +19,19 @@ import java.util.Set;
 final class DeletedResources {
   private DeletedResources() {}
 
-  static void cibChanged(StatusStep step, Cib before, Cib after) {
-    if (step.scope().join().phase() != MemberPhase.CONFIRMED
-        || before.section(CibSection.RESOURCES).equals(after.section(CibSection.RESOURCES))) {
-      return;
+  /**
+   * Whether a change has deleted a resource that has no history on this node or its remote nodes.
+   */
+  static boolean anyWithoutHistory(Cib before, Cib after, NodeName self) {
+    if (before.section(CibSection.RESOURCES).equals(after.section(CibSection.RESOURCES))) {
+      return false;
     }
     Set<String> deleted = Sets.difference(primitives(before), primitives(after)).immutableCopy();
-    if (!deleted.isEmpty()
-        && after.status().children("node_state").stream()
-            .filter(state -> CleanedFailures.isOwn(step, state))
+    return !deleted.isEmpty()
+        && after.status().children(NodeState.TAG).stream()
+            .filter(state -> CleanedFailures.isOwn(self, state))
             .anyMatch(
-                state -> !SeenResult.resources(Optional.of(state)).keySet().containsAll(deleted))) {
-      step.emit(new StatusEffect.AskHistory());
-    }
+                state -> !SeenResult.resources(Optional.of(state)).keySet().containsAll(deleted));
   }
 
   private static ImmutableSet<String> primitives(Cib cib) {

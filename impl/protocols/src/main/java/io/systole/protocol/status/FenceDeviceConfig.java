@@ -1,5 +1,7 @@
 package io.systole.protocol.status;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
@@ -7,11 +9,9 @@ import io.systole.cib.resources.FenceDevices;
 import io.systole.cib.resources.FencingTopology;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
-import io.systole.kernel.Epoch;
+import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.View;
 import io.systole.protocol.evidence.EvidenceOption;
-import io.systole.protocol.nodes.Service;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Map;
@@ -26,53 +26,55 @@ public final class FenceDeviceConfig {
 
   private FenceDeviceConfig() {}
 
-  /** The devices that the fencer has may be wrong when the quorum has come or gone. */
-  static void viewChanged(StatusStep step, View view) {
-    if (step.scope().join().view().filter(old -> old.quorate() != view.quorate()).isPresent()) {
-      step.set(step.state().pushing(Optional.empty()));
-    }
-  }
-
-  static void push(StatusStep step) {
-    StatusState status = step.state();
-    Epoch epoch = step.scope().join().seen();
+  /** Sends the devices if the fencer does not have them under this epoch. */
+  static void push(
+      Draft<StatusState, StatusEffect> draft, NodeName self, StatusEvent.DevicesDue due) {
+    StatusState status = draft.state();
     Cib cib = status.cib();
-    // Before the first CIB there are no levels yet, which is not the same as none.
-    if (!step.scope().participation().has(Service.FENCER)
-        || epoch.number() == 0
-        || cib.equals(Cib.empty())) {
-      return;
-    }
-    boolean quorate = step.scope().join().view().filter(View::quorate).isPresent();
     Optional<StatusState.Pushed> before =
-        status.pushed().filter(pushed -> pushed.epoch().equals(epoch));
-    if (before
-        .filter(pushed -> pushed.quorate() == quorate && stillHolds(pushed, status, step.self()))
-        .isPresent()) {
+        status.pushed().filter(pushed -> pushed.epoch().equals(due.epoch()));
+    // Before the first CIB there are no levels yet, which is not the same as none.
+    if (cib.equals(Cib.empty())
+        || before
+            .filter(pushed -> pushed.quorate() == due.quorate() && stillHolds(pushed, status, self))
+            .isPresent()) {
       return;
     }
-    Element configured = DeviceCorrection.devices(step);
+    Element configured = devices(status, self);
     if (EvidenceOption.isInEffect(status.options())) {
       configured = configured.with(EvidenceOption.ATTRIBUTE, "true");
     }
-    // A node that waits without quorum may be the one that is to be fenced.
     Element devices =
-        WatchdogFencing.device(status)
-            .filter(_ -> quorate)
+        WatchdogAttributes.targets(status, due.quorate())
+            .device()
             .map(configured::plus)
             .orElse(configured);
     StatusState.Devices sent =
         new StatusState.Devices(
-            devices.children("device").stream()
-                .map(Element::id)
-                .collect(ImmutableList.toImmutableList()),
+            devices.children("device").stream().map(Element::id).collect(toImmutableList()),
             devices.digest());
-    StatusState.Pushed pushed =
-        new StatusState.Pushed(epoch, cib, status.cibAtSeconds(), quorate, cib.hasDateRule(), sent);
-    step.set(status.pushing(Optional.of(pushed)));
+    draft.set(
+        status.withPushed(
+            Optional.of(
+                new StatusState.Pushed(
+                    due.epoch(),
+                    cib,
+                    status.cibAtSeconds(),
+                    due.quorate(),
+                    cib.hasDateRule(),
+                    sent))));
     if (before.filter(last -> last.devices().equals(sent)).isEmpty()) {
-      step.emit(new StatusEffect.PushDevices(epoch, devices));
+      draft.emit(new StatusEffect.PushDevices(due.epoch(), devices));
     }
+  }
+
+  /**
+   * The devices for this node's fencer. A correction that waits for a fencing already counts, so
+   * that a survivor can fence its peer with it (ADR 40). The scheduler and the options stay with
+   * the acknowledged configuration.
+   */
+  static Element devices(StatusState status, NodeName self) {
+    return devices(status.replica().held().orElse(status.cib()), status.cibAtSeconds(), self);
   }
 
   /**

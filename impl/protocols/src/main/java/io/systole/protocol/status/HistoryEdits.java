@@ -2,6 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import com.google.common.collect.PeekingIterator;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
@@ -10,7 +11,6 @@ import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.operations.Order;
-import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Edits of a node's history of operations in the CIB. */
-final class HistoryEdits {
+public final class HistoryEdits {
 
   private static final String STATUS = "status";
 
@@ -29,7 +29,7 @@ final class HistoryEdits {
   private HistoryEdits() {}
 
   /** The results of one operation. */
-  static CibEdit add(String id, NodeName node, Element resource) {
+  public static CibEdit add(String id, NodeName node, Element resource) {
     return inHistory(id, node, Element.of("lrm_resources").plus(resource));
   }
 
@@ -46,11 +46,11 @@ final class HistoryEdits {
   }
 
   /** The whole history, in place of what the CIB had. */
-  static ImmutableList<CibEdit> replace(String id, NodeName node, Element resources) {
+  public static ImmutableList<CibEdit> replace(String id, NodeName node, Element resources) {
     return ImmutableList.of(dropAll(id), inHistory(id, node, resources));
   }
 
-  static CibEdit dropAll(String id) {
+  public static CibEdit dropAll(String id) {
     return new CibEdit.Delete(STATUS, Element.of("lrm", "id", id));
   }
 
@@ -58,7 +58,7 @@ final class HistoryEdits {
    * Makes one edit of each run of results of one node. Each edit copies that node's list of
    * resources, on all nodes.
    */
-  static ImmutableList<CibEdit> joined(List<CibEdit> edits) {
+  public static ImmutableList<CibEdit> joined(List<CibEdit> edits) {
     ImmutableList.Builder<CibEdit> all = ImmutableList.builder();
     PeekingIterator<CibEdit> rest = Iterators.peekingIterator(edits.iterator());
     while (rest.hasNext()) {
@@ -81,7 +81,7 @@ final class HistoryEdits {
   }
 
   /** The same edits for a node whose id has changed. */
-  static ImmutableList<CibEdit> moved(ImmutableList<CibEdit> edits, String old, String id) {
+  public static ImmutableList<CibEdit> moved(ImmutableList<CibEdit> edits, String old, String id) {
     return edits.stream()
         .map(edit -> moved(edit, old, id))
         .collect(ImmutableList.toImmutableList());
@@ -136,7 +136,7 @@ final class HistoryEdits {
    * want an empty one deleted again and again. The element is the same on all nodes, so this one is
    * marked first.
    */
-  static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
+  public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
     return ImmutableList.of(add(id, node, marked), new CibEdit.Delete(STATUS, marked));
   }
@@ -197,13 +197,11 @@ final class HistoryEdits {
         .orElse("0");
   }
 
-  static void forgetFailure(StatusStep step, String resource, NodeName node) {
+  /** The removal of a resource's last failure from a node's history. */
+  static ImmutableList<CibEdit> forgetFailure(Cib cib, NodeName node, String resource) {
     List<Element> entries =
-        SeenResult.of(node, step.cib().nodeState(node)).stream()
-            .map(SeenResult::operation)
-            .toList();
-    step.propose(
-        Purpose.UPKEEP, remove(step.cib(), node, resource, goesWithFailure(resource, entries)));
+        Lists.transform(SeenResult.of(node, cib.nodeState(node)), SeenResult::operation);
+    return remove(cib, node, resource, goesWithFailure(resource, entries));
   }
 
   /**

@@ -10,58 +10,47 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.operations.ActionLimits;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
-import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Writes the operations of this node's executor into the CIB. */
-final class HistoryWriter {
+/**
+ * Writes the operations of this node's executor into the CIB.
+ *
+ * @param places how many operations this node runs at once. It reports that with its history
+ */
+record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
 
-  private HistoryWriter() {}
-
-  static void write(StatusStep step, OrdersEffect.Write change) {
-    switch (change) {
-      case OrdersEffect.WritePending(Order order) -> pending(step, order);
+  List<StatusEffect> write(OrdersEffect.Write change, long nowSeconds) {
+    return switch (change) {
+      case OrdersEffect.WritePending(Order order) -> pending(order, nowSeconds);
       case OrdersEffect.RemovePending(TransitionKey key) ->
-          results(step, ImmutableList.of(pendingRemoval(key)));
-      case OrdersEffect.WriteResult result -> result(step, result);
+          results(ImmutableList.of(pendingRemoval(key)));
+      case OrdersEffect.WriteResult result -> result(result);
       case OrdersEffect.WriteNotification(TransitionKey key, Element result) ->
-          add(step, OrderReader.entryOf(step.cib(), key).orElseThrow().call().node(), result);
+          results(
+              ImmutableList.of(
+                  add(OrderReader.entryOf(cib, key).orElseThrow().call().node(), result)));
       case OrdersEffect.WriteRefusal(Order order, String reason) -> {
-        NodeName node = place(step, Optional.of(order));
-        add(step, node, HistoryEdits.notDone(node, order, reason));
+        NodeName node = place(Optional.of(order));
+        yield results(ImmutableList.of(add(node, HistoryEdits.notDone(node, order, reason))));
       }
-      case OrdersEffect.RemoveMonitor(Order order) -> removeMonitor(step, order);
-      case OrdersEffect.RemoveResource(Optional<Order> order, String resource) -> {
-        NodeName node = place(step, order);
-        results(step, HistoryEdits.drop(step.idOf(node), node, resource));
-      }
-      case OrdersEffect.WriteHistory whole -> replace(step, whole);
-    }
-  }
-
-  /**
-   * A node's executor answers before the node has the cluster's CIB. So its waiting results may
-   * have an id that belongs to another node there.
-   */
-  static void cibChanged(StatusStep step, Cib before) {
-    if (step.state().replica().synchronised() || step.scope().proposals().waiting().isEmpty()) {
-      return;
-    }
-    String old = NodeIds.ofMember(before, step.scope().settings(), step.self());
-    String id = NodeIds.ofMember(step.cib(), step.scope().settings(), step.self());
-    if (!old.equals(id)) {
-      step.queue(new ProposalsEvent.IdChanged(old, id));
-    }
+      case OrdersEffect.RemoveMonitor(Order order) -> results(removeMonitor(order));
+      case OrdersEffect.RemoveResource(Optional<Order> order, String resource) ->
+          results(HistoryEdits.drop(ids.of(cib, place(order)), place(order), resource));
+      case OrdersEffect.WriteHistory whole -> replace(whole);
+    };
   }
 
   /** This node's part of its executor's history, as the CIB is to have it. */
-  static Element own(StatusView view, Element history) {
-    Optional<Element> known = view.cib().nodeState(view.self());
+  static Element own(Cib cib, NodeName self, Element history) {
+    Optional<Element> known = cib.nodeState(self);
     return ShutdownLockWriter.kept(CleanedFailures.without(local(history), known), known);
   }
 
@@ -70,93 +59,98 @@ final class HistoryWriter {
   }
 
   /** The history of a remote node is merged, so its pending entries have to be removed. */
-  private static void replace(StatusStep step, OrdersEffect.WriteHistory whole) {
+  private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();
-    CleanedFailures.historyTold(step, step.self(), local(history));
+    NodeName self = ids.self();
+    List<StatusEffect> effects = new ArrayList<>(CleanedFailures.missed(cib, self, local(history)));
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     if (history.child(RemoteNodeWriter.HISTORY).isPresent()) {
       whole.shown().forEach(key -> edits.add(pendingRemoval(key)));
     }
-    Element own = NodePlaces.writtenTo(own(step.view(), history), step.scope().settings().places());
-    edits.addAll(HistoryEdits.replace(step.idOf(step.self()), step.self(), own));
-    edits.addAll(RemoteNodeWriter.reconciled(step, history));
-    step.queue(new ProposalsEvent.ResultsOutdated());
-    step.propose(whole.forRound() ? Purpose.HISTORY : Purpose.RESULTS, edits.build());
+    Element own = NodePlaces.writtenTo(own(cib, self, history), places);
+    edits.addAll(HistoryEdits.replace(ids.of(cib, self), self, own));
+    edits.addAll(new RemoteNodeWriter(cib, ids).reconciled(history, effects::add));
+    effects.add(new StatusEffect.DropResults());
+    effects.add(
+        new StatusEffect.Propose(
+            whole.forRound() ? Purpose.HISTORY : Purpose.RESULTS, "", edits.build()));
+    return effects;
   }
 
-  private static void pending(StatusStep step, Order order) {
-    NodeName node = place(step, Optional.of(order));
+  private List<StatusEffect> pending(Order order, long nowSeconds) {
+    NodeName node = place(Optional.of(order));
     try {
       OperationOrder parsed = OperationOrder.parse(order.operation());
-      add(step, node, LrmHistory.pending(parsed, node, 1000 * step.state().cibAtSeconds()));
+      return results(
+          ImmutableList.of(add(node, LrmHistory.pending(parsed, node, 1000 * nowSeconds))));
     } catch (XmlException e) {
       // The executor refuses the same order, and reports the reason.
+      return List.of();
     }
   }
 
-  private static void result(StatusStep step, OrdersEffect.WriteResult write) {
-    NodeName node = OrderReader.nodeOf(write.result(), step.self());
-    Optional<Element> known = SeenResult.resource(step.cib().nodeState(node), write.result().id());
+  private List<StatusEffect> result(OrdersEffect.WriteResult write) {
+    NodeName node = OrderReader.nodeOf(write.result(), ids.self());
+    Optional<Element> known = SeenResult.resource(cib.nodeState(node), write.result().id());
     Optional<String> lock =
         write.order().isPresent()
             ? write.order().get().operation().attribute(Intent.LOCK)
-            : OrderReader.entryOf(step.cib(), write.key())
+            : OrderReader.entryOf(cib, write.key())
                 .map(intent -> intent.details().meta().get(Intent.LOCK));
     Element result = ShutdownLockWriter.written(local(write.result()), lock, known);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    edits.add(HistoryEdits.add(step.idOf(node), node, result));
+    edits.add(add(node, result));
     if (write.shown()) {
       edits.add(pendingRemoval(write.key()));
     }
-    edits.addAll(RemoteNodeWriter.after(step, write.result()));
-    RemoteNodeWriter.alive(step, node, result).ifPresent(edits::add);
+    List<StatusEffect> effects = new ArrayList<>();
+    RemoteNodeWriter remote = new RemoteNodeWriter(cib, ids);
+    edits.addAll(remote.after(write.result(), effects::add));
+    remote.alive(node, result).ifPresent(edits::add);
     boolean connection = RemoteConnections.isConnection(result);
     if (result.children("lrm_rsc_op").stream()
         .anyMatch(entry -> SeenResult.endsRecurring(entry, connection))) {
-      edits.addAll(HistoryEdits.remove(step.cib(), node, result.id(), SeenResult::recurs));
+      edits.addAll(HistoryEdits.remove(cib, node, result.id(), SeenResult::recurs));
     }
-    step.queue(
-        new ProposalsEvent.ResultsWanted(
-            step.scope().join().seen(), edits.build(), write.further()));
+    effects.add(new StatusEffect.ProposeResults(edits.build(), write.further()));
+    return effects;
   }
 
-  private static void removeMonitor(StatusStep step, Order order) {
+  private ImmutableList<CibEdit> removeMonitor(Order order) {
     String interval = OrderReader.meta(order.operation(), "CRM_meta_interval");
     String name = OrderReader.meta(order.operation(), "CRM_meta_operation");
-    NodeName node = place(step, Optional.of(order));
+    NodeName node = place(Optional.of(order));
     String resource = OrderReader.resourceOf(order);
     Predicate<Element> isCancelled =
         entry ->
             entry.attribute("operation", "").equals(name)
                 && entry.attribute("interval", "").equals(interval);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    SeenResult.resource(step.cib().nodeState(node), resource).stream()
+    SeenResult.resource(cib.nodeState(node), resource).stream()
         .flatMap(history -> history.children().stream())
         .filter(isCancelled.and(SeenResult::isFailureEntry))
         .forEach(failure ->
-            edits.add(HistoryEdits.markCancelled(step.idOf(node), node, resource, failure)));
-    edits.addAll(
-        HistoryEdits.remove(step.cib(), node, resource, isCancelled.and(SeenResult::recurs)));
-    results(step, edits.build());
+            edits.add(HistoryEdits.markCancelled(ids.of(cib, node), node, resource, failure)));
+    edits.addAll(HistoryEdits.remove(cib, node, resource, isCancelled.and(SeenResult::recurs)));
+    return edits.build();
   }
 
   /** The node whose history has the result of an order: this one, or a remote one. */
-  private static NodeName place(StatusStep step, Optional<Order> order) {
-    return order.map(Order::operation).flatMap(RemoteConnections::target).orElse(step.self());
+  private NodeName place(Optional<Order> order) {
+    return order.map(Order::operation).flatMap(RemoteConnections::target).orElse(ids.self());
   }
 
   private static CibEdit pendingRemoval(TransitionKey key) {
     return new CibEdit.Delete("status", OperationRecord.pendingOf(key));
   }
 
-  private static void add(StatusStep step, NodeName node, Element resource) {
-    results(step, ImmutableList.of(HistoryEdits.add(step.idOf(node), node, resource)));
+  private CibEdit add(NodeName node, Element resource) {
+    return HistoryEdits.add(ids.of(cib, node), node, resource);
   }
 
-  private static void results(StatusStep step, ImmutableList<CibEdit> edits) {
-    if (!edits.isEmpty()) {
-      step.queue(
-          new ProposalsEvent.ResultsWanted(step.scope().join().seen(), edits, Optional.empty()));
-    }
+  private static List<StatusEffect> results(ImmutableList<CibEdit> edits) {
+    return edits.isEmpty()
+        ? List.of()
+        : List.of(new StatusEffect.ProposeResults(edits, Optional.empty()));
   }
 }

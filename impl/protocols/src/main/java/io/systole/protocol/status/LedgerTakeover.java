@@ -3,50 +3,31 @@ package io.systole.protocol.status;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Intent;
-import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.RunningOperations;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
-import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.operations.InheritedOperation;
-import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the ledger of an earlier round, and the reports of the members about its entries. */
 public final class LedgerTakeover {
 
   private LedgerTakeover() {}
 
-  static void open(StatusStep step) {
-    Cib cib = step.cib();
-    step.set(
-        step.state()
-            .with(
-                new StatusState.Capacity(
-                    NodePlaces.reported(cib, step.dcRound().orElseThrow().members()),
-                    NodePlaces.NO_PLAN,
-                    step.state().capacity().nowSeconds())));
-    step.emit(
-        new StatusEffect.UpdateLedger(
-            new LedgerEvent.LedgerOpened(
-                LedgerSection.read(cib.status()), RunningOperations.reported(cib.root()))));
-  }
-
-  public static InheritedOperation inherited(StatusView view, Intent intent) {
-    Cib cib = view.cib();
+  public static InheritedOperation inherited(
+      Cib cib, NodeIds ids, Set<NodeName> members, Intent intent) {
     Intent.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
     // A pending entry of a remote node has no host if the status has lost it. No member reports it.
-    boolean hostless = view.isRemote(call.performer());
+    boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),
-        hostless
-            || view.scope().nodes().dcRound().orElseThrow().members().contains(call.performer()),
+        hostless || members.contains(call.performer()),
         (call.node().equals(call.performer()) && !hostless)
             || showsActive(
                 SeenResult.resource(cib.nodeState(call.performer()), call.node().value())),
@@ -58,21 +39,22 @@ public final class LedgerTakeover {
   }
 
   /** The performers of operations that are down, although this DC has not fenced them. */
-  public static List<NodeName> absentPerformers(StatusView view, DcRound dcRound) {
-    return view.scope().ledger().underWay().stream()
+  public static List<NodeName> absentPerformers(
+      StatusState status, List<Intent> underWay, Set<NodeName> members) {
+    return underWay.stream()
         .map(intent -> intent.call().performer())
-        .filter(node -> !dcRound.members().contains(node))
+        .filter(node -> !members.contains(node))
         .distinct()
         .sorted()
-        .filter(node -> isDown(view, node))
+        .filter(node -> isDown(status, node))
         .toList();
   }
 
-  private static boolean isDown(StatusView view, NodeName node) {
-    Optional<NodeState> state = view.cib().nodeState(node).map(NodeState::new);
+  private static boolean isDown(StatusState status, NodeName node) {
+    Optional<NodeState> state = status.cib().nodeState(node).map(NodeState::new);
     boolean online = state.filter(known -> known.hasController() && known.hasJoined()).isPresent();
-    return state.map(NodeState::isExpectedDown).orElse(!NodeIds.isListed(view.cib(), node))
-        || (!online && !view.state().options().flag(ClusterOption.FENCING_ENABLED));
+    return state.map(NodeState::isExpectedDown).orElse(!NodeIds.isListed(status.cib(), node))
+        || (!online && !status.options().flag(ClusterOption.FENCING_ENABLED));
   }
 
   /** Whether an operation has succeeded, if the CIB has its end. */

@@ -1,7 +1,11 @@
 package io.systole.protocol.status;
 
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
+import io.systole.cib.resources.NodeDefinition;
+import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
@@ -11,24 +15,36 @@ import java.util.function.Predicate;
 /**
  * The ids by which the CIB knows nodes. A node keeps the id of its state, since an administrator
  * can replace the nodes section at any time.
+ *
+ * @param engine all nodes that the engine is configured to have, with their ids there
+ * @param members the members of the view
  */
-final class NodeIds {
+public record NodeIds(
+    NodeName self,
+    ImmutableSortedMap<NodeName, String> engine,
+    ImmutableSortedSet<NodeName> members) {
 
-  private NodeIds() {}
-
-  static String of(StatusView view, NodeName node) {
-    return find(view.cib(), view.scope().settings(), node, isMember(view, node));
+  String of(Cib cib, NodeName node) {
+    return find(cib, node, isMember(node));
   }
 
   /** The id of a cluster node. Entries from its time as a remote node do not count. */
-  static String ofMember(Cib cib, NodeSettings settings, NodeName node) {
-    return find(cib, settings, node, /* member= */ true);
+  String ofMember(Cib cib, NodeName node) {
+    return find(cib, node, /* member= */ true);
   }
 
   /** Whether the node runs the engine now, and so is no remote node. */
-  static boolean isMember(StatusView status, NodeName node) {
-    return node.equals(status.self())
-        || status.scope().join().view().filter(view -> view.members().contains(node)).isPresent();
+  boolean isMember(NodeName node) {
+    return node.equals(self) || members.contains(node);
+  }
+
+  /** Whether it is a remote or guest node, by its state or by the configuration. */
+  public boolean isRemote(Cib cib, NodeName node) {
+    return !engine.containsKey(node)
+        && (cib.nodeState(node).map(NodeState::new).filter(NodeState::isRemote).isPresent()
+            || NodeDefinition.all(cib.configuration()).stream()
+                .anyMatch(
+                    known -> known.name().equals(node.value()) && known.kind() != NodeKind.MEMBER));
   }
 
   /** Whether the nodes section has the node. */
@@ -42,16 +58,19 @@ final class NodeIds {
   }
 
   /** Whether a {@code <node>} or {@code <node_state>} is about a remote node. */
-  static boolean isRemote(Element element) {
+  static boolean isOfRemote(Element element) {
     return element.attribute("type", "").equals("remote") || new NodeState(element).isRemote();
   }
 
-  /** As its state has it, else its entry, else the engine; the name itself if those are taken. */
-  private static String find(Cib cib, NodeSettings settings, NodeName node, boolean member) {
+  /**
+   * The id of the node's state, else of its entry, else in the engine. The name is the last resort.
+   */
+  private String find(Cib cib, NodeName node, boolean member) {
     Predicate<Element> own =
-        element -> isOf(element, node) && !element.id().isEmpty() && !(member && isRemote(element));
+        element ->
+            isOf(element, node) && !element.id().isEmpty() && !(member && isOfRemote(element));
     List<Element> states = cib.status().children();
-    Predicate<Element> keeps = holder -> !isOf(holder, node) && keepsId(settings, holder);
+    Predicate<Element> keeps = holder -> !isOf(holder, node) && keepsId(holder);
     return (member ? states.stream().filter(own).findFirst() : cib.nodeState(node).filter(own))
         .map(Element::id)
         .or(() ->
@@ -61,7 +80,7 @@ final class NodeIds {
                 .filter(id -> isFree(id, states, keeps))
                 .findFirst())
         .or(() ->
-            Optional.ofNullable(settings.nodes().get(node))
+            Optional.ofNullable(engine.get(node))
                 .filter(id -> isFree(id, states, keeps) && isFree(id, cib.nodes(), keeps)))
         .orElse(node.value());
   }
@@ -74,9 +93,9 @@ final class NodeIds {
    * A node keeps its id while the engine still knows it, or while it may run resources: without its
    * state nobody would fence it.
    */
-  private static boolean keepsId(NodeSettings settings, Element holder) {
-    return isRemote(holder)
-        || settings.nodes().keySet().stream().anyMatch(node -> isOf(holder, node))
+  private boolean keepsId(Element holder) {
+    return isOfRemote(holder)
+        || engine.keySet().stream().anyMatch(node -> isOf(holder, node))
         || new NodeState(holder).isExpectedUp()
         || NodeStates.isOnline(holder);
   }

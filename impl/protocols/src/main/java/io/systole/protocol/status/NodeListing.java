@@ -2,11 +2,9 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibSection;
 import io.systole.cib.NodeState;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.DcRound;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,31 +23,22 @@ final class NodeListing {
 
   private NodeListing() {}
 
-  /** The DC corrects a nodes section that an administrator has replaced, before it plans. */
-  static void cibChanged(StatusStep step, Cib before, Cib after) {
-    Optional<DcRound> dc = step.dcRound();
-    if (dc.isPresent()
-        && !before.section(CibSection.NODES).equals(after.section(CibSection.NODES))) {
-      step.configure(entries(after, step.scope().settings(), dc.get().members()));
-    }
-  }
-
   /** The edits that list all members, and give each listed node the id of its state. */
-  static ImmutableList<CibEdit> entries(Cib cib, NodeSettings settings, Set<NodeName> members) {
-    Map<String, NodeName> owners = owners(cib, settings, members);
+  static ImmutableList<CibEdit> entries(Cib cib, NodeIds ids, Set<NodeName> members) {
+    Map<String, NodeName> owners = owners(cib, ids, members);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     Set<String> listed = new TreeSet<>();
     for (Element entry : cib.nodes()) {
       String name = entry.attribute("uname", "");
       Optional<String> id = idOf(entry, owners);
       boolean outdated =
-          NodeIds.isRemote(entry)
+          NodeIds.isOfRemote(entry)
               ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
               : id.isEmpty() && owners.containsKey(entry.id());
       if (outdated) {
         // The node that takes the id must not inherit these attributes.
         edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
-      } else if (!NodeIds.isRemote(entry)) {
+      } else if (!NodeIds.isOfRemote(entry)) {
         listed.add(name);
         id.filter(right -> !right.equals(entry.id()))
             .ifPresent(right -> edits.add(renumber(name, right)));
@@ -57,7 +46,7 @@ final class NodeListing {
     }
     for (NodeName node : members) {
       if (!listed.contains(node.value())) {
-        String id = NodeIds.ofMember(cib, settings, node);
+        String id = ids.ofMember(cib, node);
         Element entry = Element.of("node", "id", id, "type", "member", "uname", node.value());
         edits.add(new CibEdit.Modify(NODES, entry, true));
       }
@@ -69,7 +58,7 @@ final class NodeListing {
   static List<CibEdit> withoutOtherStates(Cib cib, NodeName member, String id) {
     return cib.status().children().stream()
         .filter(state -> NodeIds.isOf(state, member))
-        .filter(state -> NodeIds.isRemote(state) || !state.id().equals(id))
+        .filter(state -> NodeIds.isOfRemote(state) || !state.id().equals(id))
         .<CibEdit>map(
             state -> new CibEdit.Delete("status", Element.of("node_state", "id", state.id())))
         .toList();
@@ -79,12 +68,11 @@ final class NodeListing {
    * Returns the node that owns each id. Members keep their ids, and then listed nodes keep those of
    * their states. Any other node of the engine receives a free id if its listed one is taken.
    */
-  private static Map<String, NodeName> owners(
-      Cib cib, NodeSettings settings, Set<NodeName> members) {
+  private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
-    members.forEach(node -> owners.put(NodeIds.ofMember(cib, settings, node), node));
+    members.forEach(node -> owners.put(ids.ofMember(cib, node), node));
     for (Element state : cib.status().children("node_state")) {
-      if (!NodeIds.isRemote(state)) {
+      if (!NodeIds.isOfRemote(state)) {
         new NodeState(state)
             .name()
             .filter(node -> NodeIds.isListed(cib, node))
@@ -93,8 +81,7 @@ final class NodeListing {
     }
     List<Element> stateless =
         cib.nodes().stream().filter(entry -> idOf(entry, owners).isEmpty()).toList();
-    settings
-        .nodes()
+    ids.engine()
         .forEach((node, id) -> {
           if (stateless.stream()
               .anyMatch(entry -> NodeIds.isOf(entry, node) && owners.containsKey(entry.id()))) {

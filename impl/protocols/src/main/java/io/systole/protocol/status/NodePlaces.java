@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
+import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
@@ -90,21 +91,18 @@ public final class NodePlaces {
     return ofMember(Optional.of(NO_PLAN.otherPlaces()), nodeActionLimit);
   }
 
-  /** Takes over the limits of a new plan. */
-  static void planStarted(StatusStep step, StatusEvent.PlanStarted plan) {
-    int set = step.state().options().integer(ClusterOption.NODE_ACTION_LIMIT);
-    ImmutableSortedMap<NodeName, Places> reported = step.state().capacity().reported();
-    ImmutableSortedSet<NodeName> members = step.dcRound().orElseThrow().members();
-    ActionLimits limits =
-        new ActionLimits(
-            members,
-            false,
-            ImmutableSortedMap.copyOf(
-                Maps.toMap(
-                    members, node -> ofMember(Optional.ofNullable(reported.get(node)), set))),
-            ofRemoteNode(set),
-            plan.graph().batchLimit(),
-            plan.graph().migrationLimit());
-    step.set(step.state().with(new StatusState.Capacity(reported, limits, plan.nowSeconds())));
+  /** The limits of a new plan. */
+  static ActionLimits limits(
+      StatusState status, TransitionGraph graph, ImmutableSortedSet<NodeName> members) {
+    int set = status.options().integer(ClusterOption.NODE_ACTION_LIMIT);
+    ImmutableSortedMap<NodeName, Places> reported = status.capacity().reported();
+    return new ActionLimits(
+        members,
+        false,
+        ImmutableSortedMap.copyOf(
+            Maps.toMap(members, node -> ofMember(Optional.ofNullable(reported.get(node)), set))),
+        ofRemoteNode(set),
+        graph.batchLimit(),
+        graph.migrationLimit());
   }
 }

@@ -2,6 +2,7 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
+import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
@@ -12,10 +13,8 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.nodes.DcRound;
-import io.systole.protocol.nodes.ParticipationEvent;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.operations.OrdersEvent.Executed.Form;
@@ -28,23 +27,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads orders and the executor's answers, and builds the orders that the DC sends. */
-public record OrderReader(StatusView view) {
+public record OrderReader(StatusState status, NodeName self) {
 
   /** The order of a message. */
   public static Order order(Epoch epoch, NodeName to, TransitionKey key, Element operation) {
     String admitted = meta(operation, OperationOrder.ADMITTED);
-    String name = operation.attribute("operation", "");
+    Task task = taskOf(operation);
     boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
     boolean counted = admitted.equals("true");
     // A DC without a ledger would take the removal of a pending entry for a clean-up.
     boolean shown =
         !admitted.isEmpty()
             && !recurs
-            && !name.equals("delete")
+            && task != Task.DELETE
             && Values.strictFlag(meta(operation, "CRM_meta_record_pending")).orElse(true);
     Order.Kind kind = recurs ? Order.Kind.MONITOR : Order.Kind.OPERATION;
     Order.Display display = counted ? Order.Display.ALWAYS : Order.Display.IF_PLACE_IS_FREE;
-    boolean leavesNone = name.equals("notify") || name.equals("delete") || name.equals("cancel");
+    boolean leavesNone = task == Task.NOTIFY || task == Task.DELETE || task == Task.CANCEL;
     return new Order(
         epoch,
         to,
@@ -55,103 +54,70 @@ public record OrderReader(StatusView view) {
         operation);
   }
 
-  /** The order for an entry that the ledger has recorded. Only the running plan has unsent ones. */
-  public OrdersEvent recorded(Intent intent) {
-    DcRound dcRound = view.scope().nodes().dcRound().orElseThrow();
-    StatusState.Capacity capacity = view.state().capacity();
+  /** The order for an entry that the ledger has recorded, from the action of the running plan. */
+  public Order order(Epoch epoch, Intent intent, GraphAction action) {
     Intent.Call call = intent.call();
-    boolean counted = !call.isProbe() || capacity.limits().placesOf(call.node()).withProbes();
+    boolean counted =
+        !call.isProbe() || status.capacity().limits().placesOf(call.node()).withProbes();
     Element operation =
         OperationOrder.withParameter(
-                new PlanReader(view).awaiting(intent.key()).orElseThrow().element(),
-                OperationOrder.ADMITTED,
-                Boolean.toString(counted))
+                action.element(), OperationOrder.ADMITTED, Boolean.toString(counted))
             .without(LedgerMarks.KEPT)
             .without(LedgerMarks.URGENT)
             .without(LedgerMarks.REPLANS)
             .without(LedgerMarks.PRIORITY)
             .with("transition-key", intent.key().toString());
-    // Members of an earlier release report no places, and confirm no order.
-    boolean witnessed =
-        call.is("migrate_to") && capacity.reported().keySet().containsAll(dcRound.members());
-    return new OrdersEvent.OrderRecorded(
-        order(dcRound.epoch(), call.performer(), intent.key(), operation),
-        witnesses().findFirst().filter(_ -> witnessed));
-  }
-
-  /** The member that confirms the order of a migration after this one. */
-  public Optional<NodeName> witnessAfter(NodeName last) {
-    return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
-  }
-
-  private Stream<NodeName> witnesses() {
-    return view.scope().nodes().dcRound().stream()
-        .flatMap(dcRound -> dcRound.working().stream())
-        .filter(node -> !node.equals(view.self()));
+    return order(epoch, call.performer(), intent.key(), operation);
   }
 
   /** Whether an order ends a recurring operation. */
   public static boolean cancels(Order order) {
-    return order.operation().attribute("operation", "").equals("cancel");
+    return taskOf(order.operation()) == Task.CANCEL;
   }
 
   /** Whether a node holds more of a resource after an order. Fence devices do not count. */
   public static boolean activates(Order order) {
     Element operation = order.operation();
-    return Intent.Call.ACTIVATING.contains(operation.attribute("operation", ""))
+    return (taskOf(operation).bringsUp() || taskOf(operation).migrates())
         && operation.children("primitive").stream()
             .noneMatch(primitive -> StatusHistories.agentOf(primitive).isFenceDevice());
   }
 
   /** The operation of an order as this node's executor needs it. */
   public Element forExecutor(Order order) {
-    return RemoteNodeWriter.numbered(view.cib(), order.operation());
+    return RemoteNodeWriter.numbered(status.cib(), order.operation());
   }
 
   public OrdersEvent executed(TransitionKey key, int rc, Element result) {
     Form form;
     if (result.children().isEmpty()) {
       boolean notification =
-          result.has(LedgerSection.LAST_NOTIFICATION) && entryOf(view.cib(), key).isPresent();
+          result.has(LedgerSection.LAST_NOTIFICATION) && entryOf(status.cib(), key).isPresent();
       form = notification ? Form.NOTIFICATION : Form.NOTHING;
     } else {
-      boolean fenced = RemoteFencing.isFenced(view.cib(), nodeOf(result, view.self()));
+      boolean fenced = RemoteFencing.isFenced(status.cib(), nodeOf(result, self));
       form = fenced ? Form.ENTRIES_OF_FENCED_NODE : Form.ENTRIES;
     }
     return new OrdersEvent.Executed(key, rc, form, result);
   }
 
-  /** The executor's whole history, for the decision whether this node takes part. */
-  public ParticipationEvent standing(Element history) {
-    return new ParticipationEvent.HistoryArrived(
-        history,
-        StoppedResources.anyMayBeActive(HistoryWriter.own(view, history)),
-        WatchdogFencing.conflict(view),
-        view.scope().join().view().isPresent());
+  /** Whether the executor's whole history has a resource that may be active on this node. */
+  public boolean holdsAnything(Element history) {
+    return StoppedResources.anyMayBeActive(HistoryWriter.own(status.cib(), self, history));
   }
 
-  /** The executor's whole history, for the orders that this node has. */
-  public OrdersEvent history(Element history, Collection<Order> outstanding) {
+  /** The orders that run, have ended or are missing, by the executor's whole history. */
+  public OrdersEvent.HistoryArrived.Keys keysIn(Element history, Collection<Order> outstanding) {
     List<OperationRecord> entries = history.descendants().map(OperationRecord::new).toList();
     Set<TransitionKey> known = keys(entries.stream().flatMap(entry -> entry.key().stream()));
-    OrdersEvent.HistoryArrived.Keys keys =
-        new OrdersEvent.HistoryArrived.Keys(
-            keys(
-                entries.stream().filter(OperationRecord::isPending).flatMap(e -> e.key().stream())),
-            keys(outstanding.stream().filter(order -> hasEnded(history, order)).map(Order::key)),
-            keys(
-                RunningOperations.reported(view.cib().root()).stream()
-                    .filter(intent -> intent.call().performer().equals(view.self()))
-                    .map(Intent::key)
-                    .filter(key -> !known.contains(key))));
-    Scope scope = view.scope();
-    Epoch seen = scope.join().seen();
-    return new OrdersEvent.HistoryArrived(
-        history,
-        keys,
-        seen,
-        scope.participation().has(Service.EXECUTOR),
-        scope.proposals().holdsHistoryOf(seen));
+    return new OrdersEvent.HistoryArrived.Keys(
+        keys(entries.stream().filter(OperationRecord::isPending).flatMap(e -> e.key().stream())),
+        keys(outstanding.stream().filter(order -> hasEnded(history, order)).map(Order::key)),
+        keys(
+            RunningOperations.reported(status.cib().root()).stream()
+                .filter(intent -> intent.call().performer().equals(self))
+                .map(Intent::key)
+                .filter(key -> !known.contains(key))));
   }
 
   private static ImmutableSortedSet<TransitionKey> keys(Stream<TransitionKey> keys) {
@@ -176,6 +142,10 @@ public record OrderReader(StatusView view) {
   /** The node whose history has a result: a remote one, or else this one. */
   static NodeName nodeOf(Element result, NodeName self) {
     return result.children().getFirst().attribute("on_node").map(NodeName::new).orElse(self);
+  }
+
+  private static Task taskOf(Element operation) {
+    return Task.of(operation.attribute("operation", ""));
   }
 
   static String resourceOf(Order order) {

@@ -1,13 +1,18 @@
 package io.systole.protocol.status;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.status.ProposalQueue.Batch;
-import io.systole.protocol.status.ProposalQueue.Purpose;
+import io.systole.protocol.planning.NodeAttribute;
+import io.systole.protocol.planning.PlannerEvent;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes the DC's decisions about its peers into the CIB and the node attributes. */
 final class PeerWriter {
@@ -20,48 +25,56 @@ final class PeerWriter {
 
   private PeerWriter() {}
 
-  static void write(StatusStep step, NodesEffect.Recording change) {
-    switch (change) {
-      case NodesEffect.RecordStandings round -> RoundRecord.write(step, round.standings());
+  static List<StatusEffect> write(StatusState status, NodeIds ids, NodesEffect.Recording change) {
+    Cib cib = status.cib();
+    return switch (change) {
+      case NodesEffect.RecordFaults sick ->
+          List.of(
+              StatusEffect.upkeep(
+                  sick.faults().entrySet().stream()
+                      .map(one ->
+                          NodeStates.fault(
+                              cib.nodeState(one.getKey()).orElseThrow().id(), one.getValue()))
+                      .collect(toImmutableList())));
       case NodesEffect.RecordWithoutController(NodeName node) -> {
-        String id = step.idOf(node);
-        step.propose(
-            Purpose.UPKEEP,
-            ImmutableList.of(
-                NodeStates.withoutController(id, node), NodeStates.forgetAttributes(id)));
+        String id = ids.of(cib, node);
+        yield List.of(
+            StatusEffect.upkeep(
+                ImmutableList.of(
+                    NodeStates.withoutController(id, node), NodeStates.forgetAttributes(id))));
       }
-      case NodesEffect.RecordFenced(NodeName node) -> fenced(step, node);
-      case NodesEffect.RecordRemoteFenced(NodeName node) -> RemoteFencing.record(step, node);
-      case NodesEffect.RecordUnfenced unfenced -> {
-        step.setBeforePlanning(unfenced.node(), UNFENCED, Long.toString(unfenced.nowSeconds()));
-        unfenced.digests().forEach((name, is) -> step.setBeforePlanning(unfenced.node(), name, is));
-      }
-      case NodesEffect.ForgetUnfencing(NodeName node) -> {
-        if (step.state().attributesOf(node).containsKey(UNFENCED)) {
-          step.setAttribute(node, UNFENCED, Optional.empty());
-        }
-      }
-      case NodesEffect.HoldBack(NodeName node, int lately) -> {
-        step.setBeforePlanning(node, HOLD, Integer.toString(lately));
-        step.setBeforePlanning(node, "standby", "on");
-      }
-    }
+      case NodesEffect.RecordFenced(NodeName node) ->
+          List.of(
+              StatusEffect.upkeep(fenced(cib, ids, node)),
+              new StatusEffect.PurgeAttributes(node),
+              new StatusEffect.UpdateLedger(new LedgerEvent.NodeFenced(node)));
+      case NodesEffect.RecordRemoteFenced(NodeName node) -> RemoteFencing.record(status, ids, node);
+      case NodesEffect.RecordUnfenced(NodeName node, var digests, long nowSeconds) ->
+          Stream.concat(
+                  Stream.of(beforePlanning(node, UNFENCED, Long.toString(nowSeconds))),
+                  digests.entrySet().stream()
+                      .map(digest -> beforePlanning(node, digest.getKey(), digest.getValue())))
+              .toList();
+      case NodesEffect.ForgetUnfencing(NodeName node) ->
+          status.attributesOf(node).containsKey(UNFENCED)
+              ? List.of(new StatusEffect.UpdateAttribute(node, UNFENCED, Optional.empty()))
+              : List.of();
+      case NodesEffect.HoldBack(NodeName node, int lately) ->
+          List.of(
+              beforePlanning(node, HOLD, Integer.toString(lately)),
+              beforePlanning(node, "standby", "on"));
+    };
   }
 
-  /** The order to leave is sent once the CIB records that the node's absence is expected. */
-  static void letGo(StatusStep step, NodeName node) {
-    ImmutableList<CibEdit> edits = ImmutableList.of(NodeStates.mayGo(step.idOf(node), node));
-    step.queue(
-        new ProposalsEvent.EditsWanted(
-            new Batch(Purpose.SHUTDOWN, step.scope().join().seen(), node.value(), edits)));
+  private static StatusEffect beforePlanning(NodeName node, String name, String value) {
+    return new StatusEffect.Plan(
+        new PlannerEvent.AttributeWanted(new NodeAttribute(node, name), value));
   }
 
-  /** A machine that only a fence device knows gets no entry. */
-  private static void fenced(StatusStep step, NodeName node) {
-    if (NodeIds.isListed(step.cib(), node) || step.cib().nodeState(node).isPresent()) {
-      step.propose(Purpose.UPKEEP, NodeStates.fenced(step.idOf(node), node));
-    }
-    step.emit(new StatusEffect.PurgeAttributes(node));
-    step.emit(new StatusEffect.UpdateLedger(new LedgerEvent.NodeFenced(node)));
+  /** A machine that only a fence device knows gets no state. */
+  private static ImmutableList<CibEdit> fenced(Cib cib, NodeIds ids, NodeName node) {
+    return NodeIds.isListed(cib, node) || cib.nodeState(node).isPresent()
+        ? NodeStates.fenced(ids.of(cib, node), node)
+        : ImmutableList.of();
   }
 }

@@ -9,9 +9,11 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.OptionValues;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
@@ -20,15 +22,21 @@ import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.planning.PlannedAction;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.transition.TransitionState;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the scheduler's answer and the actions of the running plan. */
-public record PlanReader(StatusView view) {
+/**
+ * Reads the scheduler's answer, and the actions of a plan.
+ *
+ * @param graph empty if the plan has ended with this action. It waits for each fencing
+ * @param transition the number of the plan
+ * @param coordinator names the DC and its epoch in the keys of orders
+ */
+public record PlanReader(
+    StatusState status, Optional<TransitionGraph> graph, long transition, String coordinator) {
 
   /** The attributes from which the scheduler reads by which devices a node was unfenced. */
   private static final ImmutableMap<String, String> DIGESTS =
@@ -36,10 +44,10 @@ public record PlanReader(StatusView view) {
           "#digests-all", "CRM_meta_digests_all", "#digests-secure", "CRM_meta_digests_secure");
 
   /** The answer to {@link PlannerEffect.ReadPlan}. */
-  public PlannerEvent read(PlannerEffect.ReadPlan plan) {
+  public static PlannerEvent read(PlannerEffect.ReadPlan plan, OptionValues options) {
     try {
       return new PlannerEvent.PlanRead(
-          GraphReader.read(plan.graph()), recheckAfter(plan), plan.nowSeconds());
+          GraphReader.read(plan.graph()), recheckAfter(plan, options), plan.nowSeconds());
     } catch (GraphException e) {
       // The planner asks again after a pause.
       return new PlannerEvent.PlanFailed(plan.number());
@@ -51,38 +59,14 @@ public record PlanReader(StatusView view) {
    * at most the cluster's recheck interval. Both times of the scheduler come from one clock, so a
    * wrong clock does not matter.
    */
-  private Optional<Duration> recheckAfter(PlannerEffect.ReadPlan plan) throws GraphException {
-    Duration interval = view.state().options().duration(ClusterOption.CLUSTER_RECHECK_INTERVAL);
+  private static Optional<Duration> recheckAfter(PlannerEffect.ReadPlan plan, OptionValues options)
+      throws GraphException {
+    Duration interval = options.duration(ClusterOption.CLUSTER_RECHECK_INTERVAL);
     Stream<Duration> planned =
         GraphReader.recheckBy(plan.graph()).stream()
             .mapToObj(by -> Duration.ofSeconds(Math.max(1, by - plan.nowSeconds())));
     return Stream.concat(Stream.of(interval).filter(Duration::isPositive), planned)
         .min(Comparator.naturalOrder());
-  }
-
-  /** The action of the running plan that waits for an order: its own, or one of an earlier plan. */
-  public Optional<GraphAction> awaiting(TransitionKey key) {
-    Scope scope = view.scope();
-    boolean own =
-        key.coordinator().equals(scope.settings().uuid())
-            && key.transition() == scope.transition().number();
-    Optional<Integer> action =
-        Optional.ofNullable(
-            own ? Integer.valueOf(key.action()) : scope.planner().links().awaited().get(key));
-    return scope
-        .transition()
-        .run()
-        .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
-  }
-
-  /** The action of a fencing, if the running plan is the last that had it. */
-  public Optional<PlannedAction> actionOf(FencingTask task) {
-    TransitionState transition = view.scope().transition();
-    return transition
-        .run()
-        .filter(_ -> transition.number() == task.transition())
-        .flatMap(run -> run.graph().action(task.id()))
-        .map(PlanReader::planned);
   }
 
   public static PlannedAction planned(GraphAction action) {
@@ -98,26 +82,26 @@ public record PlanReader(StatusView view) {
           .<PlanTask>map(PlanTask.ForgetGuest::new)
           .orElseGet(() -> point(action));
     }
-    PlanTask unrunnable = new PlanTask.ForPlanner(new PlannerEvent.ActionUnrunnable(action.id()));
+
     if (action.performer().isEmpty()) {
-      return unrunnable;
+      return new PlanTask.Unrunnable();
     }
     if (action.kind() == ActionKind.RESOURCE) {
-      return new PlanTask.ForPlanner(operation(action));
+      return operation(action);
     }
     if (action.operation().equals(LedgerMarks.AWAIT)) {
-      return new PlanTask.ForPlanner(await(action));
+      return new PlanTask.Await(
+          action.element().attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse));
     }
     // The cluster's own actions are about the node, whoever could reach it.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
-    return switch (action.operation()) {
-      case "stonith" ->
-          new PlanTask.Fence(node, fencing(action), RemoteFencing.isEmpty(view, node));
-      case "do_shutdown" -> new PlanTask.Shutdown(node);
-      case "clear_failcount" -> new PlanTask.ClearFailures(node, resource);
-      case "lrm_delete" -> new PlanTask.ForgetResource(node, resource);
-      default -> unrunnable;
+    return switch (action.task()) {
+      case FENCE -> new PlanTask.Fence(node, fencing(action));
+      case SHUTDOWN -> new PlanTask.Shutdown(node);
+      case CLEAR_FAIL_COUNT -> new PlanTask.ClearFailures(node, resource);
+      case DELETE_HISTORY -> new PlanTask.ForgetResource(node, resource);
+      default -> new PlanTask.Unrunnable();
     };
   }
 
@@ -130,31 +114,17 @@ public record PlanReader(StatusView view) {
         : new PlanTask.Release(released(action));
   }
 
-  private PlannerEvent operation(GraphAction action) {
+  private PlanTask operation(GraphAction action) {
     OrderRequest request =
         new OrderRequest(
             Intents.of(key(action.id(), action.targetRc()), action),
             action.element().has(LedgerMarks.URGENT),
             Values.integer(action.element().attribute(LedgerMarks.PRIORITY, ""), 0));
-    return new PlannerEvent.OperationDue(
-        action.id(),
-        request,
-        view.scope().nodes().mayTakeOrders(action.performer().orElseThrow()),
-        RemoteFencing.before(view, action));
-  }
-
-  private PlannerEvent await(GraphAction action) {
-    return new PlannerEvent.AwaitDue(
-        planned(action),
-        action
-            .element()
-            .attribute(LedgerMarks.INTENT)
-            .flatMap(TransitionKey::parse)
-            .filter(key -> view.scope().ledger().underWay(key).isPresent()));
+    return new PlanTask.Operate(request, RemoteFencing.unfencedPeer(status.cib(), action));
   }
 
   private FencingTask fencing(GraphAction action) {
-    TransitionState transition = view.scope().transition();
+
     ImmutableSortedMap.Builder<String, String> digests = ImmutableSortedMap.naturalOrder();
     DIGESTS.forEach((name, meta) ->
         action
@@ -168,12 +138,12 @@ public record PlanReader(StatusView view) {
             .flatMap(seconds -> Optional.ofNullable(Longs.tryParse(seconds)))
             .orElse(0L);
     return new FencingTask(
-        transition.number(),
+        transition,
         action.id(),
         action
             .attribute("CRM_meta_stonith_action")
-            .orElseGet(() -> view.state().options().choice(ClusterOption.FENCING_ACTION)),
-        transition.run().orElseThrow().graph().fencingTimeout(),
+            .orElseGet(() -> status.options().choice(ClusterOption.FENCING_ACTION)),
+        graph.orElseThrow().fencingTimeout(),
         Duration.ofSeconds(Math.max(0, delay)),
         digests.buildOrThrow());
   }
@@ -193,12 +163,6 @@ public record PlanReader(StatusView view) {
   }
 
   private TransitionKey key(int action, int targetRc) {
-    Scope scope = view.scope();
-    long epoch = scope.nodes().dcRound().orElseThrow().epoch().number();
-    return new TransitionKey(
-        action,
-        scope.transition().number(),
-        targetRc,
-        TransitionKey.uuid(scope.settings().uuid(), epoch));
+    return new TransitionKey(action, transition, targetRc, coordinator);
   }
 }

@@ -5,20 +5,27 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.nodes.FencingTask;
-import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.operations.OrderRequest;
+import java.util.Optional;
 
 /** An action of a plan, as the machine that carries it out needs it. */
 public sealed interface PlanTask {
 
-  /** The planner decides on it: an operation, a wait, or an action that no node can run. */
-  record ForPlanner(PlannerEvent event) implements PlanTask {}
-
   /**
-   * A fencing or an unfencing.
+   * An operation of a resource.
    *
-   * @param empty whether the target is a remote node that is certain to hold nothing
+   * @param connects the remote node that it connects to, unless the CIB has that node as fenced
    */
-  record Fence(NodeName target, FencingTask task, boolean empty) implements PlanTask {}
+  record Operate(OrderRequest request, Optional<NodeName> connects) implements PlanTask {}
+
+  /** A wait for the operation of an earlier plan that has this key. */
+  record Await(Optional<TransitionKey> key) implements PlanTask {}
+
+  /** No node can run the action. */
+  record Unrunnable() implements PlanTask {}
+
+  /** A fencing or an unfencing. */
+  record Fence(NodeName target, FencingTask task) implements PlanTask {}
 
   record Shutdown(NodeName node) implements PlanTask {}
 

@@ -15,9 +15,10 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Writes a remote node's {@code <node_state>}, on the node that holds the connection. */
-final class RemoteNodeWriter {
+record RemoteNodeWriter(Cib cib, NodeIds ids) {
   /** The cluster node that has connected last. */
   static final String HOST = NodeState.HOST;
 
@@ -25,8 +26,6 @@ final class RemoteNodeWriter {
   static final String STARTED_BY = "connection_key";
 
   static final String HISTORY = "remote-node";
-
-  private RemoteNodeWriter() {}
 
   /** An order with what the executor needs to continue the numbers of a remote node's calls. */
   static Element numbered(Cib cib, Element operation) {
@@ -47,49 +46,53 @@ final class RemoteNodeWriter {
   /**
    * The edits that go with a result, if it is that of a connection. The result of a new connection
    * has the remote node's claims, in a {@link #HISTORY}.
+   *
+   * @param effects receives the purge of a disconnected node's attributes
    */
-  static ImmutableList<CibEdit> after(StatusStep step, Element result) {
-    Optional<NodeName> node = nodeOf(result).filter(one -> !NodeIds.isMember(step.view(), one));
+  ImmutableList<CibEdit> after(Element result, Consumer<StatusEffect> effects) {
+    Optional<NodeName> node = nodeOf(result).filter(one -> !ids.isMember(one));
     Optional<Element> done =
         last(result).filter(entry -> entry.attribute("rc-code", "").equals("0"));
     if (node.isEmpty() || done.isEmpty()) {
       return ImmutableList.of();
     }
-    Element state = state(step, node.get());
+    Element state = state(node.get());
     Element up =
-        state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, step.self().value());
-    return switch (done.get().attribute("operation", "")) {
+        state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
+    return switch (new OperationRecord(done.get()).task()) {
       // Anything may have happened there, so all is probed again.
-      case "start" ->
+      case START ->
           ImmutableList.<CibEdit>builder()
               .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
               .add(HistoryEdits.dropAll(state.id()))
-              .addAll(unprobed(step, node.get()))
-              .addAll(claims(step, node.get(), result))
+              .addAll(unprobed(node.get()))
+              .addAll(claims(node.get(), result))
               .build();
-      case "migrate_from" ->
+      case MIGRATE_FROM ->
           ImmutableList.<CibEdit>builder()
               .add(modify(up))
-              .addAll(ceased(step, node.get()))
-              .addAll(claims(step, node.get(), result))
+              .addAll(ceased(node.get()))
+              .addAll(claims(node.get(), result))
               .build();
-      case "stop" -> disconnected(step, node.get());
+      case STOP -> disconnected(node.get(), effects);
       default -> ImmutableList.of();
     };
   }
 
   /**
    * The edits that bring the CIB up to date with an executor's whole history. That of a remote node
-   * is merged: what was done before a hand-over is only in the CIB.
+   * is merged: the operations before a hand-over are only in the CIB.
+   *
+   * @param effects receives purges, and the failures that the executor has to forget
    */
-  static ImmutableList<CibEdit> reconciled(StatusStep step, Element told) {
-    ImmutableMap<String, Element> known = SeenResult.resources(step.cib().nodeState(step.self()));
+  ImmutableList<CibEdit> reconciled(Element told, Consumer<StatusEffect> effects) {
+    ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(ids.self()));
     ImmutableMap<String, Element> remote = Maps.uniqueIndex(told.children(HISTORY), Element::id);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     for (Element connection : told.children("lrm_resource")) {
       nodeOf(connection)
           // The executor may remember a connection to a node that has become a member since.
-          .filter(node -> !NodeIds.isMember(step.view(), node))
+          .filter(node -> !ids.isMember(node))
           .ifPresent(node -> {
             Optional<Element> history = Optional.ofNullable(remote.get(connection.id()));
             boolean lost =
@@ -99,59 +102,57 @@ final class RemoteNodeWriter {
                     && !magic(Optional.of(connection))
                         .equals(magic(Optional.ofNullable(known.get(connection.id()))));
             if (unseen) {
-              edits.addAll(after(step, connection));
+              edits.addAll(after(connection, effects));
             }
             if (history.isPresent()
-                && (unseen || (isHost(step, node) && !RemoteFencing.isFenced(step.cib(), node)))) {
-              merge(step, node, history.get(), edits);
+                && (unseen || (isHost(node) && !RemoteFencing.isFenced(cib, node)))) {
+              CleanedFailures.missed(cib, node, history.get()).forEach(effects);
+              merge(node, history.get(), edits);
             }
           });
     }
     return edits.build();
   }
 
-  private static void merge(
-      StatusStep step, NodeName node, Element history, ImmutableList.Builder<CibEdit> edits) {
-    Element state = state(step, node).with(HOST, step.self().value());
-    CleanedFailures.historyTold(step, node, history);
-    edits.add(modify(state)).addAll(ceased(step, node));
-    edits.addAll(
-        added(step, node, CleanedFailures.without(history, step.cib().nodeState(node)).children()));
+  private void merge(NodeName node, Element history, ImmutableList.Builder<CibEdit> edits) {
+    Element state = state(node).with(HOST, ids.self().value());
+
+    edits.add(modify(state)).addAll(ceased(node));
+    edits.addAll(added(node, CleanedFailures.without(history, cib.nodeState(node)).children()));
   }
 
-  private static List<CibEdit> claims(StatusStep step, NodeName node, Element result) {
+  private List<CibEdit> claims(NodeName node, Element result) {
     Element told = result.child(HISTORY).orElse(Element.of(HISTORY));
-    List<CibEdit> edits = new ArrayList<>(added(step, node, told.children()));
+    List<CibEdit> edits = new ArrayList<>(added(node, told.children()));
     if (told.has(NodeState.FORGOTTEN)) {
-      edits.add(HistoryEdits.markForgotten(step.idOf(node), node));
+      edits.add(HistoryEdits.markForgotten(ids.of(cib, node), node));
     }
     return edits;
   }
 
-  private static List<CibEdit> added(StatusStep step, NodeName node, List<Element> resources) {
-    return Lists.transform(resources, one -> HistoryEdits.add(step.idOf(node), node, one));
+  private List<CibEdit> added(NodeName node, List<Element> resources) {
+    return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
   /** A node that counts as fenced has run an agent: its next loss needs a fencing again. */
-  static Optional<CibEdit> alive(StatusStep step, NodeName node, Element result) {
+  Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
-        .filter(entry ->
-            new OperationRecord(entry).isDone() && RemoteFencing.isFenced(step.cib(), node))
-        .map(_ -> modify(state(step, node).with("in_ccm", "true").with("node_fenced", "0")));
+        .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
+        .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
   /** Restores the last result of each active resource that no probe would find again. */
-  private static List<CibEdit> unprobed(StatusStep step, NodeName node) {
-    return StoppedResources.activeWithoutProbe(step.cib(), node).stream()
+  private List<CibEdit> unprobed(NodeName node) {
+    return StoppedResources.activeWithoutProbe(cib, node).stream()
         .map(history ->
             HistoryEdits.add(
-                step.idOf(node), node, history.withChildren(last(history).stream().toList())))
+                ids.of(cib, node), node, history.withChildren(last(history).stream().toList())))
         .toList();
   }
 
   /** Monitors and pending entries end with their executor. The scheduler orders what is missing. */
-  private static List<CibEdit> ceased(StatusStep step, NodeName node) {
-    return SeenResult.of(node, step.cib().nodeState(node)).stream()
+  private List<CibEdit> ceased(NodeName node) {
+    return SeenResult.of(node, cib.nodeState(node)).stream()
         .map(SeenResult::operation)
         .filter(entry -> SeenResult.recurs(entry) || new OperationRecord(entry).isPending())
         .map(HistoryEdits::remove)
@@ -159,28 +160,26 @@ final class RemoteNodeWriter {
   }
 
   /** The stop after a hand-over changes nothing, also if no other host has connected. */
-  private static ImmutableList<CibEdit> disconnected(StatusStep step, NodeName node) {
-    if (!isHost(step, node) || hasHandedOver(step, node)) {
+  private ImmutableList<CibEdit> disconnected(NodeName node, Consumer<StatusEffect> effects) {
+    if (!isHost(node) || hasHandedOver(node)) {
       return ImmutableList.of();
     }
-    step.emit(new StatusEffect.PurgeAttributes(node));
-    return ImmutableList.of(modify(state(step, node).with("in_ccm", "false")));
+    effects.accept(new StatusEffect.PurgeAttributes(node));
+    return ImmutableList.of(modify(state(node).with("in_ccm", "false")));
   }
 
-  private static boolean hasHandedOver(StatusStep step, NodeName node) {
-    return Optional.ofNullable(
-            SeenResult.resources(step.cib().nodeState(step.self())).get(node.value()))
+  private boolean hasHandedOver(NodeName node) {
+    return Optional.ofNullable(SeenResult.resources(cib.nodeState(ids.self())).get(node.value()))
         .flatMap(RemoteNodeWriter::last)
         .map(OperationRecord::new)
         .filter(last -> last.operation().equals("migrate_to") && last.rc() == 0)
         .isPresent();
   }
 
-  private static boolean isHost(StatusStep step, NodeName node) {
-    return step.cib()
-        .nodeState(node)
+  private boolean isHost(NodeName node) {
+    return cib.nodeState(node)
         .flatMap(state -> state.attribute(HOST))
-        .filter(step.self().value()::equals)
+        .filter(ids.self().value()::equals)
         .isPresent();
   }
 
@@ -206,9 +205,9 @@ final class RemoteNodeWriter {
         .flatMap(entry -> entry.attribute("transition-magic"));
   }
 
-  static Element state(StatusStep step, NodeName node) {
+  Element state(NodeName node) {
     return Element.of(
-        "node_state", "id", step.idOf(node), "uname", node.value(), "remote_node", "true");
+        "node_state", "id", ids.of(cib, node), "uname", node.value(), "remote_node", "true");
   }
 
   static CibEdit modify(Element state) {

@@ -3,8 +3,6 @@ package io.systole.protocol.status;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
 import io.systole.cib.NodeState;
@@ -13,15 +11,15 @@ import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.View;
 import io.systole.protocol.nodes.Standing;
-import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Records a complete round in the CIB: its DC, the states of the nodes, and new nodes. */
@@ -66,42 +64,44 @@ final class RoundRecord {
         .map(old -> new CibEdit.Modify("crm_config", old.with("value", value), true));
   }
 
-  static void write(StatusStep step, ImmutableSortedMap<NodeName, Standing> standings) {
-    step.configure(newNodes(step, step.dcRound().orElseThrow().members()));
-    step.propose(Purpose.STATES, states(step, standings));
+  static List<StatusEffect> write(
+      Cib cib, StatusEvent.RoundCompleted round, Map<ClusterOption, String> ownOptions) {
+    List<StatusEffect> effects = new ArrayList<>();
+    effects.add(new StatusEffect.Configure(configuration(cib, round, ownOptions)));
+    ImmutableList<CibEdit> states =
+        states(cib, round, node -> effects.add(new StatusEffect.PurgeAttributes(node)));
+    effects.add(new StatusEffect.Propose(Purpose.STATES, "", states));
+    return effects;
   }
 
   /**
-   * The nodes that the CIB does not know yet, and the set that Pacemaker's tools put options in.
+   * Adds the nodes that the CIB does not know yet, and the options that the cluster sets itself.
    */
-  private static ImmutableList<CibEdit> newNodes(
-      StatusStep step, ImmutableSortedSet<NodeName> members) {
-    Cib cib = step.cib();
+  private static ImmutableList<CibEdit> configuration(
+      Cib cib, StatusEvent.RoundCompleted round, Map<ClusterOption, String> ownOptions) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    edits.addAll(NodeListing.entries(cib, step.scope().settings(), members));
+    edits.addAll(NodeListing.entries(cib, round.ids(), round.members()));
     if (cib.root()
         .at("configuration", "crm_config")
         .filter(e -> !e.children().isEmpty())
         .isEmpty()) {
       edits.add(new CibEdit.Modify("crm_config", haveWatchdog(false), true));
     }
-    step.scope()
-        .settings()
-        .facts()
-        .forEach((option, value) -> fact(cib, option, value).ifPresent(edits::add));
+    ownOptions.forEach((option, value) -> fact(cib, option, value).ifPresent(edits::add));
     return edits.build();
   }
 
-  private static ImmutableList<CibEdit> states(StatusStep step, Map<NodeName, Standing> standings) {
-    Cib cib = step.cib();
-    View view = step.scope().join().view().orElseThrow();
-    String self = step.idOf(step.self());
+  private static ImmutableList<CibEdit> states(
+      Cib cib, StatusEvent.RoundCompleted round, Consumer<NodeName> purge) {
+    NodeIds ids = round.ids();
+    Map<NodeName, Standing> standings = round.standings();
+    String self = ids.of(cib, ids.self());
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    Element root = Element.of("cib", "have-quorum", view.quorate() ? "1" : "0", "dc-uuid", self);
+    Element root = Element.of("cib", "have-quorum", round.quorate() ? "1" : "0", "dc-uuid", self);
     edits.add(new CibEdit.Modify("", root, false));
     Set<String> taken = new TreeSet<>();
-    for (NodeName node : view.members()) {
-      String id = step.idOf(node);
+    for (NodeName node : ids.members()) {
+      String id = ids.of(cib, node);
       taken.add(id);
       edits.addAll(NodeListing.withoutOtherStates(cib, node, id));
       edits.addAll(state(cib, id, node, requireNonNull(standings.get(node))));
@@ -110,25 +110,24 @@ final class RoundRecord {
       NodeStates.name(state)
           // A member may have taken the state over, under its own name.
           .filter(_ -> !taken.contains(state.id()))
-          .filter(node -> !view.members().contains(node) && !new NodeState(state).isRemote())
+          .filter(node -> !ids.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> {
             Standing standing = requireNonNull(standings.get(node));
             edits.addAll(state(cib, state.id(), node, standing));
-            if (losesAttributes(step, state, node, standing)) {
-              step.emit(new StatusEffect.PurgeAttributes(node));
+            if (losesAttributes(cib, state, node, standing)) {
+              purge.accept(node);
             }
           });
     }
-    NodeStates.obstacle(cib, self, step.self(), step.scope().leadership().obstacle())
-        .ifPresent(edits::add);
+    NodeStates.obstacle(cib, self, ids.self(), round.obstacle()).ifPresent(edits::add);
     // A node that was never seen has no state. Without one it would be fenced again.
     standings.forEach((node, standing) -> {
       if (standing == Standing.FENCED
-          && !view.members().contains(node)
+          && !ids.members().contains(node)
           && cib.nodeState(node).isEmpty()
           && NodeIds.isListed(cib, node)
-          && !RemoteFencing.isRemote(step.view(), node)) {
-        edits.addAll(NodeStates.fenced(step.idOf(node), node));
+          && !ids.isRemote(cib, node)) {
+        edits.addAll(NodeStates.fenced(ids.of(cib, node), node));
       }
     });
     return edits.build();
@@ -158,14 +157,13 @@ final class RoundRecord {
   }
 
   /**
-   * Only a node that was fenced or has left in order does. Any other may work on beyond a split,
-   * also without fencing, and a purge would reach it when the parts meet again.
+   * Only a node that was fenced or has left in order loses them. Any other may work on beyond a
+   * split, also without fencing, and a purge would reach it when the parts meet again.
    */
-  private static boolean losesAttributes(
-      StatusStep step, Element state, NodeName node, Standing standing) {
+  private static boolean losesAttributes(Cib cib, Element state, NodeName node, Standing standing) {
     return standing == Standing.FENCED
         || (standing != Standing.AWAITED
             && NodeStates.isOnline(state)
-            && NodeStates.isExpectedDown(step.cib(), node));
+            && NodeStates.isExpectedDown(cib, node));
   }
 }

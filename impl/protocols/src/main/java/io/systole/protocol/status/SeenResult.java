@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -69,16 +70,8 @@ public record SeenResult(NodeName node, String resource, Element operation) {
   /** Whether it is the resource's last operation, and a start that has succeeded. */
   boolean leftItStarted() {
     return operation.id().equals(resource + "_last_0")
-        && name().equals("start")
+        && record().task() == Task.START
         && operation.attribute("rc-code", "").equals("0");
-  }
-
-  String name() {
-    return record().operation();
-  }
-
-  int intervalMillis() {
-    return record().intervalMillis();
   }
 
   /** When the result came about, in seconds since 1970; empty if it is not known. */

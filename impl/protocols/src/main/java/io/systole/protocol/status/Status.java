@@ -1,124 +1,265 @@
 package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.cib.NodeState;
+import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.resources.FenceDevices;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.nodes.Service;
-import io.systole.protocol.status.ProposalQueue.Purpose;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.planning.NodeAttribute;
+import io.systole.protocol.planning.PlannerEvent;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Keeps the copy of the CIB and of the node attributes, and writes what other machines decide. */
-public final class Status implements Machine<StatusState, StatusEvent, StatusEffect> {
-
-  private final Scope scope;
-
-  /** The machine for one step, beside these states of the others. */
-  public Status(Scope scope) {
-    this.scope = scope;
-  }
+/**
+ * Keeps the copy of the CIB and of the node attributes, and turns the decisions of other machines
+ * into edits.
+ *
+ * <p>Spec: {@code StatusNode}.
+ *
+ * @param watchdogTimeout after which this node's watchdog resets it; zero if it has none
+ * @param ownOptions the options that the cluster sets itself, such as {@code dc-version}
+ * @param places how many operations this node runs at once, unless the cluster sets a limit
+ */
+public record Status(
+    NodeName self,
+    Duration watchdogTimeout,
+    ImmutableSortedMap<ClusterOption, String> ownOptions,
+    ActionLimits.Places places)
+    implements Machine<StatusState, StatusEvent, StatusEffect> {
 
   @Override
   public Step<StatusState, StatusEffect> step(StatusState state, StatusEvent event) {
-    StatusStep step = new StatusStep(state, scope);
+    Draft<StatusState, StatusEffect> draft = new Draft<>(state);
+    Cib cib = state.cib();
     StatusState.Replica replica = state.replica();
     switch (event) {
-      case StatusEvent.CibChanged changed -> cibChanged(step, changed);
+      case StatusEvent.CibChanged changed -> cibChanged(draft, changed);
       case StatusEvent.ReplicaChanged changed ->
-          step.set(state.with(replica.inStep(changed.synchronised())));
-      case StatusEvent.ChangesHeld held -> DeviceCorrection.held(step, held.cib());
+          draft.set(state.withReplica(replica.withSynchronised(changed.synchronised())));
+      case StatusEvent.ChangesHeld held -> changesHeld(draft, held);
       case StatusEvent.DiskChanged changed ->
-          SickNodes.replicaChanged(step, replica.withDisk(changed.fault()));
+          replicaChanged(draft, replica.withDisk(changed.fault()));
       case StatusEvent.NoticesChanged changed ->
-          SickNodes.replicaChanged(step, replica.with(changed.notices()));
+          replicaChanged(draft, replica.withNotices(changed.notices()));
       case StatusEvent.AttributesArrived arrived -> {
-        step.set(state.attributed(Optional.of(arrived.values())));
-        WatchdogFencing.announce(step);
+        draft.set(state.withAttributes(Optional.of(arrived.values())));
+        announceWatchdog(draft, arrived.watchdogResetTime());
       }
-      case StatusEvent.AttributeChanged changed -> attributeChanged(step, changed);
-      case StatusEvent.DaemonLost(Service daemon) -> lost(step, daemon);
-      case StatusEvent.TimeSeen(long seconds) -> step.set(state.with(state.capacity().at(seconds)));
-      case StatusEvent.ViewChanged(View view) -> FenceDeviceConfig.viewChanged(step, view);
-      case StatusEvent.FaultsChanged _ -> SickNodes.report(step);
-      case StatusEvent.WatchdogChanged _ -> WatchdogFencing.announce(step);
+      case StatusEvent.AttributeChanged changed -> attributeChanged(draft, changed);
+      case StatusEvent.DaemonLost(Service daemon) -> lost(draft, daemon);
+      case StatusEvent.TimeSeen(long seconds) ->
+          draft.set(state.withCapacity(state.capacity().withNowSeconds(seconds)));
+      case StatusEvent.ViewChanged(Optional<View> before, View view) -> {
+        // The watchdog device depends on the quorum.
+        if (before.filter(old -> old.quorate() != view.quorate()).isPresent()) {
+          draft.set(state.withPushed(Optional.empty()));
+        }
+      }
+      case StatusEvent.FaultsChanged changed -> {
+        draft.set(state.withDaemonFault(changed.daemonFault()));
+        reportFaults(draft);
+      }
+      case StatusEvent.WatchdogChanged(Duration resetTime) -> announceWatchdog(draft, resetTime);
       case StatusEvent.ShutdownAnnounced(Optional<Long> since) ->
-          step.setAttribute(step.self(), StatusView.SHUTDOWN, since.map(String::valueOf));
-      case StatusEvent.PeerChanged changed -> PeerWriter.write(step, changed.change());
-      case StatusEvent.HistoryChanged changed -> HistoryWriter.write(step, changed.change());
-      case StatusEvent.LedgerChanged changed ->
-          step.propose(
-              Purpose.LEDGER,
-              LedgerSection.edits(
-                  changed.entries(),
-                  changed.claims(),
-                  step.self(),
-                  step.scope().join().seen().number()));
-      case StatusEvent.LedgerWanted _ -> LedgerTakeover.open(step);
-      case StatusEvent.PlanStarted plan -> NodePlaces.planStarted(step, plan);
-      case StatusEvent.EditPlanned planned -> edit(step, planned.edit());
-      case StatusEvent.NodeLetGo(NodeName node) -> PeerWriter.letGo(step, node);
-      case StatusEvent.ResultSeen(SeenResult result) -> resultSeen(step, result);
-      case StatusEvent.StatesWritten _ -> FailureCounter.catchUp(step);
-      case StatusEvent.DeviceRetryDue(String device) -> DeviceRetries.due(step, device);
-      case StatusEvent.DevicesDue _ -> FenceDeviceConfig.push(step);
-      case StatusEvent.AttributesDue _ -> TransientAttributesWriter.keep(step);
-      case StatusEvent.FaultsDue _ -> SickNodes.record(step);
+          draft.emit(
+              new StatusEffect.UpdateAttribute(
+                  self, NodeReader.SHUTDOWN, since.map(String::valueOf)));
+      case StatusEvent.RoundCompleted round ->
+          RoundRecord.write(cib, round, ownOptions).forEach(draft::emit);
+      case StatusEvent.PeerChanged peer ->
+          PeerWriter.write(state, peer.ids(), peer.change()).forEach(draft::emit);
+      case StatusEvent.HistoryChanged history ->
+          new HistoryWriter(cib, history.ids(), places)
+              .write(history.change(), state.cibAtSeconds())
+              .forEach(draft::emit);
+      case StatusEvent.LedgerChanged(var entries, var claims, Epoch epoch) ->
+          draft.emit(
+              new StatusEffect.Propose(
+                  Purpose.LEDGER, "", LedgerSection.edits(entries, claims, self, epoch.number())));
+      case StatusEvent.LedgerWanted wanted -> openLedger(draft, wanted.members());
+      case StatusEvent.PlanStarted(TransitionGraph graph, long nowSeconds, var members) ->
+          draft.set(
+              state.withCapacity(
+                  state
+                      .capacity()
+                      .withLimits(NodePlaces.limits(state, graph, members))
+                      .withNowSeconds(nowSeconds)));
+      case StatusEvent.EditPlanned planned ->
+          edit(state, planned.ids(), planned.edit()).forEach(draft::emit);
+      case StatusEvent.NodeLetGo(NodeName node, NodeIds ids) ->
+          draft.emit(
+              new StatusEffect.Propose(
+                  Purpose.SHUTDOWN,
+                  node.value(),
+                  ImmutableList.of(NodeStates.mayGo(ids.of(cib, node), node))));
+      case StatusEvent.DevicesDue due -> FenceDeviceConfig.push(draft, self, due);
+      case StatusEvent.AttributesDue due -> copyAttributes(draft, due);
     }
-    return step.end();
+    return Step.to(
+        draft.state(), Iterables.filter(draft.step().effects(), effect -> !hasNoEdits(effect)));
   }
 
-  private static void cibChanged(StatusStep step, StatusEvent.CibChanged changed) {
-    Cib before = step.cib();
-    step.set(step.state().holding(changed.cib(), changed.nowSeconds()));
-    HistoryWriter.cibChanged(step, before);
-    NodeListing.cibChanged(step, before, changed.cib());
-    CleanedFailures.cibChanged(step, before, changed.cib());
-    DeletedResources.cibChanged(step, before, changed.cib());
-    PlanReasons.cibChanged(step, before);
+  private static boolean hasNoEdits(StatusEffect effect) {
+    return (effect instanceof StatusEffect.Propose propose && propose.edits().isEmpty())
+        || (effect instanceof StatusEffect.Configure configure && configure.edits().isEmpty());
   }
 
-  private static void attributeChanged(StatusStep step, StatusEvent.AttributeChanged changed) {
-    TransientAttributesWriter.changed(step, changed.node(), changed.name(), changed.value());
-    SickNodes.attributeChanged(step, changed);
-    if (changed.value().isEmpty()) {
-      FailureCounter.cleared(step, changed.node(), changed.name());
+  private void cibChanged(Draft<StatusState, StatusEffect> draft, StatusEvent.CibChanged changed) {
+    Cib before = draft.state().cib();
+    Cib after = changed.cib();
+    NodeIds ids = changed.ids();
+    draft.set(draft.state().holding(after, changed.nowSeconds()));
+    // The executor answers before the node has the cluster's CIB. So the waiting results may have
+    // an id that belongs to another node there.
+    if (changed.editsWait()
+        && !draft.state().replica().synchronised()
+        && !ids.ofMember(before, self).equals(ids.ofMember(after, self))) {
+      draft.emit(
+          new StatusEffect.RenumberResults(ids.ofMember(before, self), ids.ofMember(after, self)));
+    }
+    // The DC corrects a nodes section that an administrator has replaced, before it plans.
+    changed
+        .members()
+        .filter(_ -> !before.section(CibSection.NODES).equals(after.section(CibSection.NODES)))
+        .ifPresent(members ->
+            draft.emit(new StatusEffect.Configure(NodeListing.entries(after, ids, members))));
+    if (changed.confirmed()) {
+      CleanedFailures.removed(before, after, self).forEachOrdered(draft::emit);
+      if (DeletedResources.anyWithoutHistory(before, after, self)) {
+        draft.emit(new StatusEffect.AskHistory());
+      }
+    }
+    changed
+        .expected()
+        .ifPresent(
+            expected -> ChangeReader.read(before, draft.state(), expected).forEach(draft::emit));
+  }
+
+  private void changesHeld(Draft<StatusState, StatusEffect> draft, StatusEvent.ChangesHeld held) {
+    StatusState old = draft.state();
+    draft.set(old.withReplica(old.replica().withHeld(held.cib())).withPushed(Optional.empty()));
+    if (held.cib().isEmpty()
+        || held.unreachable().isEmpty()
+        || FenceDeviceConfig.devices(draft.state(), self)
+            .equals(FenceDeviceConfig.devices(old, self))) {
+      return;
+    }
+    held.fencer().ifPresent(due -> FenceDeviceConfig.push(draft, self, due));
+    draft.emit(
+        new StatusEffect.FenceAgain(
+            SortedCollections.only(
+                held.unreachable().get(), node -> !NodeStates.isExpectedDown(old.cib(), node)),
+            !FenceDevices.all(old.cib().root()).isEmpty()));
+  }
+
+  private void replicaChanged(Draft<StatusState, StatusEffect> draft, StatusState.Replica next) {
+    StatusState.Replica old = draft.state().replica();
+    draft.set(draft.state().withReplica(next));
+    if (!next.disk().equals(old.disk()) || !next.notices().equals(old.notices())) {
+      reportFaults(draft);
     }
   }
 
-  /** Forgets what is not known any more once a daemon has gone. */
-  private static void lost(StatusStep step, Service daemon) {
+  private void attributeChanged(
+      Draft<StatusState, StatusEffect> draft, StatusEvent.AttributeChanged changed) {
+    NodeName node = changed.node();
+    String name = changed.name();
+    if (draft.state().attributes().isPresent()) {
+      draft.set(draft.state().withAttribute(node, name, changed.value()));
+      draft.emit(
+          new StatusEffect.Plan(new PlannerEvent.AttributeSeen(new NodeAttribute(node, name))));
+    }
+    // The DC purges the attributes of a node that it takes for down, so a node repeats its own.
+    if (node.equals(self) && FaultAttributes.wanted(draft.state()).containsKey(name)) {
+      reportFaults(draft);
+    }
+    if (changed.leading() && name.equals(NodeState.DISK_FAULT) && changed.value().isPresent()) {
+      draft.emit(new StatusEffect.StartDiskGrace());
+    }
+    if (changed.dc() && changed.value().isEmpty()) {
+      CleanedFailures.ofDeletedCount(draft.state().cib(), node, name).forEachOrdered(draft::emit);
+    }
+  }
+
+  /** Forgets the facts that only the lost daemon could confirm. */
+  private void lost(Draft<StatusState, StatusEffect> draft, Service daemon) {
     switch (daemon) {
-      case CIB -> SickNodes.replicaChanged(step, StatusState.Replica.ABSENT);
-      case ATTRIBUTES -> step.set(step.state().attributed(Optional.empty()));
-      case FENCER -> step.set(step.state().pushing(Optional.empty()));
+      case CIB -> replicaChanged(draft, StatusState.Replica.ABSENT);
+      case ATTRIBUTES -> draft.set(draft.state().withAttributes(Optional.empty()));
+      case FENCER -> draft.set(draft.state().withPushed(Optional.empty()));
       case EXECUTOR, SCHEDULER -> {}
     }
   }
 
-  private static void edit(StatusStep step, PlanTask.Edit edit) {
-    switch (edit) {
-      case PlanTask.ForgetGuest(NodeName guest) -> RemoteFencing.forget(step, guest);
-      case PlanTask.ClearFailures(NodeName node, String resource) ->
-          FailureCounter.clear(step, resource, node);
-      case PlanTask.StoreDuties(ImmutableList<Duty> duties) ->
-          step.propose(Purpose.UPKEEP, DutySection.replacement(duties));
-      case PlanTask.EndDuties(ImmutableList<Duty> duties) ->
-          step.propose(Purpose.UPKEEP, DutySection.removal(duties));
-      case PlanTask.ForgetResource(NodeName node, String resource) ->
-          step.propose(Purpose.UPKEEP, HistoryEdits.drop(step.idOf(node), node, resource));
-    }
+  private void reportFaults(Draft<StatusState, StatusEffect> draft) {
+    FaultAttributes.corrections(draft.state(), self).forEach(draft::emit);
   }
 
-  private static void resultSeen(StatusStep step, SeenResult result) {
-    if (!result.isAsExpected()) {
-      FailureCounter.count(step, result);
+  private void announceWatchdog(Draft<StatusState, StatusEffect> draft, Duration resetTime) {
+    WatchdogAttributes.announce(draft.state(), self, watchdogTimeout, resetTime)
+        .forEach(draft::emit);
+  }
+
+  private static void openLedger(Draft<StatusState, StatusEffect> draft, Set<NodeName> members) {
+    StatusState state = draft.state();
+    Cib cib = state.cib();
+    draft.set(
+        state.withCapacity(
+            state
+                .capacity()
+                .withReported(NodePlaces.reported(cib, members))
+                .withLimits(NodePlaces.NO_PLAN)));
+    draft.emit(
+        new StatusEffect.UpdateLedger(
+            new LedgerEvent.LedgerOpened(
+                LedgerSection.read(cib.status()), RunningOperations.reported(cib.root()))));
+  }
+
+  private static List<StatusEffect> edit(StatusState state, NodeIds ids, PlanTask.Edit edit) {
+    return switch (edit) {
+      case PlanTask.ForgetGuest(NodeName guest) ->
+          RemoteFencing.forget(ids.of(state.cib(), guest), guest);
+      case PlanTask.ClearFailures(NodeName node, String resource) ->
+          CleanedFailures.clear(state, node, resource);
+      case PlanTask.StoreDuties(ImmutableList<Duty> duties) ->
+          List.of(StatusEffect.upkeep(DutySection.replacement(duties)));
+      case PlanTask.EndDuties(ImmutableList<Duty> duties) ->
+          List.of(StatusEffect.upkeep(DutySection.removal(duties)));
+      case PlanTask.ForgetResource(NodeName node, String resource) ->
+          List.of(
+              StatusEffect.upkeep(HistoryEdits.drop(ids.of(state.cib(), node), node, resource)));
+    };
+  }
+
+  private static void copyAttributes(
+      Draft<StatusState, StatusEffect> draft, StatusEvent.AttributesDue due) {
+    StatusState state = draft.state();
+    if (state.attributes().isPresent()) {
+      draft.emit(
+          StatusEffect.upkeep(
+              TransientAttributesWriter.corrections(state, due.ids(), due.members())));
+      draft.emit(
+          new StatusEffect.Configure(WatchdogAttributes.missing(state, due.ids(), due.members())));
     }
-    DeviceRetries.seen(step, result);
-    PromotionHolds.seen(step, result);
   }
 }

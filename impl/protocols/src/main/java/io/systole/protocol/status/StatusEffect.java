@@ -7,6 +7,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.xml.Element;
@@ -15,8 +16,23 @@ import java.util.Optional;
 /** The outputs of {@link Status}. */
 public sealed interface StatusEffect {
 
-  /** An event for {@link Proposals}. */
-  record Queue(ProposalsEvent event) implements StatusEffect {}
+  /** Propose edits. The subject is the node that they are about, or empty. */
+  record Propose(Purpose purpose, String subject, ImmutableList<CibEdit> edits)
+      implements StatusEffect {}
+
+  static StatusEffect upkeep(ImmutableList<CibEdit> edits) {
+    return new Propose(Purpose.UPKEEP, "", edits);
+  }
+
+  /** Propose results of this node's executor. With {@code further}, they may wait for more. */
+  record ProposeResults(ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
+      implements StatusEffect {}
+
+  /** Drop the results that wait to be proposed. This node's whole history follows. */
+  record DropResults() implements StatusEffect {}
+
+  /** Give the waiting results the id by which the CIB knows this node now. */
+  record RenumberResults(String old, String id) implements StatusEffect {}
 
   /** Propose edits of the configuration, if this DC has a term. */
   record Configure(ImmutableList<CibEdit> edits) implements StatusEffect {}
@@ -33,7 +49,7 @@ public sealed interface StatusEffect {
   /** An event for the ledger. */
   record UpdateLedger(LedgerEvent event) implements StatusEffect {}
 
-  /** Let a new entry of a history have its effects. The earlier ones may have ended the plan. */
+  /** Pass a new result to the planner and the ledger. An earlier one may have ended the plan. */
   record PassResult(SeenResult result) implements StatusEffect {}
 
   /** The CIB has the end of a notification. */
@@ -50,8 +66,6 @@ public sealed interface StatusEffect {
   record FenceAgain(ImmutableSortedSet<NodeName> absent, boolean plannable)
       implements StatusEffect {}
 
-  /** The pause grows with the failures in a row. */
-  record StartDeviceRetry(String device, int failures) implements StatusEffect {}
-
+  /** A disk has failed. Its node has some time before the DC reviews the term. */
   record StartDiskGrace() implements StatusEffect {}
 }

@@ -2,36 +2,92 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import io.systole.protocol.cib.Obstacle;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.Standing;
 import io.systole.protocol.operations.OrdersEffect;
+import java.time.Duration;
 import java.util.Optional;
 
-/** The inputs of {@link Status}. */
+/**
+ * The inputs of {@link Status}. Each has the facts of other machines that its translation needs.
+ */
 public sealed interface StatusEvent {
 
   // From the daemons of this node.
 
-  record CibChanged(Cib cib, long nowSeconds) implements StatusEvent {}
+  /**
+   * The CIB manager has sent a new CIB.
+   *
+   * @param confirmed whether this node has completed its join. Before that, the CIB may come from
+   *     another partition, which has never seen this node's results
+   * @param editsWait whether edits of this node wait to be proposed
+   * @param members of the round, if this node is its DC
+   * @param expected present if this node is the DC, and the CIB has the states of its members
+   */
+  record CibChanged(
+      Cib cib,
+      long nowSeconds,
+      NodeIds ids,
+      boolean confirmed,
+      boolean editsWait,
+      Optional<ImmutableSortedSet<NodeName>> members,
+      Optional<Expected> expected)
+      implements StatusEvent {}
+
+  /**
+   * The causes of changes that the DC already knows.
+   *
+   * @param fenced the nodes that were fenced in this round
+   * @param stopping the resources whose stop is under way
+   * @param notifications those that are under way
+   */
+  record Expected(
+      ImmutableSortedSet<NodeName> fenced,
+      ImmutableList<String> stopping,
+      ImmutableList<Intent> notifications) {}
 
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
-  record ChangesHeld(Optional<Cib> cib) implements StatusEvent {}
+  /**
+   * Other changes wait for a fencing now.
+   *
+   * @param cib the configuration as it would be after them
+   * @param fencer present if the fencer takes devices
+   * @param unreachable the cluster nodes outside the view, if this node is the DC
+   */
+  record ChangesHeld(
+      Optional<Cib> cib,
+      Optional<DevicesDue> fencer,
+      Optional<ImmutableSortedSet<NodeName>> unreachable)
+      implements StatusEvent {}
 
   record DiskChanged(Optional<String> fault) implements StatusEvent {}
 
   record NoticesChanged(ReplicaNotices notices) implements StatusEvent {}
 
-  record AttributesArrived(ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> values)
+  record AttributesArrived(
+      ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> values,
+      Duration watchdogResetTime)
       implements StatusEvent {}
 
-  record AttributeChanged(NodeName node, String name, Optional<String> value)
+  /**
+   * A node attribute has a new value, or none.
+   *
+   * @param leading whether this node leads a round
+   * @param dc whether that round is complete
+   */
+  record AttributeChanged(
+      NodeName node, String name, Optional<String> value, boolean leading, boolean dc)
       implements StatusEvent {}
 
   record DaemonLost(Service daemon) implements StatusEvent {}
@@ -41,45 +97,52 @@ public sealed interface StatusEvent {
 
   // From the other machines.
 
-  /** The join has yet to receive this view. */
-  record ViewChanged(View view) implements StatusEvent {}
+  record ViewChanged(Optional<View> before, View view) implements StatusEvent {}
 
-  record FaultsChanged() implements StatusEvent {}
+  record FaultsChanged(Optional<String> daemonFault) implements StatusEvent {}
 
-  record WatchdogChanged() implements StatusEvent {}
+  record WatchdogChanged(Duration resetTime) implements StatusEvent {}
 
   record ShutdownAnnounced(Optional<Long> since) implements StatusEvent {}
 
-  record PeerChanged(NodesEffect.Recording change) implements StatusEvent {}
-
-  record HistoryChanged(OrdersEffect.Write change) implements StatusEvent {}
-
-  record LedgerChanged(ImmutableList<Intent> entries, ClaimSection.Update claims)
+  /**
+   * This node has become the DC.
+   *
+   * @param members the nodes that take orders
+   * @param obstacle why the round has begun no term
+   */
+  record RoundCompleted(
+      ImmutableSortedMap<NodeName, Standing> standings,
+      NodeIds ids,
+      ImmutableSortedSet<NodeName> members,
+      boolean quorate,
+      Optional<Obstacle> obstacle)
       implements StatusEvent {}
 
-  /** The ledger of a new round is about to be opened. */
-  record LedgerWanted() implements StatusEvent {}
+  record PeerChanged(NodesEffect.Recording change, NodeIds ids) implements StatusEvent {}
 
-  record PlanStarted(TransitionGraph graph, long nowSeconds) implements StatusEvent {}
+  record HistoryChanged(OrdersEffect.Write change, NodeIds ids) implements StatusEvent {}
+
+  record LedgerChanged(ImmutableList<Intent> entries, ClaimSection.Update claims, Epoch epoch)
+      implements StatusEvent {}
+
+  /** The ledger of a new round with these members is about to be opened. */
+  record LedgerWanted(ImmutableSortedSet<NodeName> members) implements StatusEvent {}
+
+  record PlanStarted(TransitionGraph graph, long nowSeconds, ImmutableSortedSet<NodeName> members)
+      implements StatusEvent {}
 
   /** A plan has reached an action that only changes the CIB. */
-  record EditPlanned(PlanTask.Edit edit) implements StatusEvent {}
+  record EditPlanned(PlanTask.Edit edit, NodeIds ids) implements StatusEvent {}
 
-  record NodeLetGo(NodeName node) implements StatusEvent {}
-
-  /** The result of {@link StatusEffect.PassResult} has its turn. */
-  record ResultSeen(SeenResult result) implements StatusEvent {}
-
-  /** The CIB has the states of a new DC's members. */
-  record StatesWritten() implements StatusEvent {}
-
-  record DeviceRetryDue(String device) implements StatusEvent {}
+  /** The node may leave as soon as the CIB records that its absence is expected. */
+  record NodeLetGo(NodeName node, NodeIds ids) implements StatusEvent {}
 
   // After each event.
 
-  record DevicesDue() implements StatusEvent {}
+  /** The fencer takes devices under this epoch. */
+  record DevicesDue(Epoch epoch, boolean quorate) implements StatusEvent {}
 
-  record AttributesDue() implements StatusEvent {}
-
-  record FaultsDue() implements StatusEvent {}
+  /** This node is the DC of these members, and the CIB has all its earlier edits. */
+  record AttributesDue(ImmutableSortedSet<NodeName> members, NodeIds ids) implements StatusEvent {}
 }

@@ -2,10 +2,12 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cib.Cib;
 import io.systole.cib.options.OptionValues;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
 import io.systole.protocol.operations.ActionLimits;
 import io.systole.xml.Digest;
 import java.util.Optional;
@@ -16,21 +18,31 @@ import java.util.Optional;
  * @param cib the newest that the CIB manager sent
  * @param cibAtSeconds when it arrived, since 1970
  * @param replica the state of the CIB manager
+ * @param daemonFault why this controller has left its groups
  * @param attributes all node attributes; empty while the attribute manager has not sent them
- * @param pushed the devices last sent to the fencer
+ * @param pushed the devices last sent to the fencer. If empty, they are looked up and sent anew
  * @param capacity of the DC's round
  */
+@RecordBuilder
 public record StatusState(
     Cib cib,
     long cibAtSeconds,
     Replica replica,
+    Optional<String> daemonFault,
     Optional<ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>>> attributes,
     Optional<Pushed> pushed,
-    Capacity capacity) {
+    Capacity capacity)
+    implements StatusStateBuilder.With {
 
   public static final StatusState INITIAL =
       new StatusState(
-          Cib.empty(), 0, Replica.ABSENT, Optional.empty(), Optional.empty(), Capacity.NONE);
+          Cib.empty(),
+          0,
+          Replica.ABSENT,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Capacity.NONE);
 
   /**
    * This node's CIB manager.
@@ -39,27 +51,13 @@ public record StatusState(
    * @param held the configuration as it would be after the changes that wait for a fencing
    * @param disk why it can't store the CIB
    */
+  @RecordBuilder
   public record Replica(
-      boolean synchronised, Optional<Cib> held, Optional<String> disk, ReplicaNotices notices) {
+      boolean synchronised, Optional<Cib> held, Optional<String> disk, ReplicaNotices notices)
+      implements StatusStateReplicaBuilder.With {
 
     static final Replica ABSENT =
         new Replica(false, Optional.empty(), Optional.empty(), ReplicaNotices.NONE);
-
-    Replica inStep(boolean next) {
-      return new Replica(next, held, disk, notices);
-    }
-
-    Replica holding(Optional<Cib> next) {
-      return new Replica(synchronised, next, disk, notices);
-    }
-
-    Replica withDisk(Optional<String> fault) {
-      return new Replica(synchronised, held, fault, notices);
-    }
-
-    Replica with(ReplicaNotices next) {
-      return new Replica(synchronised, held, disk, next);
-    }
   }
 
   /**
@@ -87,16 +85,14 @@ public record StatusState(
    * @param limits those of the last plan
    * @param nowSeconds the time of the last plan, change of the CIB or fencing; for display only
    */
+  @RecordBuilder
   public record Capacity(
       ImmutableSortedMap<NodeName, ActionLimits.Places> reported,
       ActionLimits limits,
-      long nowSeconds) {
+      long nowSeconds)
+      implements StatusStateCapacityBuilder.With {
 
     static final Capacity NONE = new Capacity(ImmutableSortedMap.of(), NodePlaces.NO_PLAN, 0);
-
-    Capacity at(long seconds) {
-      return new Capacity(reported, limits, seconds);
-    }
   }
 
   /** Returns the cluster options, evaluated at the time when the CIB arrived. */
@@ -111,25 +107,19 @@ public record StatusState(
         .orElse(ImmutableSortedMap.of());
   }
 
-  StatusState holding(Cib next, long nowSeconds) {
-    return new StatusState(next, nowSeconds, replica, attributes, pushed, capacity.at(nowSeconds));
+  /** The state after a CIB has arrived. */
+  public StatusState holding(Cib next, long nowSeconds) {
+    return withCib(next)
+        .withCibAtSeconds(nowSeconds)
+        .withCapacity(capacity.withNowSeconds(nowSeconds));
   }
 
-  StatusState with(Replica next) {
-    return new StatusState(cib, cibAtSeconds, next, attributes, pushed, capacity);
-  }
-
-  StatusState with(Capacity next) {
-    return new StatusState(cib, cibAtSeconds, replica, attributes, pushed, next);
-  }
-
-  StatusState attributed(
-      Optional<ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>>> next) {
-    return new StatusState(cib, cibAtSeconds, replica, next, pushed, capacity);
-  }
-
-  /** Without a value, the devices are looked up and sent anew. */
-  StatusState pushing(Optional<Pushed> next) {
-    return new StatusState(cib, cibAtSeconds, replica, attributes, next, capacity);
+  /** Sets or removes an attribute, unless the attribute manager has yet to send all of them. */
+  StatusState withAttribute(NodeName node, String name, Optional<String> value) {
+    ImmutableSortedMap<String, String> own =
+        value.isPresent()
+            ? SortedCollections.with(attributesOf(node), name, value.get())
+            : SortedCollections.without(attributesOf(node), name);
+    return withAttributes(attributes.map(all -> SortedCollections.with(all, node, own)));
   }
 }

@@ -9,10 +9,6 @@ import io.systole.cib.NodeState;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.DcRound;
-import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.planning.PlannerState;
-import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -27,52 +23,16 @@ final class TransientAttributesWriter {
 
   private TransientAttributesWriter() {}
 
-  static void changed(StatusStep step, NodeName node, String name, Optional<String> value) {
-    Optional<ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>>> known =
-        step.state().attributes();
-    if (known.isEmpty()) {
-      return;
-    }
-    TreeMap<NodeName, ImmutableSortedMap<String, String>> all = new TreeMap<>(known.get());
-    TreeMap<String, String> ofNode = new TreeMap<>(all.getOrDefault(node, ImmutableSortedMap.of()));
-    if (value.isPresent()) {
-      ofNode.put(name, value.get());
-    } else {
-      ofNode.remove(name);
-    }
-    all.put(node, ImmutableSortedMap.copyOf(ofNode));
-    step.set(step.state().attributed(Optional.of(ImmutableSortedMap.copyOf(all))));
-    step.emit(
-        new StatusEffect.Plan(
-            new PlannerEvent.AttributeSeen(new PlannerState.Attribute(node, name))));
-  }
-
-  /**
-   * Proposes what is missing or too much in the CIB, once all earlier changes can be seen there.
-   */
-  static void keep(StatusStep step) {
-    Optional<DcRound> dc = step.dcRound();
-    StatusState status = step.state();
-    if (dc.isEmpty()
-        || status.attributes().isEmpty()
-        || !step.scope().planner().isSettled()
-        || !step.view().isCurrent()) {
-      return;
-    }
+  /** The edits that correct the attributes of the members and of the remote nodes. */
+  static ImmutableList<CibEdit> corrections(
+      StatusState status, NodeIds ids, Set<NodeName> members) {
+    Cib cib = status.cib();
+    Set<NodeName> remote = remoteWithAttributes(cib, status.attributes().orElseThrow().keySet());
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> wanted =
-        status.attributes().get();
-    for (NodeName node :
-        Iterables.concat(dc.get().members(), remoteWithAttributes(status.cib(), wanted.keySet()))) {
-      edits.addAll(
-          edits(
-              step.idOf(node),
-              node,
-              status.cib().nodeState(node),
-              wanted.getOrDefault(node, ImmutableSortedMap.of())));
+    for (NodeName node : Iterables.concat(members, remote)) {
+      edits.addAll(edits(ids.of(cib, node), node, cib.nodeState(node), status.attributesOf(node)));
     }
-    step.propose(Purpose.UPKEEP, edits.build());
-    WatchdogFencing.record(step, dc.get());
+    return edits.build();
   }
 
   /** The remote nodes that have attributes or should have some. Most have none. */

@@ -29,9 +29,11 @@ import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.Obstacle;
 import io.systole.protocol.election.ElectionEffect;
+import io.systole.protocol.election.ElectionPhase;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.join.JoinPhase;
+import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.leadership.LeadershipEffect;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
@@ -44,11 +46,12 @@ import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.planning.PlanDemand;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ProposalsEffect;
-import io.systole.protocol.status.ProposalsEvent;
+import io.systole.protocol.proposals.ProposalsEffect;
+import io.systole.protocol.proposals.ProposalsEvent;
 import io.systole.protocol.status.StatusEffect;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.xml.Element;
@@ -62,9 +65,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.pcollections.TreePMap;
 
 /**
@@ -209,6 +215,61 @@ class RoutesTest {
             new ControllerEvent.VotesNotStored(), (to, one) -> Observations.after(to, one, before));
 
     assertEquals("  Nodes: PlanStarted", routes.lines().skip(1).findFirst().orElseThrow());
+  }
+
+  /** {@link Observations#after} gives the reason for each of these. */
+  @ParameterizedTest
+  @CsvSource({
+    "Nodes: PlanStarted, Nodes: TermEnded",
+    "Nodes: TermEnded, Nodes: JoinObserved",
+    "Leadership: RoundObserved, Election: EpochSeen",
+    "Leadership: SynchronisationObserved, Election: EpochSeen",
+    "Election: EpochSeen, Status: DevicesDue",
+    "Status: DevicesDue, Planner: CibCaughtUp",
+    "Planner: CibCaughtUp, Ledger: DispatchDue",
+    "Ledger: DispatchDue, Planner: RunObserved",
+    "Planner: RunObserved, Planner: AskDue.*true.",
+    "Planner: AskDue.*true., Status: AttributesDue",
+    "Status: AttributesDue, Nodes: FaultsObserved",
+    "Nodes: FaultsObserved, Proposals: FlushDue",
+    "Nodes: FaultsObserved, Planner: AskDue.*false.",
+    "Leadership: RoundObserved, Nodes: VotingChanged"
+  })
+  void anObservationPrecedesThoseThatDependOnIt(String first, String second) {
+    state =
+        with(
+            state,
+            "ledger.writes.unsent",
+            ImmutableSet.of(state.ledger().underWay().getFirst().key()));
+    ControllerState before = state;
+    // No real controller is in this state, in which each step has something to show.
+    state = with(state, "nodes.early", new EarlyFencing(0, Optional.of(node(2)), Optional.empty()));
+    state = with(state, "status.replica.synchronised", false);
+    state =
+        with(
+            state,
+            "leadership.decided.decision",
+            TermDecision.none(new Obstacle("", "", Obstacle.Awaits.FENCING)));
+    state = with(state, "join.round.stage", JoinStage.SYNCHRONISING);
+    state = with(state, "election.seen", new Epoch(0, node(1)));
+    state = with(state, "election.phase", ElectionPhase.VOTING);
+    ControllerState running = state;
+    state = with(state, "ledger.open", false);
+    state = with(state, "planner.stage", PlanStage.IDLE);
+    state = with(state, "planner.demand.level", PlanDemand.Level.OUTDATED);
+    if (first.endsWith("PlanStarted")) {
+      state = running;
+    }
+
+    String steps =
+        route(
+            new ControllerEvent.VotesNotStored(), (to, one) -> Observations.after(to, one, before));
+
+    assertTrue(
+        Pattern.compile(first + "(\\(.*)?\\n(.*\\n)*  " + second + "(\\(.*)?\\n")
+            .matcher(steps)
+            .find(),
+        steps);
   }
 
   @Test

@@ -11,26 +11,27 @@ import org.junit.jupiter.api.Test;
 
 class PlannerStateTest {
   private static final Readiness READY = new Readiness(true, false, true, true);
-  private static final PlannerState IDLE = PlannerState.INITIAL.at(PlanStage.IDLE);
+  private static final PlannerState IDLE = PlannerState.INITIAL.withStage(PlanStage.IDLE);
 
   @Test
   void eachConditionAloneEndsTheRest() {
     assertTrue(IDLE.rests(READY));
-    assertFalse(IDLE.at(PlanStage.ASKED).rests(READY));
-    assertFalse(IDLE.owing(ImmutableSortedSet.of(attribute("n1", "a"))).rests(READY));
-    assertFalse(IDLE.with(PlanDemand.NONE.raised(PlanDemand.Level.INCOMPLETE, "")).rests(READY));
+    assertFalse(IDLE.withStage(PlanStage.ASKED).rests(READY));
+    assertFalse(IDLE.withOwed(ImmutableSortedSet.of(attribute("n1", "a"))).rests(READY));
+    assertFalse(
+        IDLE.withDemand(PlanDemand.NONE.raised(PlanDemand.Level.INCOMPLETE, "")).rests(READY));
     assertFalse(IDLE.rests(new Readiness(true, false, false, true)));
   }
 
   @Test
   void attributesDifferByNodeAndByName() {
-    List<PlannerState.Attribute> sorted =
+    List<NodeAttribute> sorted =
         List.of(attribute("n1", "a"), attribute("n1", "b"), attribute("n2", "a"));
 
     assertEquals(sorted, ImmutableSortedSet.copyOf(sorted.reversed()).asList());
   }
 
-  private static PlannerState.Attribute attribute(String node, String name) {
-    return new PlannerState.Attribute(new NodeName(node), name);
+  private static NodeAttribute attribute(String node, String name) {
+    return new NodeAttribute(new NodeName(node), name);
   }
 }

@@ -9,7 +9,6 @@ import io.systole.cib.edit.EditResult;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,25 +19,24 @@ final class NodeIdsTest {
 
   @Test
   void aMemberDoesNotTakeTheIdOfItsTimeAsARemoteNode() throws Exception {
-    StatusStep step =
-        RemoteSteps.member(
+    StatusState state =
+        RemoteCibs.member(
             "<node_state id='n1' uname='n1' remote_node='true'/><node_state id='7' uname='n1'/>");
 
-    assertEquals("7", step.idOf(RemoteSteps.SELF));
+    assertEquals("7", RemoteCibs.IDS.of(state.cib(), RemoteCibs.SELF));
   }
 
   /** The member n1 takes the id 1 from n2, whose id in the engine the entry of n3 has. */
   @Test
   void aDisplacedNodeDoesNotTakeTheIdOfAnotherEntry() throws Exception {
-    StatusStep step =
-        RemoteSteps.member(
+    StatusState state =
+        RemoteCibs.member(
             "<node id='1' uname='n2'/><node id='2' uname='n3'/>",
             "<node_state id='1' uname='n1'/>");
-    NodeSettings settings = RemoteSteps.settings(new NodeName("n2"), "2", Duration.ZERO);
+    NodeIds ids = RemoteCibs.ids(new NodeName("n2"), "2");
 
     EditResult after =
-        CibEdits.apply(
-            step.cib(), NodeListing.entries(step.cib(), settings, Set.of(RemoteSteps.SELF)));
+        CibEdits.apply(state.cib(), NodeListing.entries(state.cib(), ids, Set.of(RemoteCibs.SELF)));
 
     assertEquals(
         List.of("n2", "2", "1"),
@@ -59,10 +57,10 @@ final class NodeIdsTest {
                         + expected
                         + "'/></status></cib>")));
     NodeName node = new NodeName(joins);
-    NodeSettings settings = RemoteSteps.settings(node, "3", Duration.ZERO);
+    NodeIds ids = RemoteCibs.ids(node, "3");
 
     Cib after =
-        ((EditResult.Applied) CibEdits.apply(cib, NodeListing.entries(cib, settings, Set.of(node))))
+        ((EditResult.Applied) CibEdits.apply(cib, NodeListing.entries(cib, ids, Set.of(node))))
             .cib();
 
     assertEquals(

@@ -1,34 +1,40 @@
 package io.systole.protocol.status;
 
-import static io.systole.protocol.status.RemoteSteps.REMOTE;
-import static io.systole.protocol.status.RemoteSteps.SELF;
-import static io.systole.protocol.status.RemoteSteps.connection;
-import static io.systole.protocol.status.RemoteSteps.dc;
-import static io.systole.protocol.status.RemoteSteps.host;
-import static io.systole.protocol.status.RemoteSteps.member;
-import static io.systole.protocol.status.RemoteSteps.modified;
-import static io.systole.protocol.status.RemoteSteps.remote;
+import static io.systole.protocol.status.RemoteCibs.REMOTE;
+import static io.systole.protocol.status.RemoteCibs.SELF;
+import static io.systole.protocol.status.RemoteCibs.connection;
+import static io.systole.protocol.status.RemoteCibs.host;
+import static io.systole.protocol.status.RemoteCibs.member;
+import static io.systole.protocol.status.RemoteCibs.modified;
+import static io.systole.protocol.status.RemoteCibs.remote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.edit.CibEdit;
+import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.Epoch;
+import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.ControllerConstants;
+import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.controller.TestGraphs;
+import io.systole.protocol.nodes.DcRound;
+import io.systole.protocol.nodes.NodeTracker;
+import io.systole.protocol.nodes.NodesState;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerEvent.OperationDue.Fencing;
-import io.systole.protocol.status.ProposalQueue.Batch;
-import io.systole.protocol.status.ProposalQueue.Purpose;
 import io.systole.protocol.transition.TransitionRun;
 import io.systole.protocol.transition.TransitionState;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,19 +44,16 @@ class RemoteFencingTest {
 
   @Test
   void aNodeIsRemoteByItsStateUnlessTheClusterListsIt() throws Exception {
-    assertTrue(RemoteFencing.isRemote(member(remote("", "")).view(), REMOTE));
-    assertFalse(RemoteFencing.isRemote(member("").view(), REMOTE));
-    assertFalse(RemoteFencing.isRemote(member("<node_state id='r' uname='r'/>").view(), REMOTE));
+    assertTrue(RemoteCibs.IDS.isRemote(member(remote("", "")).cib(), REMOTE));
+    assertFalse(RemoteCibs.IDS.isRemote(member("").cib(), REMOTE));
+    assertFalse(RemoteCibs.IDS.isRemote(member("<node_state id='r' uname='r'/>").cib(), REMOTE));
     assertFalse(
-        RemoteFencing.isRemote(
-            member("<node_state id='1' uname='n1' remote_node='true'/>").view(), SELF));
+        RemoteCibs.IDS.isRemote(
+            member("<node_state id='1' uname='n1' remote_node='true'/>").cib(), SELF));
   }
 
   @Test
   void aSuccessMarksTheNodeAndVoidsAllThatIsKnownOfIt() throws Exception {
-    StatusStep step = dc(remote("", ""));
-
-    RemoteFencing.record(step, REMOTE);
 
     assertEquals(
         List.of(
@@ -59,13 +62,11 @@ class RemoteFencingTest {
             new StatusEffect.PurgeAttributes(REMOTE),
             new StatusEffect.UpdateLedger(new LedgerEvent.NodeFenced(REMOTE)),
             new StatusEffect.Plan(new PlannerEvent.RemoteFenced(REMOTE))),
-        step.end().effects());
+        RemoteFencing.record(member(remote("", "")), RemoteCibs.IDS, REMOTE));
   }
 
   private static StatusEffect upkeep(CibEdit edit) {
-    return new StatusEffect.Queue(
-        new ProposalsEvent.EditsWanted(
-            new Batch(Purpose.UPKEEP, new Epoch(0, SELF), "", ImmutableList.of(edit))));
+    return StatusEffect.upkeep(ImmutableList.of(edit));
   }
 
   @ParameterizedTest
@@ -79,10 +80,10 @@ class RemoteFencingTest {
       String holder, String entry, int interval, boolean empty) throws Exception {
     String monitor =
         "<lrm_rsc_op id='%s' operation='monitor' interval='%d'/>".formatted(entry, interval);
-    StatusStep step =
-        dc(host(connection(monitor)) + remote("connection_host='" + holder + "'", ""));
+    StatusState status =
+        member(host(connection(monitor)) + remote("connection_host='" + holder + "'", ""));
 
-    assertEquals(empty, RemoteFencing.isEmpty(step.view(), REMOTE));
+    assertEquals(empty, RemoteFencing.showsNothing(status.cib(), REMOTE, Set.of(SELF)));
   }
 
   @ParameterizedTest
@@ -91,7 +92,7 @@ class RemoteFencingTest {
       throws Exception {
     String node = "<node id='7' uname='%s' type='%s'/>".formatted(name, type);
 
-    assertEquals(remote, RemoteFencing.isRemote(member(node, "").view(), REMOTE));
+    assertEquals(remote, RemoteCibs.IDS.isRemote(member(node, "").cib(), REMOTE));
   }
 
   @ParameterizedTest
@@ -125,11 +126,41 @@ class RemoteFencingTest {
             .with("on_node", target);
     TransitionGraph graph = GraphReader.read(TestGraphs.graph(fence, connect));
     TransitionRun run = TransitionRun.at(graph, ImmutableSortedMap.of(), Optional.empty());
-    StatusStep step =
-        dc(remote("node_fenced='" + fenced + "'", ""), new TransitionState(1, Optional.of(run)));
+    CibFacts facts =
+        dc(
+            member(remote("node_fenced='" + fenced + "'", "")),
+            new TransitionState(1, Optional.of(run)));
+    GraphAction action = graph.synapses().getLast().action();
+
+    PlannerEvent due = facts.operationDue(action, (PlanTask.Operate) facts.task(action));
 
     assertEquals(
-        forbidden ? Fencing.UNDER_WAY : Fencing.NONE,
-        RemoteFencing.before(step.view(), graph.synapses().getLast().action()));
+        forbidden ? Fencing.UNDER_WAY : Fencing.NONE, ((PlannerEvent.OperationDue) due).fencing());
+  }
+
+  private static CibFacts dc(StatusState status, TransitionState transition) {
+    ControllerState idle = ControllerState.initial(SELF, Optional.empty());
+    DcRound round =
+        new DcRound(
+            new Epoch(3, SELF),
+            true,
+            ImmutableSortedSet.of(SELF),
+            ImmutableSortedSet.of(),
+            ImmutableSortedMap.of(),
+            false);
+    return CibFacts.of(
+        new ControllerConstants(SELF, RemoteCibs.IDS.engine(), "uuid"),
+        new ControllerState(
+            idle.election(),
+            idle.join(),
+            idle.participation(),
+            new NodesState(NodeTracker.NONE, Optional.of(round), idle.nodes().early()),
+            idle.leadership(),
+            idle.planner(),
+            transition,
+            idle.ledger(),
+            idle.orders(),
+            status,
+            idle.proposals()));
   }
 }

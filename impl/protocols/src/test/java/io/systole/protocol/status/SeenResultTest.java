@@ -12,7 +12,7 @@ class SeenResultTest {
   @Test
   void anEntryHasItsKeyAndMayLackItsTime() {
     Element entry = Element.of("lrm_rsc_op", "transition-key", "1:2:0:dc", "last-rc-change", "");
-    SeenResult result = new SeenResult(RemoteSteps.SELF, "db", entry);
+    SeenResult result = new SeenResult(RemoteCibs.SELF, "db", entry);
 
     assertEquals(Optional.of(new TransitionKey(1, 2, 0, "dc")), result.key());
     assertEquals(Optional.empty(), result.at());

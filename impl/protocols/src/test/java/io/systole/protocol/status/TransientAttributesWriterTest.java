@@ -18,13 +18,13 @@ class TransientAttributesWriterTest {
   /** There may be thousands of remote nodes. */
   @Test
   void onlyRemoteNodesWithAttributesAreCompared() throws Exception {
-    StatusStep step =
-        RemoteSteps.member(
+    StatusState state =
+        RemoteCibs.member(
             "<node_state id='a' uname='a' remote_node='true'><transient_attributes/></node_state>"
                 + "<node_state id='b' uname='b' remote_node='true'/>");
 
     assertEquals(
         Set.of(new NodeName("a")),
-        TransientAttributesWriter.remoteWithAttributes(step.cib(), Set.of()));
+        TransientAttributesWriter.remoteWithAttributes(state.cib(), Set.of()));
   }
 }

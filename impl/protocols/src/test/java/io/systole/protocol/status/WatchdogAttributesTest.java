@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.watchdog.WatchdogPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How the watchdog of {@code n1} becomes known to the cluster, and when it keeps the node out. */
 class WatchdogAttributesTest {
 
-  private static final NodeName SELF = RemoteSteps.SELF;
+  private static final NodeName SELF = RemoteCibs.SELF;
 
   @ParameterizedTest
   @CsvSource({
@@ -30,16 +31,18 @@ class WatchdogAttributesTest {
   })
   void aNodeCorrectsItsAttributes(int timeout, String attributes, String recorded, String updates)
       throws Exception {
-    StatusStep step = step(timeout, "0", recorded);
-    step.set(step.state().attributed(Optional.of(ImmutableSortedMap.of(SELF, pairs(attributes)))));
-
-    WatchdogFencing.announce(step);
+    StatusState state =
+        state("0", recorded)
+            .withAttributes(Optional.of(ImmutableSortedMap.of(SELF, pairs(attributes))));
 
     List<StatusEffect> expected = new ArrayList<>();
     pairs(updates)
         .forEach((name, value) ->
             expected.add(new StatusEffect.UpdateAttribute(SELF, name, Optional.of(value))));
-    assertEquals(expected, step.end().effects());
+    assertEquals(
+        expected,
+        WatchdogAttributes.announce(
+            state, SELF, Duration.ofSeconds(timeout), Duration.ofSeconds(39)));
   }
 
   @ParameterizedTest
@@ -53,13 +56,16 @@ class WatchdogAttributesTest {
   })
   void aWatchdogHasToBeTwiceAsFastAsTheOption(int timeout, String option, String reason)
       throws Exception {
-    String conflict = WatchdogFencing.conflict(step(timeout, option, "").view()).orElse("");
+    String conflict =
+        WatchdogPolicy.of(state(option, "").options())
+            .conflict(Duration.ofSeconds(timeout))
+            .orElse("");
 
     assertEquals(reason.isEmpty(), conflict.isEmpty(), conflict);
     assertTrue(conflict.contains(reason), conflict);
   }
 
-  private static StatusStep step(int timeout, String option, String recorded) throws Exception {
+  private static StatusState state(String option, String recorded) throws Exception {
     StringBuilder known = new StringBuilder();
     pairs(recorded)
         .forEach((name, value) ->
@@ -74,7 +80,7 @@ class WatchdogAttributesTest {
         </node></nodes>
         """
             .formatted(option, known);
-    return RemoteSteps.step(Duration.ofSeconds(timeout), configuration, "");
+    return RemoteCibs.configured(configuration, "");
   }
 
   private static ImmutableSortedMap<String, String> pairs(String text) {

@@ -34,7 +34,7 @@ class WatchdogFencingTest {
   void theWaitIsTheOptionOrTheResetTime(
       String option, @Nullable String resetTime, String expected, boolean haveWatchdog) {
     TestCluster cluster = watched(3);
-    report(cluster, WatchdogFencing.RESET_TIME, Optional.ofNullable(resetTime));
+    report(cluster, WatchdogAttributes.RESET_TIME, Optional.ofNullable(resetTime));
     set(cluster, option);
     assertEquals(expected, waitOrRefusal(cluster));
     assertEquals(haveWatchdog, cluster.cib.options(0).flag(ClusterOption.HAVE_WATCHDOG));
@@ -67,7 +67,8 @@ class WatchdogFencingTest {
     cluster.crash(2);
     assertEquals(
         Optional.of("n2"),
-        WatchdogFencing.device(cluster.at(1).state().status())
+        WatchdogAttributes.targets(cluster.at(1).state().status(), true)
+            .device()
             .map(found -> parameter(found, "pcmk_host_list")));
   }
 
@@ -102,8 +103,8 @@ class WatchdogFencingTest {
     TestCluster cluster = new TestCluster(nodes);
     int[] all = nodes == 2 ? new int[] {1, 2} : new int[] {1, 2, 3};
     cluster.start(all);
-    report(cluster, WatchdogFencing.RESET_TIME, Optional.of("39s"));
-    report(cluster, WatchdogFencing.ATTRIBUTE, Optional.of("15s"));
+    report(cluster, WatchdogAttributes.RESET_TIME, Optional.of("39s"));
+    report(cluster, WatchdogAttributes.ATTRIBUTE, Optional.of("15s"));
     return cluster;
   }
 
@@ -112,7 +113,7 @@ class WatchdogFencingTest {
   }
 
   private static String waitOrRefusal(TestCluster cluster) {
-    WatchdogTargets targets = WatchdogFencing.targets(cluster.at(1).state().status());
+    WatchdogTargets targets = WatchdogAttributes.targets(cluster.at(1).state().status(), true);
     long wait = targets.waits().getOrDefault(node(2), Duration.ZERO).toSeconds();
     return targets.refusal(node(2)).map(WatchdogRefusal::id).orElse(Long.toString(wait));
   }

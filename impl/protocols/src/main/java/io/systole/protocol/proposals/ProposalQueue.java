@@ -1,4 +1,4 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
@@ -6,6 +6,7 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.status.Purpose;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,44 +29,6 @@ public record ProposalQueue(
 
   public static final ProposalQueue NONE =
       new ProposalQueue(0, Optional.empty(), ImmutableList.of(), false, new CibVersion(0, 0, 0));
-
-  /** The purpose of a batch of edits. */
-  public enum Purpose {
-    /** Results of this node's operations. */
-    RESULTS(false),
-    /** Results that wait for further ones; see {@link ResultGathering}. */
-    GATHERED(false),
-    /** The whole history of this node, before it confirms. */
-    HISTORY(false),
-    /** Nodes that are new in the configuration; refused without quorum. */
-    CONFIGURATION(true),
-    /** The node states after a complete round. */
-    STATES(true),
-    /**
-     * The expected state of a leaving node, which is written before the node is ordered to leave.
-     */
-    SHUTDOWN(true),
-    /** The ledger of operations. No plan waits for it, since the DC has the newest entries. */
-    LEDGER(true),
-    /** Other status entries that the DC keeps up to date. */
-    UPKEEP(true);
-
-    private final boolean ofDc;
-
-    Purpose(boolean ofDc) {
-      this.ofDc = ofDc;
-    }
-
-    /** Whether only the DC of the round may want this. */
-    public boolean isOfDc() {
-      return ofDc;
-    }
-
-    /** Whether the next plan has to see this. */
-    boolean precedesPlan() {
-      return ofDc && this != LEDGER;
-    }
-  }
 
   /**
    * Edits that are made all or none.
@@ -104,13 +67,13 @@ public record ProposalQueue(
   }
 
   /** Whether the history waits on which the confirmation of a round depends. */
-  boolean holdsHistoryOf(Epoch round) {
+  public boolean holdsHistoryOf(Epoch round) {
     return waiting.stream()
         .anyMatch(batch -> batch.purpose() == Purpose.HISTORY && batch.round().equals(round));
   }
 
   /** Whether the edit that lets a node go is not in the CIB yet. */
-  boolean holdsShutdownOf(NodeName node) {
+  public boolean holdsShutdownOf(NodeName node) {
     return Stream.concat(underWay.stream(), waiting.stream())
         .anyMatch(
             batch -> batch.purpose() == Purpose.SHUTDOWN && batch.subject().equals(node.value()));

@@ -1,4 +1,4 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibVersion;

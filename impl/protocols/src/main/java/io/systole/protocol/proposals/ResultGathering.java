@@ -1,12 +1,12 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Draft;
 import io.systole.protocol.operations.FurtherResults;
-import io.systole.protocol.status.ProposalQueue.Batch;
-import io.systole.protocol.status.ProposalQueue.Purpose;
+import io.systole.protocol.proposals.ProposalQueue.Batch;
+import io.systole.protocol.status.Purpose;
 import java.time.Duration;
 
 /**

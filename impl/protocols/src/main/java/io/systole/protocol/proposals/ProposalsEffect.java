@@ -1,9 +1,10 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.operations.Order;
+import io.systole.protocol.status.Purpose;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,8 +15,7 @@ public sealed interface ProposalsEffect {
       implements ProposalsEffect {}
 
   /** The CIB has edits of the present round. */
-  record ReportWritten(ProposalQueue.Purpose purpose, Epoch round, String subject)
-      implements ProposalsEffect {}
+  record ReportWritten(Purpose purpose, Epoch round, String subject) implements ProposalsEffect {}
 
   /** Too many edits wait. The whole history replaces them. */
   record AskHistory() implements ProposalsEffect {}

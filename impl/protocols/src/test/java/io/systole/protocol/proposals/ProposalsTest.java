@@ -1,7 +1,5 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
-import static io.systole.protocol.status.RemoteSteps.EPOCH;
-import static io.systole.protocol.status.RemoteSteps.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,14 +8,19 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.edit.CibEdit;
-import io.systole.protocol.status.ProposalQueue.Batch;
-import io.systole.protocol.status.ProposalQueue.Purpose;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.proposals.ProposalQueue.Batch;
+import io.systole.protocol.status.HistoryEdits;
+import io.systole.protocol.status.Purpose;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The rules of the queue that look into edits. Its graphs only carry them. */
 class ProposalsTest {
+  private static final NodeName SELF = new NodeName("n1");
+  private static final Epoch EPOCH = new Epoch(3, SELF);
   private static final Element DB = Element.of("lrm_resource", "id", "db");
   private static final Element WEB = Element.of("lrm_resource", "id", "web");
 

@@ -1,12 +1,13 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Draft;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Step;
-import io.systole.protocol.status.ProposalQueue.Batch;
-import io.systole.protocol.status.ProposalQueue.Purpose;
+import io.systole.protocol.proposals.ProposalQueue.Batch;
+import io.systole.protocol.status.HistoryEdits;
+import io.systole.protocol.status.Purpose;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 

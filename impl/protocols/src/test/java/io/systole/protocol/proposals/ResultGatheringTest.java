@@ -1,4 +1,4 @@
-package io.systole.protocol.status;
+package io.systole.protocol.proposals;
 
 import static io.systole.protocol.controller.TestCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +14,7 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.TestCluster;
 import io.systole.protocol.controller.TestGraphs;
 import io.systole.protocol.controller.Timer;
+import io.systole.protocol.status.HistoryEdits;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,12 @@ class ResultGatheringTest {
   }
 
   private int recorded() {
-    return SeenResult.resources(cluster.cib.nodeState(node(2))).size();
+    return cluster
+        .cib
+        .nodeState(node(2))
+        .flatMap(state -> state.at("lrm", "lrm_resources"))
+        .map(all -> all.children().size())
+        .orElse(0);
   }
 
   @Test

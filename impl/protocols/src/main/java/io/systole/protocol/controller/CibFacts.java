@@ -1,0 +1,350 @@
+package io.systole.protocol.controller;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import io.systole.cib.Cib;
+import io.systole.cib.graph.ActionKind;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
+import io.systole.kernel.View;
+import io.systole.protocol.join.MemberPhase;
+import io.systole.protocol.nodes.DcRound;
+import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.NodeTracker;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.Service;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.operations.Order;
+import io.systole.protocol.operations.OrdersEvent;
+import io.systole.protocol.planning.PlannedAction;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.planning.ResultFacts;
+import io.systole.protocol.status.ClaimReader;
+import io.systole.protocol.status.NodeIds;
+import io.systole.protocol.status.PlanReader;
+import io.systole.protocol.status.PlanTask;
+import io.systole.protocol.status.RemoteFencing;
+import io.systole.protocol.status.ResultReader;
+import io.systole.protocol.status.SchedulerInput;
+import io.systole.protocol.status.SeenResult;
+import io.systole.protocol.status.SightingReader;
+import io.systole.protocol.status.StatusEvent;
+import io.systole.protocol.status.StatusState;
+import io.systole.protocol.transition.ActionStatus;
+import io.systole.protocol.transition.TransitionRun;
+import io.systole.protocol.transition.TransitionState;
+import io.systole.protocol.watchdog.WatchdogPolicy;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Builds the events that need both the CIB and the facts of other machines. It passes the readers
+ * and writers of {@code protocol.status} only the facts that they need.
+ */
+public final class CibFacts {
+  private final Facts facts;
+  private final ControllerState state;
+  private final StatusState status;
+
+  CibFacts(Facts facts) {
+    this.facts = facts;
+    this.state = facts.state();
+    this.status = state.status();
+  }
+
+  public static CibFacts of(ControllerConstants constants, ControllerState state) {
+    return new CibFacts(new Facts(Machines.of(constants), state));
+  }
+
+  public NodeIds ids() {
+    return new NodeIds(facts.self(), facts.listed().nodes(), facts.members());
+  }
+
+  public boolean isRemote(NodeName node) {
+    return ids().isRemote(status.cib(), node);
+  }
+
+  // For the status.
+
+  public StatusEvent cibChanged(Cib cib, long nowSeconds) {
+    return new StatusEvent.CibChanged(
+        cib,
+        nowSeconds,
+        ids(),
+        state.join().phase() == MemberPhase.CONFIRMED,
+        !state.proposals().waiting().isEmpty(),
+        state.dc().map(DcRound::members),
+        state.dc().filter(_ -> state.planner().isSettled()).map(this::expected));
+  }
+
+  private StatusEvent.Expected expected(DcRound round) {
+    LedgerState ledger = state.ledger();
+    return new StatusEvent.Expected(
+        round.fenced(),
+        ledger.underWay().stream()
+            .map(Intent::call)
+            .filter(call -> call.is(Task.STOP))
+            .map(Intent.Call::resource)
+            .collect(toImmutableList()),
+        ledger.writes().last().stream()
+            .filter(one -> one.call().is(Task.NOTIFY) && ledger.underWay(one.key()).isPresent())
+            .collect(toImmutableList()));
+  }
+
+  public StatusEvent changesHeld(Optional<Cib> cib) {
+    return new StatusEvent.ChangesHeld(
+        cib,
+        devicesDue(),
+        state
+            .dc()
+            .map(_ ->
+                SortedCollections.only(
+                    facts.listed().nodes().keySet(), node -> !facts.reachable().contains(node))));
+  }
+
+  public StatusEvent attributeChanged(NodeName node, String name, Optional<String> value) {
+    return new StatusEvent.AttributeChanged(
+        node, name, value, facts.round().isPresent(), state.dc().isPresent());
+  }
+
+  public StatusEvent roundCompleted(NodesEffect.RecordStandings record) {
+    return new StatusEvent.RoundCompleted(
+        record.standings(),
+        ids(),
+        facts.dcRound().members(),
+        facts.view().orElseThrow().quorate(),
+        state.leadership().obstacle());
+  }
+
+  /** Empty while the fencer is away, and before the first epoch. */
+  public Optional<StatusEvent.DevicesDue> devicesDue() {
+    return Optional.of(facts.seen())
+        .filter(epoch -> facts.has(Service.FENCER) && epoch.number() != 0)
+        .map(epoch ->
+            new StatusEvent.DevicesDue(epoch, facts.view().filter(View::quorate).isPresent()));
+  }
+
+  public Optional<StatusEvent> attributesDue() {
+    return upToDate().map(round -> new StatusEvent.AttributesDue(round.members(), ids()));
+  }
+
+  /** The DC compares the CIB with its own knowledge only once the CIB has all its edits. */
+  private Optional<DcRound> upToDate() {
+    return state
+        .dc()
+        .filter(_ -> state.planner().isSettled() && state.proposals().isSettledIn(status.cib()));
+  }
+
+  // For the nodes, the participation and the leadership.
+
+  public Optional<NodesEvent> faultsObserved() {
+    return upToDate().flatMap(_ -> facts.view()).map(facts.nodes()::faults);
+  }
+
+  /** Whether the node is a remote one that is certain to hold nothing. */
+  public boolean holdsNothing(NodeName node) {
+    return RemoteFencing.showsNothing(status.cib(), node, facts.dcRound().members())
+        && !state.ledger().mayHold(node);
+  }
+
+  public ParticipationEvent.HistoryArrived ownHistory(Element history) {
+    return new ParticipationEvent.HistoryArrived(
+        history,
+        facts.orders().holdsAnything(history),
+        WatchdogPolicy.of(facts.options()).conflict(facts.machines().constants().watchdogTimeout()),
+        facts.view().isPresent());
+  }
+
+  /** Whether the DC has allowed a node to go. */
+  public boolean isLetGo(NodeName node) {
+    return state.proposals().holdsShutdownOf(node) || facts.nodes().isExpectedDown(node);
+  }
+
+  // For the planner.
+
+  public PlannerEvent resultRead(SeenResult result) {
+    return new PlannerEvent.ResultRead(new ResultReader(status).read(result), resultFacts());
+  }
+
+  /** Empty without the attributes, which show the failures that were counted. */
+  public Optional<PlannerEvent> failuresFound() {
+    return state
+        .dc()
+        .filter(_ -> status.attributes().isPresent())
+        .map(round ->
+            new PlannerEvent.FailuresFound(
+                new ResultReader(status).failures(round.members()), resultFacts()));
+  }
+
+  public Optional<PlannerEvent> deviceRetryDue(String device) {
+    return state
+        .dc()
+        .map(round ->
+            new ResultReader(status).deviceRetryDue(device, round.members(), resultFacts()));
+  }
+
+  private ResultFacts resultFacts() {
+    return new ResultReader(status)
+        .facts(facts.self(), state.transition().run().map(TransitionRun::graph));
+  }
+
+  /** The CIB for the scheduler. */
+  public Element schedulerInput() {
+    LedgerState ledger = state.ledger();
+    boolean quorate = facts.dcRound().quorate();
+    return new SchedulerInput(
+            ledger.entries().values(),
+            ledger.holdings().claims().stream().toList(),
+            quorate,
+            !quorate && state.leadership().quorateOnce())
+        .writtenTo(status.cib(), ids());
+  }
+
+  public PlanTask task(GraphAction action) {
+    TransitionState transition = state.transition();
+    String coordinator =
+        TransitionKey.uuid(facts.machines().constants().uuid(), facts.dcRound().epoch().number());
+    return new PlanReader(
+            status, transition.run().map(TransitionRun::graph), transition.number(), coordinator)
+        .task(action);
+  }
+
+  public PlannerEvent operationDue(GraphAction action, PlanTask.Operate task) {
+    return new PlannerEvent.OperationDue(
+        action.id(),
+        task.request(),
+        state.nodes().mayTakeOrders(task.request().intent().call().performer()),
+        task.connects().map(this::fencingOf).orElse(PlannerEvent.OperationDue.Fencing.NONE));
+  }
+
+  private PlannerEvent.OperationDue.Fencing fencingOf(NodeName node) {
+    TransitionRun run = state.transition().run().orElseThrow();
+    Optional<GraphAction> planned =
+        run.graph().actions().values().stream()
+            .filter(one ->
+                one.kind() != ActionKind.PSEUDO
+                    && one.fences()
+                    && one.node().equals(Optional.of(node)))
+            .findFirst();
+    if (planned.filter(one -> run.status().get(one.id()) == ActionStatus.CONFIRMED).isPresent()) {
+      return PlannerEvent.OperationDue.Fencing.UNRECORDED;
+    }
+    return planned.isPresent() || facts.dcRound().isFencing(node)
+        ? PlannerEvent.OperationDue.Fencing.UNDER_WAY
+        : PlannerEvent.OperationDue.Fencing.NONE;
+  }
+
+  public PlannerEvent awaitDue(GraphAction action, PlanTask.Await task) {
+    return new PlannerEvent.AwaitDue(
+        PlanReader.planned(action),
+        task.key().filter(key -> state.ledger().underWay(key).isPresent()));
+  }
+
+  /** The action of the running plan that waits for an order: its own, or one of an earlier plan. */
+  public Optional<GraphAction> awaiting(TransitionKey key) {
+    boolean own =
+        key.coordinator().equals(facts.machines().constants().uuid())
+            && key.transition() == state.transition().number();
+    Optional<Integer> action =
+        own
+            ? Optional.of(key.action())
+            : Optional.ofNullable(state.planner().links().awaited().get(key));
+    return state
+        .transition()
+        .run()
+        .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
+  }
+
+  /** The action of a fencing, if the running plan is the last that had it. */
+  public Optional<PlannedAction> actionOf(FencingTask task) {
+    return state
+        .transition()
+        .run()
+        .filter(_ -> state.transition().number() == task.transition())
+        .flatMap(run -> run.graph().action(task.id()))
+        .map(PlanReader::planned);
+  }
+
+  // For the ledger and the orders.
+
+  public ClaimReader claims() {
+    DcRound round = facts.dcRound();
+    NodeTracker tracker = state.nodes().tracker();
+    return new ClaimReader(
+        status.cib(),
+        status.cibAtSeconds(),
+        ids(),
+        new ClaimReader.Peers(
+            round.quorate(),
+            round.members(),
+            SortedCollections.only(round.fencing().keySet(), round::isFencing),
+            tracker.fencedNodes(),
+            tracker.awaited()));
+  }
+
+  public SightingReader sightings() {
+    return new SightingReader(status.cib(), status.cibAtSeconds());
+  }
+
+  /**
+   * The scheduler trusts the history of an awaited node that is shown as online, although it cannot
+   * report.
+   */
+  public ActionLimits limits() {
+    return status
+        .capacity()
+        .limits()
+        .withMembers(facts.dcRound().working())
+        .withUnheard(facts.nodes().showsAnyController(state.nodes().tracker().awaited()));
+  }
+
+  public LedgerEvent fencingOrdered(NodeName node) {
+    boolean down =
+        state.nodes().tracker().isFenced(node)
+            || facts.nodes().isExpectedDown(node)
+            || RemoteFencing.isFenced(status.cib(), node);
+    return new LedgerEvent.FencingOrdered(node, down && !facts.dcRound().isFencing(node));
+  }
+
+  /** The order for an entry that the ledger has recorded. Only the running plan has unsent ones. */
+  public OrdersEvent.OrderRecorded orderRecorded(Intent intent) {
+    DcRound round = facts.dcRound();
+    // Members of an earlier release report no places, and confirm no order.
+    boolean witnessed =
+        intent.call().is(Task.MIGRATE_TO)
+            && status.capacity().reported().keySet().containsAll(round.members());
+    return new OrdersEvent.OrderRecorded(
+        facts.orders().order(round.epoch(), intent, awaiting(intent.key()).orElseThrow()),
+        witnessed ? witnesses().findFirst() : Optional.empty());
+  }
+
+  /** The member that confirms the order of a migration after this one. */
+  public Optional<NodeName> witnessAfter(NodeName last) {
+    return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
+  }
+
+  private Stream<NodeName> witnesses() {
+    return state.dc().stream()
+        .flatMap(round -> round.working().stream())
+        .filter(node -> !node.equals(facts.self()));
+  }
+
+  public OrdersEvent historyArrived(Element history, Collection<Order> outstanding) {
+    return new OrdersEvent.HistoryArrived(
+        history,
+        facts.orders().keysIn(history, outstanding),
+        facts.seen(),
+        facts.has(Service.EXECUTOR),
+        state.proposals().holdsHistoryOf(facts.seen()));
+  }
+}

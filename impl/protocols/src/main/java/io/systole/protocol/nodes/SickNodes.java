@@ -1,0 +1,52 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Draft;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * Names the fault of each node that is in the view and takes no orders. The CIB has the attributes
+ * of members only, so the DC records the fault in the node's state. It stays there until the node
+ * joins.
+ *
+ * <p>Spec: {@code FaultsObserved}.
+ */
+final class SickNodes {
+  private SickNodes() {}
+
+  static void observed(Draft<NodesState, NodesEffect> draft, NodesEvent.FaultsObserved seen) {
+    NodesState state = draft.state();
+    if (state.dcRound().filter(round -> !round.held()).isEmpty()) {
+      return;
+    }
+    ImmutableSortedMap.Builder<NodeName, String> changed = ImmutableSortedMap.naturalOrder();
+    seen.recorded()
+        .forEach((node, recorded) -> {
+          String fault = fault(state, seen, node, recorded);
+          if (!fault.equals(recorded)) {
+            changed.put(node, fault);
+          }
+        });
+    ImmutableSortedMap<NodeName, String> faults = changed.buildOrThrow();
+    if (!faults.isEmpty()) {
+      draft.emit(new NodesEffect.RecordFaults(faults));
+    }
+  }
+
+  /** A node's own report is more exact than anything that the DC can see. */
+  private static String fault(
+      NodesState state, NodesEvent.FaultsObserved seen, NodeName node, String recorded) {
+    if (state.dcRound().orElseThrow().members().contains(node)) {
+      return "";
+    }
+    Optional<String> own = Optional.ofNullable(seen.reported().get(node));
+    if (own.isPresent() || !recorded.isEmpty() || state.tracker().isFenced(node)) {
+      return own.orElse(recorded);
+    }
+    if (seen.members().contains(node)) {
+      return state.bars(node) ? Admission.REASON : "its controller did not complete the join";
+    }
+    return state.tracker().isMissing(node) ? "its controller is missing" : "";
+  }
+}

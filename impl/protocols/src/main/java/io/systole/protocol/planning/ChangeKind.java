@@ -1,0 +1,32 @@
+package io.systole.protocol.planning;
+
+/** The changes of the CIB that need a new plan, and how far each one invalidates the last plan. */
+public enum ChangeKind {
+  REMOTE_CONNECTION,
+  CONFIGURATION,
+  TICKET,
+  ATTRIBUTES,
+  /** The attributes of a remote node whose connection is stopped, or is being stopped. */
+  ATTRIBUTES_OF_DISCONNECTED_NODE,
+  HISTORY_REMOVAL;
+
+  PlanDemand.Level level() {
+    return switch (this) {
+      case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> PlanDemand.Level.REFUTED;
+      case CONFIGURATION, ATTRIBUTES -> PlanDemand.Level.OUTDATED;
+      // The next plan connects the node again, and would keep its resources waiting for that.
+      case ATTRIBUTES_OF_DISCONNECTED_NODE -> PlanDemand.Level.INCOMPLETE;
+    };
+  }
+
+  String reason(String node) {
+    return switch (this) {
+      case REMOTE_CONNECTION -> "a remote node has connected";
+      case CONFIGURATION -> "the configuration was changed";
+      case TICKET -> "a ticket was changed";
+      case ATTRIBUTES, ATTRIBUTES_OF_DISCONNECTED_NODE ->
+          "the attributes of " + node + " were changed";
+      case HISTORY_REMOVAL -> "history of " + node + " was removed";
+    };
+  }
+}

@@ -1,0 +1,61 @@
+package io.systole.protocol.planning;
+
+import com.google.common.primitives.Longs;
+import io.systole.cib.FailCountKey;
+import io.systole.kernel.Draft;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * Counts how often resources fail on nodes, as node attributes (Pacemaker Explained, "Resource
+ * failure"). A failed probe does not count. Nor does a failed migration: the resource may still
+ * start on either node.
+ *
+ * <p>Spec: {@code ResultRules}.
+ */
+final class FailureCounter {
+  private static final String INFINITY = "INFINITY";
+
+  private FailureCounter() {}
+
+  static void count(
+      Draft<PlannerState, PlannerEffect> draft, OperationResult failure, ResultFacts facts) {
+    Optional<String> increment = increment(failure, facts);
+    if (increment.isEmpty()) {
+      return;
+    }
+    NodeName node = failure.node();
+    FailCountKey key = failure.failCount();
+    // The date goes first. Beside an earlier failure's date, the new count could expire at once.
+    if (failure.at().isPresent()) {
+      draft.emit(new PlannerEffect.UpdateAttribute(node, key.timeAttribute(), failure.at()));
+    }
+    if (!increment.get().equals(INFINITY)
+        || !facts.attribute(node, key.countAttribute()).equals(increment)) {
+      Planner.setBeforePlanning(
+          draft, new NodeAttribute(node, key.countAttribute()), increment.get());
+    }
+  }
+
+  /** Whether no DC has counted the failure: the last counted one has another date. */
+  static boolean isNew(OperationResult failure, ResultFacts facts) {
+    Optional<Long> at = failure.at().map(Longs::tryParse);
+    return at.isPresent()
+        && !at.equals(
+            facts
+                .attribute(failure.node(), failure.failCount().timeAttribute())
+                .map(Longs::tryParse));
+  }
+
+  private static Optional<String> increment(OperationResult failure, ResultFacts facts) {
+    if (failure.intervalMillis() > 0) {
+      return Optional.of("value++");
+    }
+    return switch (failure.task()) {
+      case START -> Optional.of(facts.fatalStart() ? INFINITY : "value++");
+      case STOP -> Optional.of(facts.fatalStop() ? INFINITY : "value++");
+      case PROMOTE, DEMOTE -> Optional.of("value++");
+      default -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,32 @@
+package io.systole.protocol.planning;
+
+import io.systole.cib.PromotionAttributes;
+import io.systole.kernel.Draft;
+import io.systole.kernel.Task;
+
+/**
+ * Keeps an instance promoted that a probe has found promoted, until its agent gives a score. Many
+ * agents do that only in a recurring monitor, and none runs in maintenance. The attribute manager
+ * removes the hold when the transient score is set or deleted.
+ *
+ * <p>Spec: {@code ResultRules}.
+ */
+final class PromotionHolds {
+  private PromotionHolds() {}
+
+  static void seen(
+      Draft<PlannerState, PlannerEffect> draft, OperationResult result, ResultFacts facts) {
+    String hold = PromotionAttributes.hold(result.resource());
+    boolean held = facts.attribute(result.node(), hold).isPresent();
+    Task task = result.task();
+    if (held && (task.bringsUp() || task.takesDown())) {
+      // From now on the role is the cluster's own choice.
+      draft.emit(PlannerEffect.removal(result.node(), hold));
+    } else if (!held
+        && task == Task.MONITOR
+        && result.intervalMillis() == 0
+        && result.promotedWithoutScore()) {
+      Planner.setBeforePlanning(draft, new NodeAttribute(result.node(), hold), "true");
+    }
+  }
+}

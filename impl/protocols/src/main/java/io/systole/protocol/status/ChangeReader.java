@@ -1,0 +1,87 @@
+package io.systole.protocol.status;
+
+import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.planning.ChangeKind;
+import io.systole.protocol.planning.PlannerEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Finds in a new CIB the results of operations, and the changes that no plan has caused. */
+final class ChangeReader {
+  private ChangeReader() {}
+
+  static List<StatusEffect> read(Cib before, StatusState status, StatusEvent.Expected expected) {
+    CibDifference difference = CibDifference.between(before, status.cib());
+    // The changes come first, because a result would let an outdated plan go on.
+    List<StatusEffect> effects = changes(difference, status, expected);
+    TreeSet<String> runs = new TreeSet<>();
+    // A failed run leaves two entries: the last operation, and the last failure.
+    difference.results().stream()
+        .filter(result -> !result.isPending() && runs.add(result.run()))
+        .sorted(Comparator.comparing(SeenResult::isAsExpected))
+        .forEachOrdered(result -> effects.add(new StatusEffect.PassResult(result)));
+    for (Intent notification : expected.notifications()) {
+      LedgerTakeover.successOf(status.cib(), notification)
+          .map(success -> success ? Ending.SUCCEEDED : Ending.FAILED)
+          .ifPresent(
+              ending -> effects.add(new StatusEffect.EndNotification(notification.key(), ending)));
+    }
+    return effects;
+  }
+
+  private static List<StatusEffect> changes(
+      CibDifference difference, StatusState status, StatusEvent.Expected expected) {
+    Cib cib = status.cib();
+    List<StatusEffect> effects = new ArrayList<>();
+    if (difference.connected()) {
+      effects.add(seen(ChangeKind.REMOTE_CONNECTION, ""));
+    }
+    if (difference.configuration()) {
+      effects.add(
+          new StatusEffect.Plan(
+              new PlannerEvent.HoldsScored(new ResultReader(status).scoredHolds())));
+      effects.add(seen(ChangeKind.CONFIGURATION, ""));
+    }
+    if (difference.tickets()) {
+      effects.add(seen(ChangeKind.TICKET, ""));
+    }
+    Predicate<NodeName> unfenced =
+        node -> !RemoteFencing.isFenced(cib, node) && !expected.fenced().contains(node);
+    Optional<NodeName> changed = Optional.empty();
+    for (NodeName node : SortedCollections.only(difference.attributes(), unfenced)) {
+      if (isDisconnected(cib, node, expected.stopping())) {
+        effects.add(seen(ChangeKind.ATTRIBUTES_OF_DISCONNECTED_NODE, node.value()));
+      } else {
+        changed = Optional.of(node);
+      }
+    }
+    changed.ifPresent(node -> effects.add(seen(ChangeKind.ATTRIBUTES, node.value())));
+    for (NodeName node : SortedCollections.only(difference.forgotten(), unfenced)) {
+      effects.add(seen(ChangeKind.HISTORY_REMOVAL, node.value()));
+    }
+    return effects;
+  }
+
+  /**
+   * The purge of a remote node's attributes can arrive before the result of its connection's stop.
+   */
+  private static boolean isDisconnected(Cib cib, NodeName node, List<String> stopping) {
+    return cib.nodeState(node)
+        .map(NodeState::new)
+        .filter(state -> state.isRemote() && (!state.isMember() || stopping.contains(node.value())))
+        .isPresent();
+  }
+
+  private static StatusEffect seen(ChangeKind change, String node) {
+    return new StatusEffect.Plan(new PlannerEvent.ChangeSeen(change, node));
+  }
+}

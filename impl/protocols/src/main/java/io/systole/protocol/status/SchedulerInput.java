@@ -1,0 +1,33 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.Lists;
+import io.systole.cib.Cib;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.ClaimSection;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The facts of the DC that the scheduler receives in place of those in the CIB, which may be older.
+ *
+ * @param quorumLost whether a quorum was lost rather than not yet reached. Only then may the policy
+ *     {@code fence} act
+ */
+public record SchedulerInput(
+    Collection<Intent> entries, List<Claim> claims, boolean quorate, boolean quorumLost) {
+
+  /** The CIB for the scheduler. */
+  public Element writtenTo(Cib cib, NodeIds ids) {
+    Element status = ClaimSection.with(LedgerSection.with(cib.status(), entries), claims);
+    Element root =
+        cib.root()
+            .withChildren(
+                Lists.transform(cib.root().children(), part -> part.is("status") ? status : part))
+            .with("have-quorum", quorate ? "1" : "0")
+            .with("dc-uuid", ids.of(cib, ids.self()));
+    return quorumLost ? root.with("no-quorum-panic", "1") : root.without("no-quorum-panic");
+  }
+}

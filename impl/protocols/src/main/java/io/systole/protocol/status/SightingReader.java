@@ -1,0 +1,85 @@
+package io.systole.protocol.status;
+
+import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.Sighting;
+import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.IgnoredFailures;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.Claims;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads from the histories which node holds which resource. Spec: {@code ClaimReadings}. */
+public record SightingReader(Cib cib, long nowSeconds) {
+
+  /** The present state of a resource on a node, if it can have a claim. */
+  public Optional<LedgerEvent> seen(NodeName node, String resource, Optional<TransitionKey> key) {
+    return SeenResult.resource(cib.nodeState(node), resource)
+        .flatMap(history -> sighting(node, history))
+        .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
+  }
+
+  /** The claims that remote nodes have reported without any result, when they were connected. */
+  public List<LedgerEvent> reported() {
+    return NodeStates.remote(cib).values().stream()
+        .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
+        .<LedgerEvent>map(sighting -> new LedgerEvent.ResourceSeen(sighting, Optional.empty()))
+        .toList();
+  }
+
+  /**
+   * The claims that replace {@code *} for a remote node which has connected without its journal.
+   */
+  public List<LedgerEvent> unreported(Claims claims, Allowances allowed) {
+    List<NodeName> heard =
+        NodeStates.remote(cib).keySet().stream()
+            .filter(
+                node -> claims.on(node).stream().anyMatch(one -> one.resource().equals(Claim.ANY)))
+            .toList();
+    return new PresumedClaims(cib, nowSeconds)
+        .forgotten(allowed, heard).stream()
+            .map(
+                one -> new Sighting(one.resource(), one.node(), Optional.of(one.role()), false, ""))
+            .<LedgerEvent>map(sighting -> new LedgerEvent.ResourceSeen(sighting, Optional.empty()))
+            .toList();
+  }
+
+  Stream<Sighting> sightings(Element state) {
+    return sightings(
+        state,
+        history ->
+            history.children().size() != 1
+                || !new OperationRecord(history.children().getFirst()).isAbsence());
+  }
+
+  private Stream<Sighting> sightings(Element state, Predicate<Element> wanted) {
+    return new NodeState(state)
+        .name().stream()
+            .flatMap(node ->
+                histories(state)
+                    .filter(wanted)
+                    .flatMap(history -> sighting(node, history).stream()));
+  }
+
+  private Optional<Sighting> sighting(NodeName node, Element history) {
+    return Sighting.of(
+        node,
+        history,
+        operation ->
+            IgnoredFailures.include(
+                ResolvedConfiguration.of(cib.root(), nowSeconds), history.id(), operation));
+  }
+
+  static Stream<Element> histories(Element state) {
+    return state.at("lrm", "lrm_resources").stream().flatMap(all -> all.children().stream());
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.systole.protocol.proposals;
+
+import org.jspecify.annotations.NullMarked;
