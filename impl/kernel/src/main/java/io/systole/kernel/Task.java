@@ -76,6 +76,10 @@ public enum Task {
     return this == MIGRATE_TO || this == MIGRATE_FROM;
   }
 
+  public boolean notifies() {
+    return this == NOTIFY || this == NOTIFIED;
+  }
+
   public boolean reloads() {
     return this == RELOAD || this == RELOAD_AGENT;
   }
@@ -83,6 +87,11 @@ public enum Task {
   /** Whether it is a stop or a demotion. */
   public boolean takesDown() {
     return this == STOP || this == DEMOTE;
+  }
+
+  /** Whether a node holds more of the resource afterwards. */
+  public boolean activates() {
+    return bringsUp() || migrates();
   }
 
   /** Whether it is a start or a promotion. */

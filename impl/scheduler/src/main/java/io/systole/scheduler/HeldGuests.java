@@ -1,6 +1,7 @@
 package io.systole.scheduler;
 
 import io.systole.cib.history.ClaimSection;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.Inputs;
 import io.systole.scheduler.ordering.OrderedActions;
@@ -44,7 +45,7 @@ final class HeldGuests {
         .filter(guest ->
             required.stream()
                 .noneMatch(
-                    one -> one.is("stop") && one.resource() == guest.machine().orElseThrow()))
+                    one -> one.is(Task.STOP) && one.resource() == guest.machine().orElseThrow()))
         .map(Node::name)
         .toList();
   }
@@ -71,7 +72,7 @@ final class HeldGuests {
         .filter(node -> isHealthyGuest(node) && node.online())
         .filter(guest ->
             guest.running().stream()
-                .flatMap(one -> ordered.actions().table().of(one, "stop", 0).stream())
+                .flatMap(one -> ordered.actions().table().of(one, Task.STOP, 0).stream())
                 .anyMatch(stop ->
                     stop.node() == guest && !ordered.optional(stop) && !ordered.runnable(stop)));
   }
@@ -95,8 +96,8 @@ final class HeldGuests {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)
         && !Subjects.mustEnd(machine)
-        && !plan.ordered().isPlanned(machine, "migrate_from")
-        && plan.ordered().actions().table().of(machine, "stop", 0).stream()
+        && !plan.ordered().isPlanned(machine, Task.MIGRATE_FROM)
+        && plan.ordered().actions().table().of(machine, Task.STOP, 0).stream()
             .anyMatch(stop -> !plan.ordered().optional(stop));
   }
 

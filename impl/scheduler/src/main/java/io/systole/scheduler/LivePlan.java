@@ -2,6 +2,7 @@ package io.systole.scheduler;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.history.RunningOperations;
+import io.systole.kernel.Task;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.preferences.Aim;
@@ -149,12 +150,12 @@ public final class LivePlan {
   private static List<Migration> pointless(UnderWay underWay, Plan plan) {
     Subjects subjects = new Subjects(plan.cluster());
     return underWay.migrations().stream()
-        .filter(migration -> migration.entry("migrate_from").isEmpty())
+        .filter(migration -> migration.entry(Task.MIGRATE_FROM).isEmpty())
         .filter(migration -> {
           Resource moved =
               subjects.on(migration.resource(), subjects.node(migration.target())).orElseThrow();
-          return plan.ordered().isPlanned(moved, "stop")
-              && !plan.ordered().isPlanned(moved, "start")
+          return plan.ordered().isPlanned(moved, Task.STOP)
+              && !plan.ordered().isPlanned(moved, Task.START)
               && !HeldGuests.isOccupied(plan.cluster(), moved);
         })
         .toList();

@@ -12,6 +12,7 @@ import io.systole.cib.history.DutySection;
 import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Aim;
@@ -105,13 +106,13 @@ final class LookAhead {
                 .anyMatch(LookAhead::isSoft)
             || steps(plan)
                 .anyMatch(one ->
-                    one.is("promote") && hasProbes(plan, requireNonNull(one.resource()).top())));
+                    one.is(Task.PROMOTE) && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
   /** The wishes of a dependent may count only while it runs. */
   private static boolean endsInfluence(Plan plan) {
     return steps(plan)
-        .filter(one -> one.is("stop") && plan.ordered().isOrder(one))
+        .filter(one -> one.is(Task.STOP) && plan.ordered().isOrder(one))
         .map(one -> requireNonNull(one.resource()))
         .filter(one -> plan.assignment().node(one) == null && !one.anonymousInstance())
         .flatMap(one -> Stream.of(one, one.top()))
@@ -142,19 +143,19 @@ final class LookAhead {
    */
   private static boolean hasBlockedStart(Plan plan) {
     return plan.ordered().all().stream()
-        .anyMatch(one -> one.is("start") && one.node() != null && isBlocked(plan, one));
+        .anyMatch(one -> one.is(Task.START) && one.node() != null && isBlocked(plan, one));
   }
 
   /** Only dependents outweigh that score, and their weight depends on the nodes that are left. */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
     int node = requireNonNull(step.node()).index();
-    return step.is("start") && own.has(node) && own.get(node) < 0;
+    return step.is(Task.START) && own.has(node) && own.get(node) < 0;
   }
 
   /** A promotion score counts only on the nodes where the clone has been probed. */
   private static boolean hasProbes(Plan plan, Resource clone) {
-    return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, "monitor"));
+    return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, Task.MONITOR));
   }
 
   /** The CIB after the plan. The stored duties have ended by then. */
@@ -166,7 +167,7 @@ final class LookAhead {
   private static Element withNewRoles(Plan plan) {
     return Projection.after(
         plan.cluster(),
-        Stream.of("demote", "stop", "start", "promote")
+        Stream.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE)
             .flatMap(task -> steps(plan).filter(one -> one.is(task)))
             .map(one ->
                 new Projection.Step(

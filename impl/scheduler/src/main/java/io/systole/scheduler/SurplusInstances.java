@@ -3,6 +3,7 @@ package io.systole.scheduler;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.Iterables;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Outcome;
 import io.systole.scheduler.state.ClusterState;
@@ -88,7 +89,10 @@ final class SurplusInstances {
     return clone.children().stream()
         .filter(one -> !hasStuckPart(one))
         .filter(instance ->
-            instance.primitives().limit(1).anyMatch(one -> plan.ordered().isPlanned(one, "start")))
+            instance
+                .primitives()
+                .limit(1)
+                .anyMatch(one -> plan.ordered().isPlanned(one, Task.START)))
         .limit(Math.max(0, active - clone.cloneMax()));
   }
 

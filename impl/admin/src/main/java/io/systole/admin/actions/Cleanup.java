@@ -262,8 +262,8 @@ public final class Cleanup {
         .filter(
             entry -> entry.status() != OperationRecord.PENDING && entry.rc() != entry.targetRc())
         .filter(entry -> !entry.isProbe() || !FOUND.contains(entry.rc()))
-        .anyMatch(
-            entry -> isMeant(FailCountKey.of(history.id(), entry.task(), entry.intervalMillis())));
+        .anyMatch(entry ->
+            isMeant(FailCountKey.of(history.id(), entry.operation(), entry.intervalMillis())));
   }
 
   private boolean isMeant(FailCountKey key) {

@@ -91,7 +91,7 @@ final class DigestRenewal {
   }
 
   private void entry(Resource resource, Node node, HistoryEntry entry) {
-    Call call = new Call(resource, node, entry.task(), entry.intervalMillis());
+    Call call = new Call(resource, node, entry.operation(), entry.intervalMillis());
     renew(call, UnaryOperator.identity());
     renew(call, all -> Digests.strict(all, entry));
   }

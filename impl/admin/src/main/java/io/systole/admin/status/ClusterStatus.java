@@ -187,7 +187,7 @@ public record ClusterStatus(
       int code = entry.rc() < 0 ? OcfResult.ERROR : entry.rc();
       return new Failure(
           StatusSummary.name(failed.resource()),
-          entry.task(),
+          entry.operation(),
           entry.intervalMillis(),
           failed.node().name(),
           Optional.of(entry.changed()).filter(seconds -> seconds > 0).map(Instant::ofEpochSecond),

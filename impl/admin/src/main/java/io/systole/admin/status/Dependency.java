@@ -76,12 +76,12 @@ public record Dependency(
     ListMultimap<String, OrderConstraint.End> beforePoint = ArrayListMultimap.create();
     orders.stream()
         .filter(order -> order.then().resource() == null)
-        .forEach(order -> beforePoint.put(order.then().task(), order.first()));
+        .forEach(order -> beforePoint.put(order.then().operation(), order.first()));
     return orders.stream()
         .filter(order -> !order.relations().contains(Relation.THEN_IMPLIES_FIRST))
         .flatMap(order ->
             (order.first().resource() == null
-                    ? beforePoint.get(order.first().task())
+                    ? beforePoint.get(order.first().operation())
                     : List.of(order.first()))
                 .stream().flatMap(first -> of(order, first).stream()));
   }
@@ -100,9 +100,9 @@ public record Dependency(
             order.id(),
             order.relations().contains(Relation.SERIALIZE) ? Kind.SERIALIZE : Kind.ORDER,
             name(primary),
-            first.task(),
+            first.operation(),
             name(dependent),
-            order.then().task(),
+            order.then().operation(),
             mandatory ? Score.INFINITY : 0));
   }
 

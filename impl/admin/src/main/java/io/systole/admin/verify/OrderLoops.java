@@ -113,7 +113,7 @@ public final class OrderLoops {
 
   private static Point point(OrderConstraint.End side, boolean end) {
     Resource resource = side.resource();
-    return new Point(resource == null ? "" : resource.configId(), side.task(), end);
+    return new Point(resource == null ? "" : resource.configId(), side.operation(), end);
   }
 
   private static Point begin(Resource resource, String task) {

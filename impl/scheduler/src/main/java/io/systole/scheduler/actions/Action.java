@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.Map;
@@ -16,7 +17,7 @@ public final class Action {
 
   final int index;
   final @Nullable Resource resource;
-  final String task;
+  final Task task;
   final long interval;
   final Name name;
   @Nullable Node node;
@@ -34,13 +35,13 @@ public final class Action {
   int priority;
   Resource.Requires needs = Resource.Requires.NOTHING;
   ActionReason reason = ActionReason.Simple.NONE;
-  String configuredTask = "";
+  String configuredOperation = "";
   private ImmutableMap<String, String> meta = ImmutableMap.of();
 
   /** Names an action. */
   public static final class Name {
     private final @Nullable Resource resource;
-    private final String task;
+    private final String operation;
     private final long interval;
     private final boolean usual;
 
@@ -48,28 +49,42 @@ public final class Action {
     private @Nullable String key;
 
     /** A name with a key of its own, or with the usual one for null. */
-    public Name(@Nullable Resource resource, String task, long interval, @Nullable String key) {
+    public Name(@Nullable Resource resource, Task task, long interval, @Nullable String key) {
+      this(resource, task.word(), interval, key);
+    }
+
+    private Name(
+        @Nullable Resource resource, String operation, long interval, @Nullable String key) {
       this.resource = resource;
-      this.task = task;
+      this.operation = operation;
       this.interval = interval;
       this.usual = key == null;
       this.key = key;
     }
 
-    public static Name of(Resource resource, String task, long interval) {
+    public static Name of(Resource resource, Task task, long interval) {
       return new Name(resource, task, interval, null);
     }
 
-    public static Name point(String task, String key) {
-      return new Name(null, task, 0, key);
+    /** The name of a configured operation, which need not be a known task. */
+    public static Name of(Resource resource, String operation, long interval) {
+      return new Name(resource, operation, interval, null);
+    }
+
+    public static Name point(Task task, String key) {
+      return point(task.word(), key);
+    }
+
+    public static Name point(String operation, String key) {
+      return new Name(null, operation, 0, key);
     }
 
     public @Nullable Resource resource() {
       return resource;
     }
 
-    public String task() {
-      return task;
+    public String operation() {
+      return operation;
     }
 
     long interval() {
@@ -79,7 +94,7 @@ public final class Action {
     /** Unique on its node: {@code RESOURCE_TASK_INTERVAL}, or the name of a point in time. */
     String key() {
       if (key == null) {
-        key = Objects.requireNonNull(resource).id() + "_" + task + "_" + interval;
+        key = Objects.requireNonNull(resource).id() + "_" + operation + "_" + interval;
       }
       return key;
     }
@@ -94,7 +109,7 @@ public final class Action {
     this.index = index;
     this.place = index;
     this.resource = name.resource();
-    this.task = name.task();
+    this.task = Task.of(name.operation());
     this.interval = name.interval();
     this.name = name;
     this.node = node;
@@ -124,35 +139,40 @@ public final class Action {
     return node;
   }
 
-  public String task() {
+  public Task task() {
     return task;
   }
 
-  public boolean is(String otherTask) {
-    return task.equals(otherTask);
+  /** The name in the graph. Unlike {@link #task}, it also distinguishes custom operations. */
+  public String operation() {
+    return name.operation();
+  }
+
+  public boolean is(Task otherTask) {
+    return task == otherTask;
   }
 
   public boolean isProbe() {
-    return is("monitor") && interval == 0;
+    return is(Task.MONITOR) && interval == 0;
   }
 
   public boolean activates() {
-    return is("start") || is("promote");
+    return task.bringsUp();
   }
 
   public boolean takesDown() {
-    return is("stop") || is("demote");
+    return task.takesDown();
   }
 
   /** Whether it fences a node. An unfencing does not. */
   public boolean isFencing() {
-    return is("stonith") && !"on".equals(meta.get("stonith_action"));
+    return is(Task.FENCE) && !"on".equals(meta.get("stonith_action"));
   }
 
   /** Whether a controller or the fencer does it, and no executor. */
   public boolean isClusterEvent() {
     return switch (task) {
-      case "stonith", "do_shutdown", "clear_failcount", "probe_complete", "lrm_delete" -> true;
+      case FENCE, SHUTDOWN, CLEAR_FAIL_COUNT, PROBES_DONE, DELETE_HISTORY -> true;
       default -> false;
     };
   }
@@ -218,9 +238,9 @@ public final class Action {
     return reason;
   }
 
-  /** The task whose options it is given, or the empty string. */
-  public String configuredTask() {
-    return configuredTask;
+  /** The operation whose options it is given, or the empty string. */
+  public String configuredOperation() {
+    return configuredOperation;
   }
 
   /**

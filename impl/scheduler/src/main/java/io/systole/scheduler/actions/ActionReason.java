@@ -50,11 +50,11 @@ public sealed interface ActionReason {
    * @param resource of the other action; null for an action of a node
    * @param task of the other action
    */
-  record Ordered(Consequence consequence, @Nullable Resource resource, String task)
+  record Ordered(Consequence consequence, @Nullable Resource resource, String operation)
       implements ActionReason {
     @Override
     public String text() {
-      return consequence.word + " " + (resource == null ? "" : resource.id() + " ") + task;
+      return consequence.word + " " + (resource == null ? "" : resource.id() + " ") + operation;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class ActionTable {
       points.put(name.key(), action);
     } else {
       others.add(action);
-      if (node != null && name.task().equals("stop")) {
+      if (node != null && action.is(Task.STOP)) {
         stopsOn.get(node.index()).add(action);
       }
     }
@@ -53,7 +54,8 @@ public final class ActionTable {
     if (known != null) {
       return known;
     }
-    TaskActions actions = new TaskActions(TaskActions.task(name, resource), name.interval(), nodes);
+    TaskActions actions =
+        new TaskActions(TaskActions.lookupKey(name, resource), name.interval(), nodes);
     TaskActions last = byResource[resource.index()];
     if (last == null) {
       byResource[resource.index()] = actions;
@@ -67,11 +69,11 @@ public final class ActionTable {
   }
 
   /** A resource has few tasks, so that none is found faster than by looking at each. */
-  private @Nullable TaskActions find(Resource resource, String task, long interval) {
+  private @Nullable TaskActions find(Resource resource, String lookupKey, long interval) {
     for (TaskActions actions = byResource[resource.index()];
         actions != null;
         actions = actions.next) {
-      if (actions.are(task, interval)) {
+      if (actions.are(lookupKey, interval)) {
         return actions;
       }
     }
@@ -80,7 +82,7 @@ public final class ActionTable {
 
   /** The actions of that name, on whatever nodes. */
   @Nullable TaskActions find(Action.Name name, Resource resource) {
-    return find(resource, TaskActions.task(name, resource), name.interval());
+    return find(resource, TaskActions.lookupKey(name, resource), name.interval());
   }
 
   public List<Action> all() {
@@ -88,8 +90,13 @@ public final class ActionTable {
   }
 
   /** The actions of a resource for a task, on whatever nodes. */
-  public List<Action> of(Resource resource, String task, long interval) {
-    TaskActions found = find(resource, task, interval);
+  public List<Action> of(Resource resource, Task task, long interval) {
+    return of(resource, task.word(), interval);
+  }
+
+  /** The same for the name of a custom operation, or the key of a notification. */
+  public List<Action> of(Resource resource, String lookupKey, long interval) {
+    TaskActions found = find(resource, lookupKey, interval);
     return found == null ? ImmutableList.of() : found.all();
   }
 
@@ -105,9 +112,13 @@ public final class ActionTable {
   }
 
   /** The first action of a resource for a task, on a node if one is given. */
+  public @Nullable Action first(Resource resource, Task task, long interval, @Nullable Node node) {
+    return first(resource, task.word(), interval, node);
+  }
+
   public @Nullable Action first(
-      Resource resource, String task, long interval, @Nullable Node node) {
-    TaskActions found = find(resource, task, interval);
+      Resource resource, String lookupKey, long interval, @Nullable Node node) {
+    TaskActions found = find(resource, lookupKey, interval);
     return found == null ? null : found.first(node);
   }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.preferences.Relation;
@@ -109,9 +110,8 @@ final class ActionsBuilder {
     orders.add(new Order(first, then, Order.bits(relations)));
   }
 
-  void order(Resource first, String firstTask, Resource then, String thenTask, int flags) {
-    orders.add(
-        new Order(Order.End.of(first, firstTask, 0), Order.End.of(then, thenTask, 0), flags));
+  void order(Resource first, Task firstTask, Resource then, Task thenTask, int flags) {
+    orders.add(new Order(Order.End.of(first, firstTask), Order.End.of(then, thenTask), flags));
   }
 
   // Actions
@@ -155,9 +155,9 @@ final class ActionsBuilder {
     if (resource == null) {
       return;
     }
-    action.onCoordinator = action.is("lrm_delete");
-    action.configuredTask = action.task;
-    if (action.is("start") || action.is("promote")) {
+    action.onCoordinator = action.is(Task.DELETE_HISTORY);
+    action.configuredOperation = action.operation();
+    if (action.is(Task.START) || action.is(Task.PROMOTE)) {
       action.needs = resource.requires();
     }
   }
@@ -207,12 +207,12 @@ final class ActionsBuilder {
     };
   }
 
-  Action action(Resource resource, String task, @Nullable Node node, boolean optional) {
+  Action action(Resource resource, Task task, @Nullable Node node, boolean optional) {
     return action(Action.Name.of(resource, task, 0), node, optional);
   }
 
   /** A point in time in the life of a collective resource. */
-  Action point(Resource resource, String task, boolean optional, boolean runnable) {
+  Action point(Resource resource, Task task, boolean optional, boolean runnable) {
     Action action = action(resource, task, null, optional);
     action.pseudo = true;
     if (runnable) {

@@ -18,6 +18,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Duty;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.Node;
@@ -69,26 +70,26 @@ final class BuiltInOrders {
 
   /** Where two may not be together, one leaves before the other comes. */
   private void apart(Resource leaving, Role left, Resource coming, Role gained) {
-    for (String down : losing(left)) {
-      for (String up : gaining(gained)) {
+    for (Task down : losing(left)) {
+      for (Task up : gaining(gained)) {
         actions.order(leaving, down, coming, up, Order.bits(IF_REQUIRED_ON_SAME_NODE));
       }
     }
   }
 
-  private static List<String> losing(Role role) {
+  private static List<Task> losing(Role role) {
     return switch (role) {
-      case PROMOTED -> List.of("demote");
-      case UNPROMOTED -> List.of("stop", "promote");
-      case UNKNOWN, STOPPED, STARTED -> List.of("stop");
+      case PROMOTED -> List.of(Task.DEMOTE);
+      case UNPROMOTED -> List.of(Task.STOP, Task.PROMOTE);
+      case UNKNOWN, STOPPED, STARTED -> List.of(Task.STOP);
     };
   }
 
-  private static List<String> gaining(Role role) {
+  private static List<Task> gaining(Role role) {
     return switch (role) {
-      case PROMOTED -> List.of("promote");
-      case UNPROMOTED -> List.of("start", "demote");
-      case UNKNOWN, STOPPED, STARTED -> List.of("start");
+      case PROMOTED -> List.of(Task.PROMOTE);
+      case UNPROMOTED -> List.of(Task.START, Task.DEMOTE);
+      case UNKNOWN, STOPPED, STARTED -> List.of(Task.START);
     };
   }
 
@@ -112,20 +113,25 @@ final class BuiltInOrders {
     }
     actions.order(
         resource,
-        "stop",
+        Task.STOP,
         resource,
-        "start",
+        Task.START,
         Order.bits(ORDERED, FIRST_IMPLIES_THEN, INTERMEDIATE_STOP));
     boolean roles = resource.top().promotable();
     if (roles || actions.role(resource).compareTo(Role.UNPROMOTED) > 0) {
-      actions.order(resource, "demote", resource, "stop", Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
+      actions.order(
+          resource, Task.DEMOTE, resource, Task.STOP, Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
       // In Pacemaker's graph, a member of a group may stay unpromoted after an implied restart.
       boolean returns =
           actions.cluster.isForLivePlan() && actions.nextRole(resource) == Role.PROMOTED;
-      actions.order(resource, "start", resource, "promote", returns ? RAISES : BLOCKS);
+      actions.order(resource, Task.START, resource, Task.PROMOTE, returns ? RAISES : BLOCKS);
     }
     actions.order(
-        resource, "delete", resource, "monitor", Order.bits(IF_ON_SAME_NODE, THEN_CANCELS_FIRST));
+        resource,
+        Task.DELETE,
+        resource,
+        Task.MONITOR,
+        Order.bits(IF_ON_SAME_NODE, THEN_CANCELS_FIRST));
     if (!actions.cluster.unfencingDevices().isEmpty()
         && !resource.isFenceDevice()
         && resource.requires() == Resource.Requires.UNFENCING) {
@@ -142,13 +148,13 @@ final class BuiltInOrders {
     for (Node node : resource.status().running()) {
       Action freed = freed(node);
       actions.order(
-          Order.End.of(resource, "stop_0"), Order.End.only(freed), IF_ON_SAME_NODE_OR_TARGET);
+          Order.End.of(resource, Task.STOP), Order.End.only(freed), IF_ON_SAME_NODE_OR_TARGET);
     }
     for (Node node : actions.cluster.nodes()) {
       if (!actions.assignment.scores(resource).has(node.index())) {
         continue;
       }
-      for (String task : List.of("start_0", "migrate_to_0")) {
+      for (Task task : List.of(Task.START, Task.MIGRATE_TO)) {
         actions.order(
             Order.End.only(freed(node)), Order.End.of(resource, task), IF_ON_SAME_NODE_OR_TARGET);
       }
@@ -169,10 +175,10 @@ final class BuiltInOrders {
       }
       Action unfence = unfencing.action(node);
       actions.order(
-          Order.End.of(resource, "stop_0"), Order.End.only(unfence), ORDERED, IF_ON_SAME_NODE);
+          Order.End.of(resource, Task.STOP), Order.End.only(unfence), ORDERED, IF_ON_SAME_NODE);
       actions.order(
           Order.End.only(unfence),
-          Order.End.of(resource, "start_0"),
+          Order.End.of(resource, Task.START),
           FIRST_IMPLIES_SAME_NODE_THEN,
           IF_ON_SAME_NODE);
     }
@@ -181,9 +187,9 @@ final class BuiltInOrders {
   // Groups
 
   private void addGroup(Resource group) {
-    actions.order(group, "stop", group, "stopped", BLOCKS);
-    actions.order(group, "stopped", group, "start", ORDER);
-    actions.order(group, "start", group, "running", BLOCKS);
+    actions.order(group, Task.STOP, group, Task.STOPPED, BLOCKS);
+    actions.order(group, Task.STOPPED, group, Task.START, ORDER);
+    actions.order(group, Task.START, group, Task.STARTED, BLOCKS);
     boolean ordered = group.metaIs(ResourceOption.ORDERED, true);
     boolean promotable = group.top().promotable();
     Resource previous = null;
@@ -199,7 +205,7 @@ final class BuiltInOrders {
                 && previous.status().running().isEmpty()
                 && lastActive != null;
         if (gap && lastActive != null) {
-          actions.order(member, "stop", lastActive, "stop", ORDER);
+          actions.order(member, Task.STOP, lastActive, Task.STOP, ORDER);
         }
         lastActive = member;
       }
@@ -218,20 +224,20 @@ final class BuiltInOrders {
       downDone |= Order.bits(FIRST_IMPLIES_THEN);
     }
     if (traits.promotable) {
-      actions.order(group, "demote", member, "demote", down);
-      actions.order(member, "demote", group, "demoted", downDone);
-      actions.order(member, "promote", group, "promoted", COMPLETES);
-      actions.order(group, "promote", member, "promote", SHOWS_FIRST);
+      actions.order(group, Task.DEMOTE, member, Task.DEMOTE, down);
+      actions.order(member, Task.DEMOTE, group, Task.DEMOTED, downDone);
+      actions.order(member, Task.PROMOTE, group, Task.PROMOTED, COMPLETES);
+      actions.order(group, Task.PROMOTE, member, Task.PROMOTE, SHOWS_FIRST);
     }
-    actions.order(group, "stop", member, "stop", down);
-    actions.order(member, "stop", group, "stopped", downDone);
-    actions.order(group, "start", member, "start", SHOWS_FIRST);
-    actions.order(member, "start", group, "running", COMPLETES);
+    actions.order(group, Task.STOP, member, Task.STOP, down);
+    actions.order(member, Task.STOP, group, Task.STOPPED, downDone);
+    actions.order(group, Task.START, member, Task.START, SHOWS_FIRST);
+    actions.order(member, Task.START, group, Task.STARTED, COMPLETES);
     if (!traits.ordered) {
       int flags = ORDER | BLOCKS | SHOWS_FIRST;
-      actions.order(group, "start", member, "start", flags);
+      actions.order(group, Task.START, member, Task.START, flags);
       if (traits.promotable) {
-        actions.order(group, "promote", member, "promote", flags);
+        actions.order(group, Task.PROMOTE, member, Task.PROMOTE, flags);
       }
     } else if (previous != null) {
       follow(previous, member, traits.promotable);
@@ -253,23 +259,23 @@ final class BuiltInOrders {
     }
     for (Resource earlier : group.children().subList(0, group.children().indexOf(member))) {
       if (earlier.status().running().isEmpty()) {
-        for (String task : List.of("demote", "stop")) {
-          actions.order(earlier, "monitor", member, task, Order.bits(IF_ON_SAME_NODE));
+        for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
+          actions.order(earlier, Task.MONITOR, member, task, Order.bits(IF_ON_SAME_NODE));
         }
       }
     }
   }
 
   private void follow(Resource previous, Resource member, boolean promotable) {
-    actions.order(previous, "start", member, "start", RAISES);
-    actions.order(member, "stop", previous, "stop", Order.bits(ORDERED, INTERMEDIATE_STOP));
+    actions.order(previous, Task.START, member, Task.START, RAISES);
+    actions.order(member, Task.STOP, previous, Task.STOP, Order.bits(ORDERED, INTERMEDIATE_STOP));
     if (!member.status().running().isEmpty() && previous.status().running().isEmpty()) {
       // A new member in the middle: what is after it has to stop before it can start.
       actions.order(
           member,
-          "stop",
+          Task.STOP,
           previous,
-          "start",
+          Task.START,
           Order.bits(THEN_IMPLIES_FIRST, UNRUNNABLE_FIRST_BLOCKS));
     }
     if (promotable
@@ -277,14 +283,15 @@ final class BuiltInOrders {
         && member.status().role() == Role.PROMOTED
         && previous.status().role() != Role.PROMOTED) {
       // The same for the promoted role. Otherwise the member would be promoted twice.
-      actions.order(member, "demote", member, "promote", Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
-      actions.order(member, "demote", previous, "promote", Order.bits(ORDERED));
+      actions.order(
+          member, Task.DEMOTE, member, Task.PROMOTE, Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
+      actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Order.bits(ORDERED));
     }
     if (promotable) {
-      actions.order(previous, "promote", member, "promote", RAISES);
+      actions.order(previous, Task.PROMOTE, member, Task.PROMOTE, RAISES);
       // In Pacemaker's graph the member is promoted again without a demotion.
       int implied = actions.cluster.isForLivePlan() ? Order.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
-      actions.order(member, "demote", previous, "demote", ORDER | implied);
+      actions.order(member, Task.DEMOTE, previous, Task.DEMOTE, ORDER | implied);
     }
   }
 
@@ -292,9 +299,9 @@ final class BuiltInOrders {
 
   private void addClone(Resource clone) {
     boolean promotable = clone.promotable();
-    actions.order(clone, "stopped", clone, "start", ORDER);
-    actions.order(clone, "start", clone, "running", BLOCKS);
-    actions.order(clone, "stop", clone, "stopped", BLOCKS);
+    actions.order(clone, Task.STOPPED, clone, Task.START, ORDER);
+    actions.order(clone, Task.START, clone, Task.STARTED, BLOCKS);
+    actions.order(clone, Task.STOP, clone, Task.STOPPED, BLOCKS);
     List<Resource> instances = new ArrayList<>(actions.assignment.children(clone));
     if (clone.ordered()) {
       instances.sort(Comparator.comparingInt(Resource::instance));
@@ -304,19 +311,19 @@ final class BuiltInOrders {
     for (int i = 0; i < instances.size(); i++) {
       Resource instance = instances.get(i);
       add(instance);
-      actions.order(clone, "start", instance, "start", BLOCKS | SHOWS_FIRST);
-      actions.order(instance, "start", clone, "running", SHOWS_THEN);
-      actions.order(clone, "stop", instance, "stop", SHOWS_FIRST);
-      actions.order(instance, "stop", clone, "stopped", SHOWS_THEN);
+      actions.order(clone, Task.START, instance, Task.START, BLOCKS | SHOWS_FIRST);
+      actions.order(instance, Task.START, clone, Task.STARTED, SHOWS_THEN);
+      actions.order(clone, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
+      actions.order(instance, Task.STOP, clone, Task.STOPPED, SHOWS_THEN);
       // The points of a group with a blocked member are in no graph, and so pass no wait on.
       for (Resource member :
           actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
-        actions.order(member, "start", clone, "running", ORDER);
-        actions.order(member, "stop", clone, "stopped", ORDER);
+        actions.order(member, Task.START, clone, Task.STARTED, ORDER);
+        actions.order(member, Task.STOP, clone, Task.STOPPED, ORDER);
       }
       for (int j = i + 1; clone.ordered() && j < instances.size(); j++) {
-        actions.order(starting.get(i), "start", starting.get(j), "start", ORDER);
-        actions.order(stopping.get(j), "stop", stopping.get(i), "stop", ORDER);
+        actions.order(starting.get(i), Task.START, starting.get(j), Task.START, ORDER);
+        actions.order(stopping.get(j), Task.STOP, stopping.get(i), Task.STOP, ORDER);
       }
     }
     if (promotable) {
@@ -348,14 +355,14 @@ final class BuiltInOrders {
     RoleOrders.add(actions, clone);
     Resource previous = null;
     for (Resource instance : instances) {
-      actions.order(clone, "promote", instance, "promote", SHOWS_FIRST);
-      actions.order(instance, "promote", clone, "promoted", SHOWS_THEN);
-      actions.order(instance, "demote", instance, "promote", ORDER);
-      actions.order(clone, "demote", instance, "demote", SHOWS_FIRST);
-      actions.order(instance, "demote", clone, "demoted", SHOWS_THEN);
+      actions.order(clone, Task.PROMOTE, instance, Task.PROMOTE, SHOWS_FIRST);
+      actions.order(instance, Task.PROMOTE, clone, Task.PROMOTED, SHOWS_THEN);
+      actions.order(instance, Task.DEMOTE, instance, Task.PROMOTE, ORDER);
+      actions.order(clone, Task.DEMOTE, instance, Task.DEMOTE, SHOWS_FIRST);
+      actions.order(instance, Task.DEMOTE, clone, Task.DEMOTED, SHOWS_THEN);
       if (clone.ordered() && previous != null) {
-        actions.order(previous, "promote", instance, "promote", ORDER);
-        actions.order(instance, "demote", previous, "demote", ORDER);
+        actions.order(previous, Task.PROMOTE, instance, Task.PROMOTE, ORDER);
+        actions.order(instance, Task.DEMOTE, previous, Task.DEMOTE, ORDER);
       }
       previous = instance;
     }

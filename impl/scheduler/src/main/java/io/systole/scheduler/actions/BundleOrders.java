@@ -7,6 +7,7 @@ import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST_GRAPHED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
@@ -31,10 +32,14 @@ final class BundleOrders {
     if (content != null) {
       // A mere restart of the content does not involve the bundle, unless a container starts.
       actions.order(
-          bundle, "start", content, "start", anyNew(content) ? SHOWS_FIRST : Order.bits(ORDERED));
-      actions.order(bundle, "stop", content, "stop", SHOWS_FIRST);
-      actions.order(content, "running", bundle, "running", SHOWS_THEN);
-      actions.order(content, "stopped", bundle, "stopped", SHOWS_THEN);
+          bundle,
+          Task.START,
+          content,
+          Task.START,
+          anyNew(content) ? SHOWS_FIRST : Order.bits(ORDERED));
+      actions.order(bundle, Task.STOP, content, Task.STOP, SHOWS_FIRST);
+      actions.order(content, Task.STARTED, bundle, Task.STARTED, SHOWS_THEN);
+      actions.order(content, Task.STOPPED, bundle, Task.STOPPED, SHOWS_THEN);
     }
     for (Replica replica : bundle.replicas()) {
       addContainer(bundle, replica);
@@ -63,28 +68,36 @@ final class BundleOrders {
     Resource container = replica.container();
     @Nullable Resource instance = replica.instance();
     actions.order(
-        bundle, "start", container, "start", SHOWS_FIRST | Order.bits(UNRUNNABLE_FIRST_BLOCKS));
+        bundle,
+        Task.START,
+        container,
+        Task.START,
+        SHOWS_FIRST | Order.bits(UNRUNNABLE_FIRST_BLOCKS));
     if (instance != null) {
-      actions.order(bundle, "stop", instance, "stop", SHOWS_FIRST);
+      actions.order(bundle, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
     }
-    actions.order(bundle, "stop", container, "stop", SHOWS_FIRST);
-    actions.order(container, "start", bundle, "running", SHOWS_THEN);
-    actions.order(container, "stop", bundle, "stopped", SHOWS_THEN);
+    actions.order(bundle, Task.STOP, container, Task.STOP, SHOWS_FIRST);
+    actions.order(container, Task.START, bundle, Task.STARTED, SHOWS_THEN);
+    actions.order(container, Task.STOP, bundle, Task.STOPPED, SHOWS_THEN);
   }
 
   private void addAddress(Resource address, Resource container) {
     actions.order(
-        address, "start", container, "start", Order.bits(UNRUNNABLE_FIRST_BLOCKS, GUEST_ALLOWED));
+        address,
+        Task.START,
+        container,
+        Task.START,
+        Order.bits(UNRUNNABLE_FIRST_BLOCKS, GUEST_ALLOWED));
     actions.order(
-        container, "stop", address, "stop", Order.bits(THEN_IMPLIES_FIRST, GUEST_ALLOWED));
+        container, Task.STOP, address, Task.STOP, Order.bits(THEN_IMPLIES_FIRST, GUEST_ALLOWED));
   }
 
   private void addRoles(Resource bundle, Resource content) {
-    actions.order(bundle, "stopped", bundle, "start", Order.bits(ORDERED));
+    actions.order(bundle, Task.STOPPED, bundle, Task.START, Order.bits(ORDERED));
     RoleOrders.add(actions, bundle);
-    actions.order(content, "demoted", bundle, "demoted", SHOWS_THEN);
-    actions.order(bundle, "demote", content, "demote", SHOWS_FIRST);
-    actions.order(content, "promoted", bundle, "promoted", SHOWS_THEN);
-    actions.order(bundle, "promote", content, "promote", SHOWS_FIRST);
+    actions.order(content, Task.DEMOTED, bundle, Task.DEMOTED, SHOWS_THEN);
+    actions.order(bundle, Task.DEMOTE, content, Task.DEMOTE, SHOWS_FIRST);
+    actions.order(content, Task.PROMOTED, bundle, Task.PROMOTED, SHOWS_THEN);
+    actions.order(bundle, Task.PROMOTE, content, Task.PROMOTE, SHOWS_FIRST);
   }
 }

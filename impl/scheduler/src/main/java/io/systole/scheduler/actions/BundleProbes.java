@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
 import static io.systole.scheduler.preferences.Relation.NESTED_REMOTE_PROBE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
@@ -37,11 +38,13 @@ final class BundleProbes {
       oneAtMost(bundle, replica);
     }
     if (connection != null && probes.addPrimitive(connection, node)) {
-      Action probe = actions.table.first(connection, "monitor", 0, node);
+      Action probe = actions.table.first(connection, Task.MONITOR, 0, node);
       if (probe != null) {
         // The container's location is known only after its start.
         actions.order(
-            Order.End.of(replica.container(), "start_0"), Order.End.of(probe), NESTED_REMOTE_PROBE);
+            Order.End.of(replica.container(), Task.START),
+            Order.End.of(probe),
+            NESTED_REMOTE_PROBE);
       }
     }
   }
@@ -52,9 +55,9 @@ final class BundleProbes {
       if (other.container() != replica.container()) {
         actions.order(
             replica.container(),
-            "monitor",
+            Task.MONITOR,
             other.container(),
-            "start",
+            Task.START,
             Order.bits(ORDERED, IF_ON_SAME_NODE));
       }
     }

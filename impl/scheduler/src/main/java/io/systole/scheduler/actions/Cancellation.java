@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
@@ -10,17 +11,21 @@ final class Cancellation {
   private Cancellation() {}
 
   static Action add(
-      ActionsBuilder actions, Resource resource, String task, long interval, @Nullable Node node) {
-    String key = resource.id() + "_" + task + "_" + interval;
-    Action.Name name = new Action.Name(resource, "cancel", interval, key);
-    Action cancelled = actions.table.first(resource, task, interval, node);
+      ActionsBuilder actions,
+      Resource resource,
+      String operation,
+      long interval,
+      @Nullable Node node) {
+    String key = resource.id() + "_" + operation + "_" + interval;
+    Action.Name name = new Action.Name(resource, Task.CANCEL, interval, key);
+    Action cancelled = actions.table.first(resource, operation, interval, node);
     Action cancel = actions.action(name, node, false);
     if (cancelled != null) {
       // It takes the place of what it cancels.
       cancel.place = cancelled.place;
     }
-    cancel.configuredTask = task;
-    cancel.addMeta("operation", task);
+    cancel.configuredOperation = operation;
+    cancel.addMeta("operation", operation);
     return cancel;
   }
 }

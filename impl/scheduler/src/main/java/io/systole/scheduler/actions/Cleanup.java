@@ -3,6 +3,7 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
@@ -15,9 +16,9 @@ final class Cleanup {
     if (resource.status().failed() || !actions.conditions.clean(node)) {
       return;
     }
-    actions.action(resource, "delete", node, optional);
+    actions.action(resource, Task.DELETE, node, optional);
     int flags = Order.bits(optional ? FIRST_IMPLIES_THEN : ORDERED);
-    actions.order(resource, "stop", resource, "delete", flags);
-    actions.order(resource, "delete", resource, "start", flags);
+    actions.order(resource, Task.STOP, resource, Task.DELETE, flags);
+    actions.order(resource, Task.DELETE, resource, Task.START, flags);
   }
 }

@@ -5,6 +5,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 
 /** Orders a contained resource: it starts after its container, and stops before it. */
@@ -23,17 +24,17 @@ final class ContainerOrders {
     }
     if (resource.isConnection()) {
       // If the container turns out to run after all, the connection need not be renewed.
-      actions.order(container, "monitor", resource, "stop", Order.bits(ORDERED));
+      actions.order(container, Task.MONITOR, resource, Task.STOP, Order.bits(ORDERED));
     } else if (isNode(container)) {
       return;
     }
     actions.order(
         container,
-        "start",
+        Task.START,
         resource,
-        "start",
+        Task.START,
         Order.bits(FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS));
-    actions.order(resource, "stop", container, "stop", Order.bits(THEN_IMPLIES_FIRST));
+    actions.order(resource, Task.STOP, container, Task.STOP, Order.bits(THEN_IMPLIES_FIRST));
   }
 
   /** Whether the container is a node, whose actions wait for the connection to it anyway. */

@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class FencingActions {
 
   /** The coordinator goes last, so that it need not be chosen anew time and again. */
   private void last(Action coordinator, List<Action> fencings, List<Action> shutdowns) {
-    if (coordinator.is("do_shutdown")) {
+    if (coordinator.is(Task.SHUTDOWN)) {
       shutdowns.forEach(s -> order(s, coordinator));
     }
     if (concurrent()) {
@@ -138,7 +139,7 @@ final class FencingActions {
 
   private Action shutDown(Node node) {
     Action shutdown =
-        actions.action(Action.Name.point("do_shutdown", "do_shutdown-" + node.name()), node, false);
+        actions.action(Action.Name.point(Task.SHUTDOWN, "do_shutdown-" + node.name()), node, false);
     for (Action stop : actions.table.stopsOn(node)) {
       Resource resource = stop.resource;
       if (resource == null || !mustStop(resource, node)) {

@@ -6,6 +6,7 @@ import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
 final class FencingOrders {
 
   /** A migration makes a resource active on its target, as a start does. */
-  private static final ImmutableList<String> ACTIVATIONS =
-      ImmutableList.of("start", "promote", "migrate_to", "migrate_from");
+  private static final ImmutableList<Task> ACTIVATIONS =
+      ImmutableList.of(Task.START, Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final ActionsBuilder actions;
   private final NotificationPoints notifications;
@@ -30,7 +31,7 @@ final class FencingOrders {
     Resource connection = node.isRemote() ? node.connection() : null;
     if (connection != null && connection.reconnectMillis() > 0) {
       // Keep the connection's fail count until the node is fenced.
-      for (Action clear : actions.table.of(connection, "clear_failcount", 0)) {
+      for (Action clear : actions.table.of(connection, Task.CLEAR_FAIL_COUNT, 0)) {
         orderDirectly(fencing, clear, Order.bits(ORDERED));
       }
     }
@@ -46,8 +47,8 @@ final class FencingOrders {
     if (resource.requires() == Resource.Requires.NOTHING) {
       return;
     }
-    for (String task : ACTIVATIONS) {
-      if (task.equals("migrate_from") && !actions.table.of(resource, "migrate_to", 0).isEmpty()) {
+    for (Task task : ACTIVATIONS) {
+      if (task == Task.MIGRATE_FROM && !actions.table.of(resource, Task.MIGRATE_TO, 0).isEmpty()) {
         continue; // It follows the first half, which waits.
       }
       for (Action action : actions.table.of(resource, task, 0)) {
@@ -61,7 +62,7 @@ final class FencingOrders {
           case FENCING, UNFENCING -> orderDirectly(fencing, action, Order.bits(ORDERED));
           case QUORUM -> {
             boolean mayBeThere =
-                task.equals("start")
+                task == Task.START
                     && actions.assignment.scores(resource).has(node.index())
                     && !known(resource, node);
             if (mayBeThere) {
@@ -112,8 +113,8 @@ final class FencingOrders {
     // The bundle itself stops after the container, and with it what runs in there.
     boolean direct = implied && !node.isReplica();
     Resource top = resource.top();
-    Action topStop = actions.table.first(top, "stop", 0, null);
-    for (Action stop : actions.table.of(resource, "stop", 0)) {
+    Action topStop = actions.table.first(top, Task.STOP, 0, null);
+    for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
       if (stop.node != node) {
         continue;
       }
@@ -130,7 +131,7 @@ final class FencingOrders {
         }
       }
     }
-    for (Action demote : actions.table.of(resource, "demote", 0)) {
+    for (Action demote : actions.table.of(resource, Task.DEMOTE, 0)) {
       boolean lost = !actions.conditions.clean(node) || resource.status().failed();
       if (demote.node != node || !lost) {
         continue;

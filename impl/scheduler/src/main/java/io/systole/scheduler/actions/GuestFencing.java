@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
@@ -25,31 +26,33 @@ final class GuestFencing {
   void add(Node guest) {
     Resource connection = guest.connection();
     Resource container = connection == null ? null : connection.container();
-    boolean returns = container != null && actions.table.first(container, "start", 0, null) != null;
+    boolean returns =
+        container != null && actions.table.first(container, Task.START, 0, null) != null;
     Action fencing = new Unfencing(actions).fence(guest, returns ? "reboot" : "off");
     fencing.optional = false;
     fencing.reason = new ActionReason.Described("guest is unclean");
     fencing.pseudo = true;
     fencing.runnable = true;
-    Action stop = container == null ? null : actions.table.first(container, "stop", 0, null);
+    Action stop = container == null ? null : actions.table.first(container, Task.STOP, 0, null);
     if (stop != null) {
       // The stop and not the start that may follow: from then on nothing runs there.
       follow(fencedWith(stop), fencing);
       if (container != null && actions.cluster.isForLivePlan()) {
         // The guest may be in any copy of a machine that is active on several nodes.
-        actions.table.of(container, "stop", 0).stream()
+        actions.table.of(container, Task.STOP, 0).stream()
             .filter(other -> other != stop && container.status().running().contains(other.node))
             .forEach(other -> follow(fencedWith(other), fencing));
       }
     } else {
-      Action close = connection == null ? null : actions.table.first(connection, "stop", 0, null);
+      Action close =
+          connection == null ? null : actions.table.first(connection, Task.STOP, 0, null);
       if (close != null) {
         actions.order(Order.End.only(close), Order.End.only(fencing), ORDERED);
       }
     }
     if (container != null && stop == null && actions.cluster.isForLivePlan()) {
       // After a refresh, the machine only seems to be stopped.
-      for (Action probe : actions.table.of(container, "monitor", 0)) {
+      for (Action probe : actions.table.of(container, Task.MONITOR, 0)) {
         actions.order(Order.End.only(probe), Order.End.only(fencing), ORDERED);
       }
     }

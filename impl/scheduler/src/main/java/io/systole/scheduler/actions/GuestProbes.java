@@ -2,6 +2,7 @@ package io.systole.scheduler.actions;
 
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -32,7 +33,7 @@ final class GuestProbes {
     if (stops(container, node)) {
       // A deleted guest has lost its bans, and its claims show what it holds.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
-        actions.order(container, "stop", resource.top(), "start", Order.bits(ORDERED));
+        actions.order(container, Task.STOP, resource.top(), Task.START, Order.bits(ORDERED));
       }
 
       return false;
@@ -44,7 +45,7 @@ final class GuestProbes {
   private void awaitProbe(Resource container, Resource resource) {
     Node host = actions.assignment.node(container);
     if (host != null && !container.status().knownOn(host)) {
-      actions.order(container, "monitor", resource.top(), "start", Order.bits(ORDERED));
+      actions.order(container, Task.MONITOR, resource.top(), Task.START, Order.bits(ORDERED));
     }
   }
 

@@ -10,6 +10,7 @@ import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ActiveSpan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
@@ -53,7 +54,7 @@ final class HistoryChecks {
       }
     }
     for (ClusterState.Whereabouts old : actions.cluster.clearedHistories()) {
-      Action delete = actions.action(old.resource(), "lrm_delete", old.node(), false);
+      Action delete = actions.action(old.resource(), Task.DELETE_HISTORY, old.node(), false);
       // It changes nothing that runs, so that nothing follows if it fails.
       delete.addMeta("on-fail", "ignore");
     }
@@ -82,7 +83,7 @@ final class HistoryChecks {
   /** The demotion of an instance that has to restart gets the parameters of its start. */
   void markOutdatedDemotions() {
     actions.outdated.forEach((resource, node) ->
-        actions.table.of(resource, "demote", 0).stream()
+        actions.table.of(resource, Task.DEMOTE, 0).stream()
             .filter(demote -> demote.node == node)
             .forEach(demote -> demote.addMeta(LedgerMarks.AS_STARTED, "true")));
   }
@@ -94,13 +95,13 @@ final class HistoryChecks {
   void orderReloads() {
     for (Action reload : reloads) {
       Resource resource = requireNonNull(reload.resource);
-      for (Action demote : actions.table.of(resource, "demote", 0)) {
+      for (Action demote : actions.table.of(resource, Task.DEMOTE, 0)) {
         if (demote.node == reload.node) {
           demote.addMeta(LedgerMarks.AS_STARTED, "true");
           actions.order(Order.End.only(demote), Order.End.only(reload), ORDERED);
         }
       }
-      actions.order(Order.End.only(reload), Order.End.of(resource, "promote_0"), ORDERED);
+      actions.order(Order.End.only(reload), Order.End.of(resource, Task.PROMOTE), ORDERED);
     }
   }
 
@@ -134,13 +135,14 @@ final class HistoryChecks {
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
         // The failure of a resource in a container asks for this until that resource has started.
-        actions.action(resource, "stop", node, actions.preferences.duties().hasStarted(resource));
+        actions.action(
+            resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
       for (Node node : status.mayStopOn()) {
-        actions.action(resource, "stop", node, true);
+        actions.action(resource, Task.STOP, node, true);
       }
       for (Node node : status.mustDemoteOn()) {
-        actions.action(resource, "demote", node, false);
+        actions.action(resource, Task.DEMOTE, node, false);
       }
     }
   }
@@ -152,7 +154,7 @@ final class HistoryChecks {
       }
       Action action =
           actions.action(
-              Action.Name.of(resource, entry.task(), entry.intervalMillis()), node, true);
+              Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
       // It would fail if it began anew with a connection while its resource stops.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
@@ -180,13 +182,13 @@ final class HistoryChecks {
     for (Node node : actions.cluster.nodes()) {
       if (actions.cluster.failCounts().effective(removed, node) > 0) {
         clearFailCount(removed, node, "it is orphaned");
-        actions.order(removed, "clear_failcount", removed, "stop", Order.bits(ORDERED));
+        actions.order(removed, Task.CLEAR_FAIL_COUNT, removed, Task.STOP, Order.bits(ORDERED));
       }
     }
   }
 
   private void clearFailCount(Resource resource, Node node, String reason) {
-    Action clear = actions.action(resource, "clear_failcount", node, false);
+    Action clear = actions.action(resource, Task.CLEAR_FAIL_COUNT, node, false);
     clear.addMeta("op_no_wait", "true");
     clear.reason = new ActionReason.Described(reason);
   }
@@ -206,7 +208,7 @@ final class HistoryChecks {
     boolean sameAgent = resource.agent().equals(history.recorded().agent());
     if (!sameAgent) {
       if (active) {
-        actions.action(resource, "stop", node, false);
+        actions.action(resource, Task.STOP, node, false);
         actions.startPending[resource.index()] = true;
       }
       unfencing.deviceChanged(resource, node, Unfencing.DEFINITION_CHANGED);
@@ -251,7 +253,8 @@ final class HistoryChecks {
   }
 
   private boolean isPaused(Resource resource, HistoryEntry entry) {
-    Operation operation = OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false);
+    Operation operation =
+        OperationMeta.find(resource, entry.operation(), entry.intervalMillis(), false);
     return operation != null && metas.isPaused(resource, operation);
   }
 
@@ -261,7 +264,7 @@ final class HistoryChecks {
     return !recorded.isEmpty()
         && !entry.isLastFailure()
         && Values.integer(recorded, 0)
-            != metas.policy(resource, entry.task(), entry.intervalMillis()).tolerated();
+            != metas.policy(resource, entry.operation(), entry.intervalMillis()).tolerated();
   }
 
   /** Such a monitor would report its failure again at once, and each plan would clear it. */
@@ -274,25 +277,26 @@ final class HistoryChecks {
                     && digests.compare(resource, node, entry) == Digests.Change.SAME);
   }
 
-  private boolean defines(String task) {
+  private boolean defines(Task task) {
     return switch (task) {
-      case "monitor", "start", "promote", "migrate_from" -> true;
-      case "demote" -> actions.cluster.isForLivePlan();
+      case MONITOR, START, PROMOTE, MIGRATE_FROM -> true;
+      case DEMOTE -> actions.cluster.isForLivePlan();
       default -> false;
     };
   }
 
   private void cancel(Resource resource, Node node, HistoryEntry entry) {
-    Action cancel = Cancellation.add(actions, resource, entry.task(), entry.intervalMillis(), node);
+    Action cancel =
+        Cancellation.add(actions, resource, entry.operation(), entry.intervalMillis(), node);
     // Its stop ends the monitors of what has no node.
     cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.addMeta("call_id", Integer.toString(entry.callId()));
-    actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), ORDERED);
+    actions.order(Order.End.of(resource, Task.STOP), Order.End.of(cancel), ORDERED);
     if (actions.cluster.isForLivePlan()) {
       // That would erase the entries from which a new plan knows of the monitor.
       actions.order(
           Order.End.only(cancel),
-          Order.End.of(resource, "clear_failcount", 0),
+          Order.End.of(resource, Task.CLEAR_FAIL_COUNT),
           ORDERED,
           IF_ON_SAME_NODE);
     }
@@ -300,7 +304,7 @@ final class HistoryChecks {
 
   private static boolean isGone(Resource resource, HistoryEntry entry) {
     return entry.intervalMillis() > 0
-        && OperationMeta.find(resource, entry.task(), entry.intervalMillis(), false) == null;
+        && OperationMeta.find(resource, entry.operation(), entry.intervalMillis(), false) == null;
   }
 
   /** Whether the operation is not defined as it was when it ran. */
@@ -345,7 +349,9 @@ final class HistoryChecks {
    */
   private static Action.Name name(Resource resource, HistoryEntry entry) {
     return Action.Name.of(
-        resource, entry.intervalMillis() > 0 ? entry.task() : "start", entry.intervalMillis());
+        resource,
+        entry.intervalMillis() > 0 ? entry.operation() : Task.START.word(),
+        entry.intervalMillis());
   }
 
   private void reload(Resource resource, Node node) {
@@ -356,25 +362,25 @@ final class HistoryChecks {
       return;
     }
     if (actions.startPending[resource.index()]) {
-      actions.action(resource, "stop", node, false);
+      actions.action(resource, Task.STOP, node, false);
       return;
     }
-    Action reload = actions.action(resource, "reload-agent", node, false);
+    Action reload = actions.action(resource, Task.RELOAD_AGENT, node, false);
     reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
     Order.End first = Order.End.only(reload);
     if (actions.cluster.isForLivePlan()
         && node != actions.assignment.node(resource)
         && new MigrationActions(actions).possible(resource, node)) {
       // A migration takes the old parameters along.
-      actions.order(first, Order.End.of(resource, "migrate_to", 0), ORDERED);
-      actions.order(first, Order.End.of(resource, "stop_0"), ORDERED);
+      actions.order(first, Order.End.of(resource, Task.MIGRATE_TO), ORDERED);
+      actions.order(first, Order.End.of(resource, Task.STOP), ORDERED);
     } else {
-      actions.order(first, Order.End.of(resource, "stop_0"), ORDERED, THEN_CANCELS_FIRST);
+      actions.order(first, Order.End.of(resource, Task.STOP), ORDERED, THEN_CANCELS_FIRST);
     }
     if (actions.cluster.isForLivePlan()) {
       reloads.add(reload);
     } else {
-      actions.order(first, Order.End.of(resource, "demote_0"), ORDERED, THEN_CANCELS_FIRST);
+      actions.order(first, Order.End.of(resource, Task.DEMOTE), ORDERED, THEN_CANCELS_FIRST);
     }
   }
 }

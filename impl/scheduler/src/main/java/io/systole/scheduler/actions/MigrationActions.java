@@ -5,6 +5,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNMIGRATABLE_THEN_BLOCKS;
 import static java.util.Objects.requireNonNull;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -81,36 +82,42 @@ final class MigrationActions {
 
   /** A finished migration left its source uncleaned. */
   void abort(Resource resource, Node node) {
-    Action stop = actions.action(resource, "stop", node, false);
+    Action stop = actions.action(resource, Task.STOP, node, false);
     stop.shownAlways = true;
     stop.abortsMigration = true;
   }
 
   void add(Resource resource, Node current) {
     Node next = actions.assignment.node(resource);
-    Action start = actions.action(resource, "start", next, true);
-    Action stop = actions.action(resource, "stop", current, true);
+    Action start = actions.action(resource, Task.START, next, true);
+    Action stop = actions.action(resource, Task.STOP, current, true);
     start.migratable = true;
     stop.migratable = true;
     // The start is done by the time the other node has taken over.
     start.pseudo = true;
     if (target(resource) == null) {
-      Action to = migrate(resource, "migrate_to", current, next);
+      Action to = migrate(resource, Task.MIGRATE_TO, current, next);
       to.needs = start.needs;
       if (!resource.isConnection()) {
         to.addMeta("record-pending", "true");
       }
       addEndpoints(to, current, next);
-      order(resource, "monitor", "migrate_to", ORDERED);
-      order(resource, "migrate_to", "migrate_from", ORDERED, UNMIGRATABLE_THEN_BLOCKS);
+      order(resource, Task.MONITOR, Task.MIGRATE_TO, ORDERED);
+      order(resource, Task.MIGRATE_TO, Task.MIGRATE_FROM, ORDERED, UNMIGRATABLE_THEN_BLOCKS);
     } else {
-      order(resource, "monitor", "migrate_from", ORDERED);
+      order(resource, Task.MONITOR, Task.MIGRATE_FROM, ORDERED);
     }
-    Action from = migrate(resource, "migrate_from", next, next);
+    Action from = migrate(resource, Task.MIGRATE_FROM, next, next);
     from.needs = start.needs;
     addEndpoints(from, current, next);
-    order(resource, "migrate_from", "stop", ORDERED, UNMIGRATABLE_THEN_BLOCKS);
-    order(resource, "migrate_from", "start", ORDERED, UNMIGRATABLE_THEN_BLOCKS, FIRST_ELSE_THEN);
+    order(resource, Task.MIGRATE_FROM, Task.STOP, ORDERED, UNMIGRATABLE_THEN_BLOCKS);
+    order(
+        resource,
+        Task.MIGRATE_FROM,
+        Task.START,
+        ORDERED,
+        UNMIGRATABLE_THEN_BLOCKS,
+        FIRST_ELSE_THEN);
   }
 
   private static void addEndpoints(Action action, Node current, @Nullable Node next) {
@@ -118,8 +125,7 @@ final class MigrationActions {
     action.addMeta("migrate_target", next == null ? "" : next.name());
   }
 
-  private Action migrate(
-      Resource resource, String task, @Nullable Node where, @Nullable Node next) {
+  private Action migrate(Resource resource, Task task, @Nullable Node where, @Nullable Node next) {
     Action action = actions.action(resource, task, where, true);
     action.migratable = true;
     if (next == null) {
@@ -128,7 +134,7 @@ final class MigrationActions {
     return action;
   }
 
-  private void order(Resource resource, String first, String then, Relation... relations) {
+  private void order(Resource resource, Task first, Task then, Relation... relations) {
     actions.order(resource, first, resource, then, Order.bits(relations));
   }
 }

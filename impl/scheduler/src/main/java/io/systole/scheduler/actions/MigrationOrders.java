@@ -3,6 +3,7 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.IF_FIRST_UNMIGRATABLE;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 
@@ -36,7 +37,7 @@ final class MigrationOrders {
           && first != null
           && then != null
           && then.isGroup()
-          && order.then().task().equals("start")
+          && order.then().task() == Task.START
           && actions.cluster.isForLivePlan()) {
         then.children().stream()
             .filter(MigrationOrders::migrates)
@@ -57,28 +58,20 @@ final class MigrationOrders {
     if (order.first().interval() > 0 || order.then().interval() > 0) {
       return;
     }
-    switch (order.first().task() + " " + order.then().task()) {
-      case "start start" -> {
-        if (migrates(first)) {
-          actions.order(first, "migrate_from", then, "migrate_to", plain);
-        }
-        actions.order(first, "start", then, "migrate_to", conditional);
+    Task before = order.first().task();
+    Task after = order.then().task();
+    if (before == Task.START && after == Task.START) {
+      if (migrates(first)) {
+        actions.order(first, Task.MIGRATE_FROM, then, Task.MIGRATE_TO, plain);
       }
-      case "stop stop" -> {
-        actions.order(first, "stop", then, "migrate_to", conditional);
-        if (resumes) {
-          actions.order(first, "stop", then, "migrate_from", conditional);
-        }
-      }
-      case "promote start" -> actions.order(first, "promote", then, "migrate_to", plain);
-      case "demote stop" -> {
-        actions.order(first, "demote", then, "migrate_to", plain);
-        if (resumes) {
-          actions.order(first, "demote", then, "migrate_from", plain);
-        }
-      }
-      default -> {
-        // Other orderings have nothing to do with where things are.
+      actions.order(first, Task.START, then, Task.MIGRATE_TO, conditional);
+    } else if (before == Task.PROMOTE && after == Task.START) {
+      actions.order(first, Task.PROMOTE, then, Task.MIGRATE_TO, plain);
+    } else if (before.takesDown() && after == Task.STOP) {
+      int relations = before == Task.STOP ? conditional : plain;
+      actions.order(first, before, then, Task.MIGRATE_TO, relations);
+      if (resumes) {
+        actions.order(first, before, then, Task.MIGRATE_FROM, relations);
       }
     }
   }

@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +32,12 @@ final class NotificationPoints {
     if (!clone.notifies()) {
       return;
     }
-    Points start = points(clone, "start", "running");
-    Points stop = points(clone, "stop", "stopped");
+    Points start = points(clone, Task.START, Task.STARTED);
+    Points stop = points(clone, Task.STOP, Task.STOPPED);
     order(stop.afterKnown, start.before, ORDERED);
     if (clone.promotable()) {
-      Points promote = points(clone, "promote", "promoted");
-      Points demote = points(clone, "demote", "demoted");
+      Points promote = points(clone, Task.PROMOTE, Task.PROMOTED);
+      Points demote = points(clone, Task.DEMOTE, Task.DEMOTED);
       order(stop.afterKnown, promote.before, ORDERED);
       order(start.afterKnown, promote.before, ORDERED);
       order(demote.afterKnown, promote.before, ORDERED);
@@ -50,7 +51,7 @@ final class NotificationPoints {
     if (!resource.asksForNotifications()) {
       return;
     }
-    after(resource, "stop", fencing);
+    after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
       // No clone makes the lists for it, as for the container of a bundle with notify.
       stop.addMeta("notify_stop_resource", resource.id());
@@ -58,11 +59,11 @@ final class NotificationPoints {
     }
   }
 
-  private Points points(Resource clone, String task, String done) {
+  private Points points(Resource clone, Task task, Task done) {
     Action begin = actions.table.of(clone, task, 0).getFirst();
     Action end = actions.table.of(clone, done, 0).getFirst();
-    Action before = point(clone, begin, "notify", new Kind("pre", task));
-    Action beforeKnown = point(clone, begin, "notified", new Kind("confirmed-pre", task));
+    Action before = point(clone, begin, Task.NOTIFY, new Kind("pre", task));
+    Action beforeKnown = point(clone, begin, Task.NOTIFIED, new Kind("confirmed-pre", task));
     before.runnable = true;
     beforeKnown.runnable = true;
     order(before, beforeKnown, ORDERED);
@@ -72,9 +73,9 @@ final class NotificationPoints {
     return new Points(before, beforeKnown, after.after, after.afterKnown);
   }
 
-  private Points after(Resource resource, String task, Action end) {
-    Action after = point(resource, end, "notify", new Kind("post", task));
-    Action known = point(resource, end, "notified", new Kind("confirmed-post", task));
+  private Points after(Resource resource, Task task, Action end) {
+    Action after = point(resource, end, Task.NOTIFY, new Kind("post", task));
+    Action known = point(resource, end, Task.NOTIFIED, new Kind("confirmed-post", task));
     for (Action each : new Action[] {after, known}) {
       each.priority = Score.INFINITY;
       each.runnable = end.runnable;
@@ -84,20 +85,20 @@ final class NotificationPoints {
     return new Points(null, null, after, known);
   }
 
-  private record Kind(String key, String task) {
+  private record Kind(String key, Task task) {
     String type() {
       return key.substring(key.indexOf('-') + 1);
     }
   }
 
-  private Action point(Resource resource, Action around, String task, Kind kind) {
-    String key = resource.id() + "_" + kind.key + "_notify_" + around.task + "_0";
+  private Action point(Resource resource, Action around, Task task, Kind kind) {
+    String key = resource.id() + "_" + kind.key + "_notify_" + around.operation() + "_0";
     Action action = actions.action(new Action.Name(resource, task, 0, key), null, around.optional);
     action.pseudo = true;
     action.addMeta("notify_key_type", kind.key);
-    action.addMeta("notify_key_operation", around.task);
+    action.addMeta("notify_key_operation", around.operation());
     action.addMeta("notify_type", kind.type());
-    action.addMeta("notify_operation", kind.task);
+    action.addMeta("notify_operation", kind.task.word());
     return action;
   }
 

@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
@@ -11,35 +12,30 @@ import org.jspecify.annotations.Nullable;
  */
 public record Order(End first, End then, int flags) {
 
-  /**
-   * One end. Either the action is known, or the resource and task.
-   *
-   * @param task without its interval
-   */
+  /** One end. Either the action is known, or the resource and the name of its operation. */
   public record End(
-      @Nullable Resource resource, String task, long interval, @Nullable Action action) {
+      @Nullable Resource resource, String operation, long interval, @Nullable Action action) {
 
-    /**
-     * All of a resource's actions for a task.
-     *
-     * @param task with its interval, as in {@code monitor_0}
-     */
-    public static End of(Resource resource, String task) {
-      int bar = task.lastIndexOf('_');
-      return of(resource, task.substring(0, bar), Long.parseLong(task.substring(bar + 1)));
+    /** All of a resource's actions for a task that does not recur. */
+    public static End of(Resource resource, Task task) {
+      return of(resource, task.word(), 0);
     }
 
-    public static End of(Resource resource, String task, long interval) {
-      return new End(resource, task, interval, null);
+    public static End of(Resource resource, String operation, long interval) {
+      return new End(resource, operation, interval, null);
     }
 
     public static End of(Action action) {
-      return new End(action.resource, action.task, action.interval, action);
+      return new End(action.resource, action.operation(), action.interval, action);
     }
 
     /** An action as such, so that its resource's other actions do not matter. */
     public static End only(Action action) {
-      return new End(null, action.task, action.interval, action);
+      return new End(null, action.operation(), action.interval, action);
+    }
+
+    public Task task() {
+      return Task.of(operation);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
@@ -17,16 +18,20 @@ record OwedActions(ActionsBuilder actions) {
 
   /** The points of a group or clone through which orderings pass from stop to stop. */
   private static final ImmutableList<String> STOP_POINTS =
-      ImmutableList.of("stop", "stopped", "post_notify_stopped", "confirmed-post_notify_stopped");
+      ImmutableList.of(
+          Task.STOP.word(),
+          Task.STOPPED.word(),
+          "post_notify_stopped",
+          "confirmed-post_notify_stopped");
 
   /** Adds the steps whose reason an earlier step has removed. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
       if (actions.assignment.managed(resource)) {
-        actions.action(resource, step.task().word(), step.node(), false).reason =
+        actions.action(resource, Task.of(step.task().word()), step.node(), false).reason =
             ActionReason.Simple.OWED;
-        actions.order(resource, "demote", resource, "stop", Order.bits(Relation.ORDERED));
+        actions.order(resource, Task.DEMOTE, resource, Task.STOP, Order.bits(Relation.ORDERED));
       }
     }
   }
@@ -36,17 +41,17 @@ record OwedActions(ActionsBuilder actions) {
    */
   void addFenced() {
     for (Duties.Step step : actions.preferences.duties().fenced()) {
-      if (actions.table.first(step.resource(), "stop", 0, step.node()) != null) {
+      if (actions.table.first(step.resource(), Task.STOP, 0, step.node()) != null) {
         continue;
       }
-      Action stop = actions.action(step.resource(), "stop", step.node(), true);
+      Action stop = actions.action(step.resource(), Task.STOP, step.node(), true);
       stop.pseudo = true;
       stop.runnable = true;
       stop.shownAlways = true;
       stop.cancelled = true;
       for (Resource above = step.resource().parent(); above != null; above = above.parent()) {
-        for (String task : STOP_POINTS) {
-          actions.table.of(above, task, 0).forEach(point -> point.shownAlways = true);
+        for (String key : STOP_POINTS) {
+          actions.table.of(above, key, 0).forEach(point -> point.shownAlways = true);
         }
       }
     }
@@ -54,7 +59,7 @@ record OwedActions(ActionsBuilder actions) {
 
   void blockWithheld() {
     for (Resource resource : actions.assignment.withheld()) {
-      for (Action start : actions.table.of(resource, "start", 0)) {
+      for (Action start : actions.table.of(resource, Task.START, 0)) {
         start.runnable = false;
         start.reason = new ActionReason.Described("a recovery that has begun has to end first");
       }
@@ -73,7 +78,7 @@ record OwedActions(ActionsBuilder actions) {
           && action.optional
           && !actions.assignment.managed(resource)) {
         action.cancelled = action.activates();
-        Role role = action.is("promote") ? Role.PROMOTED : Role.STARTED;
+        Role role = action.is(Task.PROMOTE) ? Role.PROMOTED : Role.STARTED;
         if (action.activates() && (resource.status().mayLack(role) || isUnproven(resource))) {
           action.runnable = false;
         }
@@ -99,7 +104,7 @@ record OwedActions(ActionsBuilder actions) {
     return Stream.concat(
         members.stream().skip(members.indexOf(base) + 1L),
         actions.preferences.orders().stream()
-            .filter(order -> order.first().task().matches("start|promote"))
+            .filter(order -> order.first().task().bringsUp())
             .filter(order ->
                 order.first().resource() != null && base.isWithin(order.first().resource()))
             .flatMap(order -> Stream.ofNullable(order.then().resource())));

@@ -8,6 +8,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.Preferences.Discovery;
 import io.systole.scheduler.state.FenceCause;
@@ -58,7 +59,7 @@ final class Probes {
       if (complete.isPresent() && !Values.isTrue(complete.get())) {
         Action again =
             actions.action(
-                Action.Name.point("probe_complete", "probe_complete-" + node.name()), node, false);
+                Action.Name.point(Task.PROBES_DONE, "probe_complete-" + node.name()), node, false);
         again.addMeta("op_no_wait", "true");
         continue;
       }
@@ -143,7 +144,7 @@ final class Probes {
     if (!wanted(resource, node)) {
       return false;
     }
-    Action probe = actions.action(resource, "monitor", node, false);
+    Action probe = actions.action(resource, Task.MONITOR, node, false);
     probe.optional = false;
     unfencing.order(resource, node, probe, ORDERED);
     if (!resource.status().running().contains(node)) {
@@ -158,7 +159,7 @@ final class Probes {
       flags |= Order.bits(UNRUNNABLE_FIRST_BLOCKS);
     }
     actions.orders.add(new Order(Order.End.of(probe), start(top), flags));
-    for (Action reload : actions.table.of(resource, "reload-agent", 0)) {
+    for (Action reload : actions.table.of(resource, Task.RELOAD_AGENT, 0)) {
       actions.order(Order.End.of(probe), Order.End.of(reload), ORDERED);
     }
     return true;
@@ -168,7 +169,7 @@ final class Probes {
   private Order.End start(Resource resource) {
     Order.End known = starts[resource.index()];
     if (known == null) {
-      known = Order.End.of(resource, "start", 0);
+      known = Order.End.of(resource, Task.START);
       starts[resource.index()] = known;
     }
     return known;

@@ -6,6 +6,7 @@ import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -42,13 +43,13 @@ final class RecurringActions {
         node != null
             && (actions.nextRole(resource) != Role.STOPPED
                 || !actions.assignment.managed(resource));
-    Action start = active ? actions.action(resource, "start", node, true) : null;
+    Action start = active ? actions.action(resource, Task.START, node, true) : null;
     for (Operation operation : resource.operations()) {
       boolean recurs =
           operation.intervalMillis() > 0
               && operation.enabled()
               && !metas.isPaused(resource, operation)
-              && !changesState(operation.name())
+              && !changesState(Task.of(operation.name()))
               && !ambiguous(resource, operation);
       if (!recurs) {
         continue;
@@ -75,9 +76,9 @@ final class RecurringActions {
     return false;
   }
 
-  private static boolean changesState(String task) {
+  private static boolean changesState(Task task) {
     return switch (task) {
-      case "start", "stop", "promote", "demote", "migrate_to", "migrate_from", "cancel" -> true;
+      case START, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM, CANCEL -> true;
       default -> false;
     };
   }
@@ -116,14 +117,14 @@ final class RecurringActions {
     }
     expect(monitor, next);
     if (actions.assignment.managed(resource)) {
-      order(resource, "start", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
-      order(resource, "reload-agent", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+      order(resource, Task.START, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+      order(resource, Task.RELOAD_AGENT, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       // A change of the role ends the monitors, also if the role is the same afterwards.
       Relation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
       if (next == Role.PROMOTED) {
-        order(resource, "promote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
+        order(resource, Task.PROMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       } else if (actions.role(resource) == Role.PROMOTED) {
-        order(resource, "demote", monitor, after, UNRUNNABLE_FIRST_BLOCKS);
+        order(resource, Task.DEMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       }
     }
   }
@@ -137,8 +138,8 @@ final class RecurringActions {
       Action monitor = actions.action(name(resource, operation), node, false);
       monitor.runnable = true;
       expect(monitor, kept);
-      order(resource, "demote", monitor, ORDERED);
-      order(resource, "reload-agent", monitor, ORDERED);
+      order(resource, Task.DEMOTE, monitor, ORDERED);
+      order(resource, Task.RELOAD_AGENT, monitor, ORDERED);
     }
   }
 
@@ -152,24 +153,23 @@ final class RecurringActions {
     }
   }
 
-  private void order(Resource resource, String task, Action monitor, Relation... relations) {
-    actions.order(Order.End.of(resource, task, 0), Order.End.of(monitor), relations);
+  private void order(Resource resource, Task task, Action monitor, Relation... relations) {
+    actions.order(Order.End.of(resource, task), Order.End.of(monitor), relations);
   }
 
   private void cancelForRole(Resource resource, Operation operation, @Nullable Node node) {
     Action cancel =
         Cancellation.add(actions, resource, operation.name(), operation.intervalMillis(), node);
     Role next = actions.nextRole(resource);
-    String after =
+    Task after =
         switch (actions.role(resource)) {
           case UNPROMOTED, STARTED ->
-              next == Role.PROMOTED ? "promote" : next == Role.STOPPED ? "stop" : "";
-          case PROMOTED -> "demote";
-          case UNKNOWN, STOPPED -> "";
+              next == Role.PROMOTED ? Task.PROMOTE : next == Role.STOPPED ? Task.STOP : null;
+          case PROMOTED -> Task.DEMOTE;
+          case UNKNOWN, STOPPED -> null;
         };
-    if (!after.isEmpty()) {
-      actions.order(
-          Order.End.of(cancel), Order.End.of(resource, after, 0), UNRUNNABLE_FIRST_BLOCKS);
+    if (after != null) {
+      actions.order(Order.End.of(cancel), Order.End.of(resource, after), UNRUNNABLE_FIRST_BLOCKS);
     }
   }
 
@@ -186,7 +186,7 @@ final class RecurringActions {
       if (actions.nextRole(resource) == Role.STARTED
           || actions.nextRole(resource) == Role.UNPROMOTED) {
         actions.order(
-            Order.End.of(cancel), Order.End.of(resource, "start_0"), UNRUNNABLE_FIRST_BLOCKS);
+            Order.End.of(cancel), Order.End.of(resource, Task.START), UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     for (Node node : actions.cluster.nodes()) {
@@ -201,7 +201,7 @@ final class RecurringActions {
     Action monitor = actions.action(name(resource, operation), node, optional);
     monitor.addMeta("op_target_rc", Integer.toString(OcfResult.NOT_RUNNING));
     if (actions.assignment.managed(resource)) {
-      for (Action probe : actions.table.of(resource, "monitor", 0)) {
+      for (Action probe : actions.table.of(resource, Task.MONITOR, 0)) {
         if (probe.node == node) {
           if (!probe.runnable) {
             monitor.runnable = false;
@@ -214,7 +214,7 @@ final class RecurringActions {
         }
       }
     }
-    for (Action stop : actions.table.of(resource, "stop", 0)) {
+    for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
       if (stop.node != node) {
         continue;
       }

@@ -6,6 +6,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.FenceCause;
 import io.systole.scheduler.state.Node;
@@ -34,8 +35,8 @@ final class RemoteOrders {
       if (resource == null) {
         continue;
       }
-      if (resource.isConnection() && action.is("clear_failcount")) {
-        actions.order(Order.End.only(action), Order.End.of(resource, "start_0"), ORDERED);
+      if (resource.isConnection() && action.is(Task.CLEAR_FAIL_COUNT)) {
+        actions.order(Order.End.only(action), Order.End.of(resource, Task.START), ORDERED);
         continue;
       }
       Node node = action.node;
@@ -65,38 +66,38 @@ final class RemoteOrders {
             && !actions.cluster.options().placementStrategy().equals("default")
             && node.online()
             && !node.unclean();
-    if (!start.is("start") || resource == null || reached) {
+    if (!start.is(Task.START) || resource == null || reached) {
       return;
     }
-    for (Action stop : actions.table.of(resource, "stop", 0)) {
+    for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
       if (stop.node != node) {
-        actions.order(Order.End.of(connection, "start", 0), Order.End.of(stop), ORDERED);
+        actions.order(Order.End.of(connection, Task.START), Order.End.of(stop), ORDERED);
       }
     }
   }
 
   private void after(Resource started, Action action, Relation... further) {
     int flags = Order.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Order.bits(further);
-    actions.orders.add(new Order(Order.End.of(started, "start", 0), Order.End.of(action), flags));
+    actions.orders.add(new Order(Order.End.of(started, Task.START), Order.End.of(action), flags));
   }
 
   private void before(Action action, Resource connection, Relation... further) {
     int flags = Order.bits(GUEST_ALLOWED) | Order.bits(further);
-    actions.orders.add(new Order(Order.End.of(action), Order.End.of(connection, "stop", 0), flags));
+    actions.orders.add(new Order(Order.End.of(action), Order.End.of(connection, Task.STOP), flags));
   }
 
   // Guest nodes
 
   private void addGuest(Action action, Resource connection, Resource container) {
     switch (action.task) {
-      case "start", "promote" -> afterGuest(action, connection, container);
-      case "stop", "demote", "migrate_to" -> {
+      case START, PROMOTE -> afterGuest(action, connection, container);
+      case STOP, DEMOTE, MIGRATE_TO -> {
         // A container that failed takes with it what ran there.
         if (!container.status().failed()) {
           before(action, connection);
         }
       }
-      case "cancel" -> {
+      case CANCEL -> {
         // The end of the connection also ends this operation, so it needs no ordering.
       }
       default -> afterConnection(action, connection);
@@ -140,7 +141,7 @@ final class RemoteOrders {
   private void addRemote(Action action, Node node, Resource connection) {
     RemoteReach reach = RemoteReach.of(actions, node, connection);
     switch (action.task) {
-      case "start", "promote", "migrate_from" -> {
+      case START, PROMOTE, MIGRATE_FROM -> {
         if (reach == RemoteReach.BROKEN) {
           // The resources that ran there may need recovery first.
           after(connection, action, FIRST_IMPLIES_THEN);
@@ -148,8 +149,8 @@ final class RemoteOrders {
           after(connection, action);
         }
       }
-      case "stop", "migrate_to" -> addLeaving(action, node, connection, reach);
-      case "demote" -> {
+      case STOP, MIGRATE_TO -> addLeaving(action, node, connection, reach);
+      case DEMOTE -> {
         if (reach == RemoteReach.MOVING || reach == RemoteReach.UNSURE) {
           after(connection, action);
         }
@@ -174,7 +175,7 @@ final class RemoteOrders {
   }
 
   private void addOther(Action action, Node node, Resource connection, RemoteReach reach) {
-    boolean probe = action.is("monitor") && action.interval == 0;
+    boolean probe = action.is(Task.MONITOR) && action.interval == 0;
     if (probe && reach == RemoteReach.BROKEN) {
       actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_AND_UNKNOWN);
     }

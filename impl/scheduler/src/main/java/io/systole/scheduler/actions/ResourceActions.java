@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.systole.cib.history.Duty;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
@@ -39,11 +40,11 @@ final class ResourceActions {
       case PRIMITIVE -> addPrimitive(resource);
       case GROUP -> {
         resource.children().forEach(this::add);
-        for (String task : List.of("start", "running", "stop", "stopped")) {
+        for (Task task : List.of(Task.START, Task.STARTED, Task.STOP, Task.STOPPED)) {
           actions.point(resource, task, true, true);
         }
         if (resource.top().promotable()) {
-          for (String task : List.of("demote", "demoted", "promote", "promoted")) {
+          for (Task task : List.of(Task.DEMOTE, Task.DEMOTED, Task.PROMOTE, Task.PROMOTED)) {
             actions.point(resource, task, true, true);
           }
         }
@@ -94,19 +95,19 @@ final class ResourceActions {
   }
 
   private void addRolePoints(Resource clone, boolean promotesNot, boolean demotesNot) {
-    actions.point(clone, "promote", promotesNot, true);
-    actions.point(clone, "promoted", promotesNot, true).priority = Score.INFINITY;
-    actions.point(clone, "demote", demotesNot, true);
-    actions.point(clone, "demoted", demotesNot, true).priority = Score.INFINITY;
+    actions.point(clone, Task.PROMOTE, promotesNot, true);
+    actions.point(clone, Task.PROMOTED, promotesNot, true).priority = Score.INFINITY;
+    actions.point(clone, Task.DEMOTE, demotesNot, true);
+    actions.point(clone, Task.DEMOTED, demotesNot, true).priority = Score.INFINITY;
   }
 
   private void addPoints(Resource clone, Tally tally) {
-    actions.point(clone, "start", !tally.starting, true);
-    Action running = actions.point(clone, "running", !tally.starting, false);
+    actions.point(clone, Task.START, !tally.starting, true);
+    Action running = actions.point(clone, Task.STARTED, !tally.starting, false);
     running.priority = Score.INFINITY;
     running.runnable = tally.active || tally.starting;
-    actions.point(clone, "stop", !tally.stopping, true).migratable = !tally.restarting;
-    actions.point(clone, "stopped", !tally.stopping, true).priority = Score.INFINITY;
+    actions.point(clone, Task.STOP, !tally.stopping, true).migratable = !tally.restarting;
+    actions.point(clone, Task.STOPPED, !tally.stopping, true).priority = Score.INFINITY;
   }
 
   private void count(Resource instance, Tally tally) {
@@ -115,16 +116,16 @@ final class ResourceActions {
       return;
     }
     tally.active |= !instance.status().running().isEmpty();
-    boolean starts = needed(instance, "start", false);
-    boolean stops = needed(instance, "stop", true);
+    boolean starts = needed(instance, Task.START, false);
+    boolean stops = needed(instance, Task.STOP, true);
     tally.starting |= starts;
     tally.stopping |= stops;
     tally.restarting |= starts && stops;
-    tally.promoting |= needed(instance, "promote", false);
-    tally.demoting |= needed(instance, "demote", false);
+    tally.promoting |= needed(instance, Task.PROMOTE, false);
+    tally.demoting |= needed(instance, Task.DEMOTE, false);
   }
 
-  private boolean needed(Resource resource, String task, boolean pseudoToo) {
+  private boolean needed(Resource resource, Task task, boolean pseudoToo) {
     for (Action action : actions.table.of(resource, task, 0)) {
       if (!action.optional && (action.runnable || (pseudoToo && action.pseudo))) {
         return true;
@@ -173,7 +174,7 @@ final class ResourceActions {
       stops |= spares || resource.multipleActive() == Resource.MultipleActive.STOP_START;
     }
     if (actions.startPending[resource.index()] && next != null) {
-      actions.action(resource, "start", next, true).shownAlways = true;
+      actions.action(resource, Task.START, next, true).shownAlways = true;
     }
     boolean promotes = false;
     if (!moving) {
@@ -185,7 +186,7 @@ final class ResourceActions {
       } else if (actions.role(resource).compareTo(Role.STARTED) > 0
           && current != null
           && next != null) {
-        stops |= !actions.action(resource, "start", next, true).optional;
+        stops |= !actions.action(resource, Task.START, next, true).optional;
       }
     }
     boolean owesStop = !stops && status.running().size() == 1 && owes(resource, Duty.Kind.STOP);
@@ -194,7 +195,7 @@ final class ResourceActions {
             && !status.failed()
             && owes(resource, Duty.Kind.DEMOTE);
     if (owesDemotion) {
-      actions.action(resource, "demote", next, false);
+      actions.action(resource, Task.DEMOTE, next, false);
     }
     Way way = new Way(current, next, stops || owesStop, promotes || owesDemotion, spares);
     restart(resource, way);
@@ -218,7 +219,7 @@ final class ResourceActions {
   }
 
   private void noteOwed(Resource resource) {
-    Stream.of("demote", "stop", "start", "promote")
+    Stream.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE)
         .flatMap(task -> actions.table.of(resource, task, 0).stream())
         .filter(action -> action.reason == ActionReason.Simple.NONE)
         .forEach(action -> action.reason = ActionReason.Simple.OWED);
@@ -330,13 +331,13 @@ final class ResourceActions {
         && node == way.next
         && resource.status().running().contains(node)
         && !actions.outdated.containsEntry(resource, node)
-        && actions.table.of(resource, "stop", 0).stream()
+        && actions.table.of(resource, Task.STOP, 0).stream()
             .noneMatch(stop -> stop.node == node && !stop.optional);
   }
 
   private void start(Resource resource, Way way, boolean optional) {
     Node node = way.next;
-    Action start = actions.action(resource, "start", node, true);
+    Action start = actions.action(resource, Task.START, node, true);
     if (node != null) {
       unfencing.order(resource, node, start, FIRST_IMPLIES_THEN);
     }
@@ -364,7 +365,7 @@ final class ResourceActions {
         }
         needed = true;
       }
-      Action stop = actions.action(resource, "stop", node, !needed);
+      Action stop = actions.action(resource, Task.STOP, node, !needed);
       stop.reason = whyStop(way);
       if (!actions.assignment.managed(resource)) {
         stop.runnable = false;
@@ -385,17 +386,17 @@ final class ResourceActions {
 
   private void promote(Resource resource, Way way, boolean optional) {
     boolean possible = true;
-    for (Action start : actions.table.of(resource, "start", 0)) {
+    for (Action start : actions.table.of(resource, Task.START, 0)) {
       if (start.node == way.next && !start.runnable) {
         possible = false;
       }
     }
     if (possible) {
-      Action promote = actions.action(resource, "promote", way.next, optional);
+      Action promote = actions.action(resource, Task.PROMOTE, way.next, optional);
       promote.pseudo |=
           spared(resource, way, way.next) && resource.status().staysPromotedOn(way.next);
     } else {
-      for (Action promote : actions.table.of(resource, "promote", 0)) {
+      for (Action promote : actions.table.of(resource, Task.PROMOTE, 0)) {
         promote.runnable = false;
       }
     }
@@ -406,7 +407,7 @@ final class ResourceActions {
       if (spared(resource, way, node)) {
         continue;
       }
-      actions.action(resource, "demote", node, optional);
+      actions.action(resource, Task.DEMOTE, node, optional);
     }
   }
 }

@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 import static java.util.Objects.requireNonNull;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 import java.util.stream.Stream;
 
@@ -14,12 +15,12 @@ final class RoleOrders {
 
   static void add(ActionsBuilder actions, Resource whole) {
     int order = Order.bits(ORDERED);
-    actions.order(whole, "demoted", whole, "stop", order);
-    actions.order(whole, "running", whole, "promote", Order.bits(UNRUNNABLE_FIRST_BLOCKS));
-    actions.order(whole, "stopped", whole, "promote", order);
-    actions.order(whole, "demoted", whole, "start", order);
-    actions.order(whole, "demote", whole, "demoted", order);
-    actions.order(whole, "demoted", whole, "promote", order);
+    actions.order(whole, Task.DEMOTED, whole, Task.STOP, order);
+    actions.order(whole, Task.STARTED, whole, Task.PROMOTE, Order.bits(UNRUNNABLE_FIRST_BLOCKS));
+    actions.order(whole, Task.STOPPED, whole, Task.PROMOTE, order);
+    actions.order(whole, Task.DEMOTED, whole, Task.START, order);
+    actions.order(whole, Task.DEMOTE, whole, Task.DEMOTED, order);
+    actions.order(whole, Task.DEMOTED, whole, Task.PROMOTE, order);
   }
 
   /**
@@ -29,7 +30,7 @@ final class RoleOrders {
   static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {
       if (member.isPrimitive() && member.top().promotable()) {
-        actions.table.of(member, "demote", 0).stream()
+        actions.table.of(member, Task.DEMOTE, 0).stream()
             .filter(demote -> !demote.optional)
             .forEach(demote ->
                 promotions(actions, member)
@@ -41,12 +42,12 @@ final class RoleOrders {
 
   private static Stream<Order.End> promotions(ActionsBuilder actions, Resource member) {
     if (requireNonNull(member.parent()).isGroup()) {
-      return Stream.of(Order.End.of(member.top(), "promote", 0));
+      return Stream.of(Order.End.of(member.top(), Task.PROMOTE));
     }
     return member
         .top()
         .primitives()
-        .flatMap(one -> actions.table.of(one, "promote", 0).stream())
+        .flatMap(one -> actions.table.of(one, Task.PROMOTE, 0).stream())
         .filter(promote -> !promote.optional)
         .map(Order.End::only);
   }

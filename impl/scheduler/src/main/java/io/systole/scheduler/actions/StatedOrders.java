@@ -23,9 +23,9 @@ final class StatedOrders {
   private Order.End end(OrderConstraint.End end) {
     Resource resource = end.resource();
     if (resource != null) {
-      return Order.End.of(resource, end.task(), 0);
+      return Order.End.of(resource, end.operation(), 0);
     }
-    Action point = actions.action(Action.Name.point(end.task(), end.task()), null, true);
+    Action point = actions.action(Action.Name.point(end.operation(), end.operation()), null, true);
     point.pseudo = true;
     point.neededBefore = end.needed();
     return Order.End.only(point);

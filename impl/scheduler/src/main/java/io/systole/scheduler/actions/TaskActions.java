@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ final class TaskActions {
 
   private static final int FEW = 4;
 
-  private final String task;
+  private final String lookupKey;
   private final long interval;
   private final int nodes;
   private final List<Action> all = new ArrayList<>(1);
@@ -27,8 +28,8 @@ final class TaskActions {
   /** The next task of the same resource. */
   @Nullable TaskActions next;
 
-  TaskActions(String task, long interval, int nodes) {
-    this.task = task;
+  TaskActions(String lookupKey, long interval, int nodes) {
+    this.lookupKey = lookupKey;
     this.interval = interval;
     this.nodes = nodes;
   }
@@ -37,13 +38,13 @@ final class TaskActions {
    * Returns the lookup key of an action's task. Notifications of one clone differ only in their
    * keys, and so do the cancellations of two operations with one interval.
    */
-  static String task(Action.Name name, Resource resource) {
-    if (name.task().equals("cancel")) {
-      return cancellationOf(name.key());
-    }
-    return name.task().startsWith("notif")
-        ? name.key().substring(resource.id().length() + 1, name.key().lastIndexOf('_'))
-        : name.task();
+  static String lookupKey(Action.Name name, Resource resource) {
+    return switch (Task.of(name.operation())) {
+      case CANCEL -> cancellationOf(name.key());
+      case NOTIFY, NOTIFIED ->
+          name.key().substring(resource.id().length() + 1, name.key().lastIndexOf('_'));
+      default -> name.operation();
+    };
   }
 
   /** The lookup key for the cancellation of the operation with this key. */
@@ -51,8 +52,8 @@ final class TaskActions {
     return "cancel " + key;
   }
 
-  boolean are(String otherTask, long otherInterval) {
-    return interval == otherInterval && task.equals(otherTask);
+  boolean are(String otherKey, long otherInterval) {
+    return interval == otherInterval && lookupKey.equals(otherKey);
   }
 
   /** The same name, with one key for the actions on all nodes. */

@@ -5,6 +5,7 @@ import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.secrets.SecretNames;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -46,7 +47,7 @@ final class Unfencing {
     if (known != null) {
       return known;
     }
-    Action action = actions.action(Action.Name.point("stonith", key), node, true);
+    Action action = actions.action(Action.Name.point(Task.FENCE, key), node, true);
     action.addMeta("stonith_action", how);
     if (counts()) {
       addDeviceDigests(action, node);
@@ -162,7 +163,7 @@ final class Unfencing {
     Action unfence = action(node);
     actions.order(Order.End.only(unfence), Order.End.of(action), relation, ORDERED);
     if (!unfenced(node)) {
-      trigger(node, "required by " + resource.id() + " " + action.task);
+      trigger(node, "required by " + resource.id() + " " + action.operation());
     }
   }
 

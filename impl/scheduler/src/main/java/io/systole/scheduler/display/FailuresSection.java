@@ -44,7 +44,7 @@ final class FailuresSection {
 
   /** The resource by the name that the node knows it by. */
   private static String resource(HistoryEntry entry) {
-    String end = "_" + entry.task() + "_" + entry.intervalMillis();
+    String end = "_" + entry.operation() + "_" + entry.intervalMillis();
     return entry.key().endsWith(end)
         ? entry.key().substring(0, entry.key().length() - end.length())
         : entry.key();
@@ -57,7 +57,7 @@ final class FailuresSection {
     if (entry.intervalMillis() > 0) {
       line.append(ResultWords.ofDuration(entry.intervalMillis())).append("-interval ");
     }
-    line.append(entry.isProbe() ? "probe" : entry.task());
+    line.append(entry.isProbe() ? "probe" : entry.operation());
     line.append(" on ").append(failure.node().name());
     if (entry.status() == OperationRecord.DONE) {
       line.append(" returned '").append(ResultWords.ofExit(entry.rc())).append('\'');
@@ -120,7 +120,7 @@ final class FailuresSection {
           .attribute("queued", from.attribute("queue-time"))
           .attribute("exec", from.attribute("exec-time"))
           .attribute("interval", entry.intervalMillis())
-          .attribute("task", entry.task());
+          .attribute("task", entry.operation());
     }
     return xml.build();
   }

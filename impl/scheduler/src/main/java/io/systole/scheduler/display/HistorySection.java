@@ -3,6 +3,7 @@ package io.systole.scheduler.display;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.NodeState;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -108,8 +109,7 @@ final class HistorySection {
   private static List<HistoryEntry> entries(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
-        .filter(
-            e -> !e.task().equals("notify") && !(e.isProbe() && e.rc() == OcfResult.NOT_RUNNING))
+        .filter(e -> e.task() != Task.NOTIFY && !(e.isProbe() && e.rc() == OcfResult.NOT_RUNNING))
         .sorted(HistoryEntry::compareAge)
         .toList();
   }
@@ -130,7 +130,7 @@ final class HistorySection {
   }
 
   private static String task(HistoryEntry entry) {
-    return entry.isProbe() ? "probe" : entry.task();
+    return entry.isProbe() ? "probe" : entry.operation();
   }
 
   private String line(HistoryEntry entry) {

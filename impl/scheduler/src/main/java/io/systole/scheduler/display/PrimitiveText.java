@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
@@ -105,7 +106,7 @@ final class PrimitiveText {
     if (node != null && node == status.lockNode() && status.running().isEmpty()) {
       flags.add("LOCKED");
     }
-    if (view.has(Detail.PENDING) && status.pendingTask().equals("monitor")) {
+    if (view.has(Detail.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
       flags.add("Monitoring");
     }
     Optional<Role> target = ResourceDisplay.target(resource);

@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -176,12 +177,12 @@ final class ResourceDisplay {
 
   /** Returns the label of the pending operation, or the empty string if there is none. */
   static String pendingState(Resource resource) {
-    return switch (resource.status().pendingTask()) {
-      case "start" -> "Starting";
-      case "stop" -> "Stopping";
-      case "migrate_to", "migrate_from" -> "Migrating";
-      case "promote" -> "Promoting";
-      case "demote" -> "Demoting";
+    return switch (Task.of(resource.status().pendingTask())) {
+      case START -> "Starting";
+      case STOP -> "Stopping";
+      case MIGRATE_TO, MIGRATE_FROM -> "Migrating";
+      case PROMOTE -> "Promoting";
+      case DEMOTE -> "Demoting";
       default -> "";
     };
   }

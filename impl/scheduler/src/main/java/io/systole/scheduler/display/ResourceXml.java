@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
@@ -57,7 +58,7 @@ final class ResourceXml {
     flag(xml, "failed", status.failed());
     flag(xml, "failure_ignored", status.ignoresFailure());
     xml.attribute("nodes_running_on", status.running().size());
-    if (view.has(Detail.PENDING) && status.pendingTask().equals("monitor")) {
+    if (view.has(Detail.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
       xml.attribute("pending", "Monitoring");
     }
     Node lock = status.lockNode();

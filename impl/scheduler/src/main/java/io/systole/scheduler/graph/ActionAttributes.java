@@ -1,6 +1,7 @@
 package io.systole.scheduler.graph;
 
 import io.systole.cib.options.SetKind;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
@@ -57,7 +58,7 @@ final class ActionAttributes {
    * @param others parameters whose names are no XML names
    */
   private record Common(
-      String task,
+      String operation,
       long interval,
       String configured,
       SortedMap<String, String> all,
@@ -65,8 +66,8 @@ final class ActionAttributes {
 
     boolean isFor(Action action) {
       return interval == action.interval()
-          && action.is(task)
-          && configured.equals(action.configuredTask());
+          && action.operation().equals(operation)
+          && configured.equals(action.configuredOperation());
     }
   }
 
@@ -96,7 +97,7 @@ final class ActionAttributes {
     SortedMap<String, String> all = new TreeMap<>(shared.all);
     action.meta().forEach((k, v) -> all.put(meta(k), v));
     ordered.told(action).forEach((k, v) -> all.put(meta(k), v));
-    if (action.node() != null && (!pseudo || action.is("stonith"))) {
+    if (action.node() != null && (!pseudo || action.is(Task.FENCE))) {
       all.put(ON_NODE, action.node().name());
       all.put(ON_NODE_UUID, action.node().id());
     }
@@ -117,7 +118,7 @@ final class ActionAttributes {
   private static void addGuestOptions(Action action, SortedMap<String, String> into) {
     Node node = action.node();
     Resource resource = action.resource();
-    boolean runsThere = node != null && node.isGuest() && !action.is("cancel");
+    boolean runsThere = node != null && node.isGuest() && !action.is(Task.CANCEL);
     if (runsThere && resource != null) {
       resource
           .meta("container-attribute-target")
@@ -146,7 +147,7 @@ final class ActionAttributes {
   }
 
   private boolean sameOnAllNodes(Action action, Resource resource) {
-    Operation operation = OperationMeta.find(resource, action.task(), action.interval(), true);
+    Operation operation = OperationMeta.find(resource, action.operation(), action.interval(), true);
     boolean own = operation != null && operation.xml().child(SetKind.PARAMETERS.tag()).isPresent();
     return !own && Parameters.fixed(cluster, resource);
   }
@@ -159,13 +160,13 @@ final class ActionAttributes {
       parameters(action, resource)
           .forEach((k, v) -> (XmlNames.isAttributeName(k) ? all : others).put(k, v));
     }
-    String configured = action.configuredTask();
+    String configured = action.configuredOperation();
     if (resource != null && !configured.isEmpty()) {
       metas
           .of(resource, configured, action.interval())
           .forEach((k, v) -> all.put(meta(k), value(k, v)));
     }
-    return new Common(action.task(), action.interval(), configured, all, others);
+    return new Common(action.operation(), action.interval(), configured, all, others);
   }
 
   /** All actions share the few names, which a graph would otherwise hold once per action. */
@@ -181,7 +182,7 @@ final class ActionAttributes {
     Map<String, String> found =
         new LinkedHashMap<>(Parameters.of(cluster, resource, action.node()));
     ContainerHost.resolve(found, resource, ordered.actions().assignment()::node);
-    Operation operation = OperationMeta.find(resource, action.task(), action.interval(), true);
+    Operation operation = OperationMeta.find(resource, action.operation(), action.interval(), true);
     Node node = action.node();
     if (operation != null && node != null) {
       found.putAll(ownParameters(cluster, operation, node));

@@ -1,6 +1,7 @@
 package io.systole.scheduler.graph;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
@@ -27,9 +28,9 @@ final class ActionWriter {
   Element write(Action action, int id, boolean pseudo) {
     Resource resource = action.resource();
     // A fencing names its node even if it is a pseudo-action.
-    Node node = pseudo && !action.is("stonith") ? null : action.node();
+    Node node = pseudo && !action.is(Task.FENCE) ? null : action.node();
     Element.Builder element = Element.builder(tag(action, pseudo)).attribute("id", id);
-    element.attribute("operation", action.task());
+    element.attribute("operation", action.operation());
     element.attribute("operation_key", key(action));
     if (!key(action).equals(action.key())) {
       element.attribute("internal_operation_key", action.key());
@@ -41,7 +42,7 @@ final class ActionWriter {
         element.attribute("router_node", router.name());
       }
     }
-    if (action.is("lrm_delete")) {
+    if (action.is(Task.DELETE_HISTORY)) {
       element.attribute("mode", "cib");
     }
     if (resource != null && !pseudo && isLocked(action, resource)) {
@@ -52,7 +53,7 @@ final class ActionWriter {
     }
     element.child(attributes.of(action, pseudo));
     ImmutableList<String> gone =
-        pseudo && !action.is("stonith") ? ImmutableList.of() : downed.by(action);
+        pseudo && !action.is(Task.FENCE) ? ImmutableList.of() : downed.by(action);
     if (!gone.isEmpty()) {
       element.child(ExpectedDown.element(gone));
     }
@@ -62,7 +63,9 @@ final class ActionWriter {
   /** Whether a node has to remember that it will get the resource back. */
   private static boolean isLocked(Action action, Resource resource) {
     Node locked = resource.status().lockNode();
-    return locked != null && locked == action.node() && (action.is("start") || action.is("stop"));
+    return locked != null
+        && locked == action.node()
+        && (action.is(Task.START) || action.is(Task.STOP));
   }
 
   private static String tag(Action action, boolean pseudo) {
@@ -83,14 +86,14 @@ final class ActionWriter {
       return action.key();
     }
     return switch (action.task()) {
-      case "notify" ->
+      case NOTIFY ->
           name
               + "_"
               + action.meta().getOrDefault("notify_type", "")
               + "_notify_"
               + action.meta().getOrDefault("notify_operation", "")
               + "_0";
-      case "notified" -> name + "_notified_0";
+      case NOTIFIED -> name + "_notified_0";
       default -> name + action.key().substring(resource.id().length());
     };
   }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.graph;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
@@ -23,10 +24,10 @@ final class ExpectedDown {
       return ImmutableList.of();
     }
     return switch (action.task()) {
-      case "stonith" ->
+      case FENCE ->
           "on".equals(action.meta().get("stonith_action")) ? ImmutableList.of() : withGuests(node);
-      case "do_shutdown" -> ImmutableList.of(node.id());
-      case "stop" -> byStop(action);
+      case SHUTDOWN -> ImmutableList.of(node.id());
+      case STOP -> byStop(action);
       default -> ImmutableList.of();
     };
   }
@@ -51,8 +52,8 @@ final class ExpectedDown {
       return ImmutableList.of();
     }
     boolean migrates =
-        ordered.actions().table().of(resource, "migrate_to", 0).stream().anyMatch(this::done)
-            || ordered.actions().table().of(resource, "migrate_from", 0).stream()
+        ordered.actions().table().of(resource, Task.MIGRATE_TO, 0).stream().anyMatch(this::done)
+            || ordered.actions().table().of(resource, Task.MIGRATE_FROM, 0).stream()
                 .anyMatch(this::done);
     return migrates ? ImmutableList.of() : ImmutableList.of(resource.id());
   }

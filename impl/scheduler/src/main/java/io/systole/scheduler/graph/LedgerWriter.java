@@ -42,7 +42,7 @@ final class LedgerWriter {
   private static Element element(String tag, Action action) {
     return Element.builder(tag)
         .attribute("id", GraphBuilder.number(action))
-        .attribute("operation", action.task())
+        .attribute("operation", action.operation())
         .attribute("operation_key", action.key())
         .build();
   }

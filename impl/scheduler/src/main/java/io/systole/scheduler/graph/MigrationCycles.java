@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.kernel.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,7 +26,8 @@ public final class MigrationCycles {
   public static ImmutableSet<String> in(GraphDocument graph) {
     List<Synapse> migrations =
         graph.synapses().stream()
-            .filter(synapse -> synapse.action().attribute("operation", "").equals("migrate_to"))
+            .filter(
+                synapse -> Task.of(synapse.action().attribute("operation", "")) == Task.MIGRATE_TO)
             .toList();
     Map<Integer, Synapse> stuck = migrations.isEmpty() ? ImmutableMap.of() : stuck(graph);
     return migrations.stream()

@@ -1,5 +1,6 @@
 package io.systole.scheduler.graph;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.OrderedActions;
@@ -23,7 +24,7 @@ final class RemoteRouting {
   @Nullable Node router(Action action) {
     Node node = action.node();
     Resource connection = node == null ? null : node.connection();
-    if (connection == null || action.is("stonith")) {
+    if (connection == null || action.is(Task.FENCE)) {
       return null;
     }
     Node before = current(connection);
@@ -39,23 +40,23 @@ final class RemoteRouting {
    */
   private boolean goesBeforeMove(Action action, Resource connection) {
     // Pacemaker's graph has the old host, although the arrival waits for the new connection.
-    if (action.is("migrate_from") && ordered.actions().cluster().isForLivePlan()) {
+    if (action.is(Task.MIGRATE_FROM) && ordered.actions().cluster().isForLivePlan()) {
       return false;
     }
     boolean halfMoved =
         connection.container() == null && connection.status().partialMigrationTarget() != null;
-    return !halfMoved && takesDown(taskTold(action));
+    return !halfMoved && takesDown(reportedTask(action));
   }
 
-  private static String taskTold(Action action) {
-    return action.is("notify")
-        ? action.meta().getOrDefault("notify_operation", action.task())
+  private static Task reportedTask(Action action) {
+    return action.is(Task.NOTIFY)
+        ? Task.of(action.meta().getOrDefault("notify_operation", action.operation()))
         : action.task();
   }
 
-  private static boolean takesDown(String task) {
+  private static boolean takesDown(Task task) {
     return switch (task) {
-      case "cancel", "stop", "demote", "migrate_to", "migrate_from" -> true;
+      case CANCEL, STOP, DEMOTE, MIGRATE_TO, MIGRATE_FROM -> true;
       default -> false;
     };
   }
@@ -68,9 +69,9 @@ final class RemoteRouting {
     if (container == null) {
       return null;
     }
-    return switch (taskTold(action)) {
-      case "stop", "stopped", "demote", "demoted" -> current(container);
-      case "start", "running", "monitor", "promote", "promoted" -> assignment.node(container);
+    return switch (reportedTask(action)) {
+      case STOP, STOPPED, DEMOTE, DEMOTED -> current(container);
+      case START, STARTED, MONITOR, PROMOTE, PROMOTED -> assignment.node(container);
       default -> null;
     };
   }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.graph;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -20,7 +21,7 @@ public final class ValidationAttributes {
   public static ImmutableSortedMap<String, String> parameters(
       ClusterState cluster, Resource primitive, Node node) {
     Map<String, String> all = new TreeMap<>(Parameters.of(cluster, primitive, node));
-    for (String task : List.of("start", "validate-all")) {
+    for (String task : List.of(Task.START.word(), "validate-all")) {
       Operation operation = OperationMeta.find(primitive, task, 0, true);
       if (operation != null) {
         all.putAll(ActionAttributes.ownParameters(cluster, operation, node));

@@ -7,6 +7,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
+import io.systole.kernel.Task;
 import io.systole.scheduler.health.InstanceHealth.Condition;
 import io.systole.scheduler.health.InstanceHealth.Instance;
 import io.systole.scheduler.state.ClusterState;
@@ -187,7 +188,7 @@ public final class ClusterHealth {
     ResourceStatus status = instance.status();
     long nodes = status.running().stream().filter(Node::online).count();
     boolean migrates =
-        status.partialMigrationTarget() != null || status.pendingTask().startsWith("migrate_");
+        status.partialMigrationTarget() != null || Task.of(status.pendingTask()).migrates();
     return migrates && nodes > 1 ? nodes - 1 : nodes;
   }
 
@@ -217,7 +218,7 @@ public final class ClusterHealth {
   private boolean isReconnecting(Node node) {
     Resource connection = node.connection();
     return connection != null
-        && connection.status().pendingTask().equals("start")
+        && Task.of(connection.status().pendingTask()) == Task.START
         && cluster.failedOperations().stream().anyMatch(one -> one.resource() == connection);
   }
 
@@ -227,8 +228,8 @@ public final class ClusterHealth {
     if (status.failed()) {
       return Condition.FAILED;
     }
-    return switch (status.pendingTask()) {
-      case "start", "stop", "promote", "demote" ->
+    return switch (Task.of(status.pendingTask())) {
+      case START, STOP, PROMOTE, DEMOTE ->
           node.equals(status.pendingNode()) ? Condition.CHANGING : Condition.WORKS;
       default -> Condition.WORKS;
     };

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.state.Node;
@@ -34,7 +35,7 @@ final class AccessCycles {
     for (Node node : ordered.actions().cluster().nodes()) {
       Resource connection = node.connection();
       if (connection != null) {
-        table.of(connection, "start", 0).forEach(start -> free(start, node));
+        table.of(connection, Task.START, 0).forEach(start -> free(start, node));
       }
       Action unfencing = table.fencing(node, "on");
       if (unfencing != null) {
@@ -70,12 +71,12 @@ final class AccessCycles {
   private static boolean isPrecaution(Link link, Action access, Node node) {
     Action first = link.first();
     if (first == access) {
-      return Inputs.isMerelyOrdered(link) && link.then().is("stop");
+      return Inputs.isMerelyOrdered(link) && link.then().is(Task.STOP);
     }
     // A member is within reach, so nothing starts while it may run there.
-    return first.is("monitor")
+    return first.is(Task.MONITOR)
         && first.interval() == 0
         && first.node() == node
-        && !(node.isMember() && link.then().is("start"));
+        && !(node.isMember() && link.then().is(Task.START));
   }
 }

@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
@@ -84,19 +85,23 @@ final class ActionGraph {
     return after.get(action.index());
   }
 
-  /** The actions of a resource for a task. */
-  List<Action> find(Resource resource, String task, long interval) {
-    List<Action> found = table.of(resource, task, interval);
+  /** The actions of a resource for a task that does not recur. */
+  List<Action> find(Resource resource, Task task) {
+    return find(resource, task.word(), 0);
+  }
+
+  List<Action> find(Resource resource, String operation, long interval) {
+    List<Action> found = table.of(resource, operation, interval);
     if (found.isEmpty()) {
-      Action placeholder = placeholder(resource, task, interval);
+      Action placeholder = placeholder(resource, operation, interval);
       return placeholder == null ? found : ImmutableList.of(placeholder);
     }
     return found;
   }
 
-  private @Nullable Action placeholder(Resource resource, String task, long interval) {
+  private @Nullable Action placeholder(Resource resource, String operation, long interval) {
     for (Action action : placeholders.get(resource.index())) {
-      if (action.interval() == interval && action.is(task)) {
+      if (action.interval() == interval && action.operation().equals(operation)) {
         return action;
       }
     }
@@ -104,13 +109,17 @@ final class ActionGraph {
   }
 
   /** The first action of a resource for a task, on a node if one is given. */
-  @Nullable Action first(Resource resource, String task, @Nullable Node node) {
-    Action found = table.first(resource, task, 0, node);
+  @Nullable Action first(Resource resource, Task task, @Nullable Node node) {
+    return first(resource, task.word(), node);
+  }
+
+  @Nullable Action first(Resource resource, String operation, @Nullable Node node) {
+    Action found = table.first(resource, operation, 0, node);
     if (found != null || node != null) {
       // A placeholder is on no node.
       return found;
     }
-    return placeholder(resource, task, 0);
+    return placeholder(resource, operation, 0);
   }
 
   List<Action> of(Resource resource) {
@@ -120,8 +129,8 @@ final class ActionGraph {
   }
 
   /** An action that nobody asked for and that cannot run, so that there is something to order. */
-  Action addPlaceholder(Resource resource, String task, long interval) {
-    Action action = new Action(all.size(), Action.Name.of(resource, task, interval), null);
+  Action addPlaceholder(Resource resource, String operation, long interval) {
+    Action action = new Action(all.size(), Action.Name.of(resource, operation, interval), null);
     include(action);
     flags.clear(action, Flags.RUNNABLE);
     if (actions.cluster().isForLivePlan()

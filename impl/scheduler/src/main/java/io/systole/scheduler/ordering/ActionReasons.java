@@ -50,7 +50,7 @@ final class ActionReasons {
     if (tellsMore && !ownDoing) {
       reasons.set(
           action.index(),
-          new ActionReason.Ordered(consequence(flag), cause.resource(), cause.task()));
+          new ActionReason.Ordered(consequence(flag), cause.resource(), cause.operation()));
     }
   }
 

@@ -11,6 +11,7 @@ import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.assignment.Assignment;
@@ -121,12 +122,12 @@ final class Agenda {
   }
 
   /** The planned and the running calls of a primitive for a task. */
-  Stream<Action> calls(Resource primitive, String task) {
+  Stream<Action> calls(Resource primitive, Task task) {
     return Stream.concat(of(primitive).filter(one -> one.is(task)), begun(primitive, task));
   }
 
   /** The running calls alone. */
-  Stream<Action> begun(Resource primitive, String task) {
+  Stream<Action> begun(Resource primitive, Task task) {
     return underWay.entriesOf(primitive.nameOnNodes()).stream()
         .filter(one -> one.call().is(task) && underWay.runs(one))
         .map(ledger::begun);
@@ -146,7 +147,7 @@ final class Agenda {
   }
 
   /** Whether a node receives an order for this task. */
-  boolean isOrder(Action action, String task) {
+  boolean isOrder(Action action, Task task) {
     return action.is(task) && isOrder(action);
   }
 
@@ -159,6 +160,11 @@ final class Agenda {
   /** The value of a variable that the agent receives; empty if there is none. */
   String meta(Action action, String name) {
     return ordered.told(action).getOrDefault(name, action.meta().getOrDefault(name, ""));
+  }
+
+  /** The task that a notification reports. */
+  Task notified(Action notification) {
+    return Task.of(meta(notification, "notify_operation"));
   }
 
   /** The cluster node that runs the orders of a node now; empty if there is none. */
@@ -194,7 +200,7 @@ final class Agenda {
 
   /** The same for the orders among these actions that activate a resource. */
   void holdActivations(List<Action> firsts, Stream<Action> thens) {
-    hold(firsts, thens.filter(one -> isOrder(one) && Intent.Call.ACTIVATING.contains(one.task())));
+    hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
 
   /** Ends the waits of an action for those that pass a test. */
@@ -213,14 +219,14 @@ final class Agenda {
   Action owe(Action.Name name, Node node, Map<String, String> variables) {
     Map<String, String> meta =
         new LinkedHashMap<>(
-            new OperationMeta(cluster).of(requireNonNull(name.resource()), name.task(), 0));
+            new OperationMeta(cluster).of(requireNonNull(name.resource()), name.operation(), 0));
     meta.putAll(variables);
     return add(graph.add(name, node, meta, Score.INFINITY), Flags.OWED);
   }
 
-  Action add(String task, String key, LedgerStep step) {
+  Action add(String operation, String key, LedgerStep step) {
     Action action =
-        graph.add(Action.Name.point(task, key), null, ImmutableMap.of(), Score.INFINITY);
+        graph.add(Action.Name.point(operation, key), null, ImmutableMap.of(), Score.INFINITY);
     graph.ledgerSteps.put(action, step);
     return add(action, Flags.PSEUDO);
   }

@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.graph.Traverser;
-import io.systole.cib.history.Intent;
 import io.systole.cib.options.ResourceOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * actions wait for it that its orderings put after it.
  */
 final class BegunLinks {
-  private static final ImmutableSet<String> LEAVING =
-      ImmutableSet.of("demote", "stop", "migrate_to");
+  private static final ImmutableSet<Task> LEAVING =
+      ImmutableSet.of(Task.DEMOTE, Task.STOP, Task.MIGRATE_TO);
 
   private final Agenda agenda;
 
@@ -46,7 +46,7 @@ final class BegunLinks {
    *
    * @param end is passed when that has become true
    */
-  record Begun(Resource resource, String task, Node node, Action end) {}
+  record Begun(Resource resource, Task task, Node node, Action end) {}
 
   BegunLinks(Agenda agenda) {
     this.agenda = agenda;
@@ -58,14 +58,14 @@ final class BegunLinks {
     inGroup(begun);
     inOrderedClone(begun);
     besideOrders(begun);
-    if (!agenda.assignment().managed(begun.resource) && !begun.task.equals("notify")) {
+    if (!agenda.assignment().managed(begun.resource) && begun.task != Task.NOTIFY) {
       keepBases(begun);
     }
   }
 
   /** Where the plan has no stop of the resource, its bases wait for the operation itself. */
   void keepBases(Begun begun) {
-    for (String task : List.of("demote", "stop")) {
+    for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
       byOrders(exit, order -> takesBaseAway(begun.resource, order.then()));
       inGroup(exit);
@@ -82,7 +82,7 @@ final class BegunLinks {
    */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
-        begun.task.equals("start")
+        begun.task == Task.START
             ? Traverser.forGraph(this::migratingAfter).breadthFirst(begun.resource)
             : List.of(begun.resource);
     for (Resource first : firsts) {
@@ -99,11 +99,11 @@ final class BegunLinks {
   /** A dependent that has migrated along has no start that could pass the wait on. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
-        .filter(order -> order.first().task().equals("start"))
-        .filter(order -> order.then().task().equals("start"))
+        .filter(order -> order.first().task() == Task.START)
+        .filter(order -> order.then().task() == Task.START)
         .flatMap(order -> Stream.ofNullable(order.then().resource()))
         .filter(then -> then.isPrimitive() && then.allowsMigration())
-        .filter(then -> !agenda.ordered.isPlanned(then, "start"))
+        .filter(then -> !agenda.ordered.isPlanned(then, Task.START))
         .toList();
   }
 
@@ -117,10 +117,10 @@ final class BegunLinks {
 
   private void besideOrders(Begun begun) {
     ofResource(begun);
-    if (!begun.task.equals("notify") && !begun.task.startsWith("reload")) {
+    if (begun.task != Task.NOTIFY && !begun.task.reloads()) {
       accessedNodes(begun.resource).forEach(node -> ofAccess.put(node, begun.end));
     }
-    if (begun.task.equals("stop")) {
+    if (begun.task == Task.STOP) {
       stops.put(begun.node, begun);
     }
     uses(begun.node, begun.end);
@@ -139,7 +139,7 @@ final class BegunLinks {
     for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
       Node node = requireNonNull(action.node());
       // A device fences a remote node whatever becomes of its connection.
-      if (node.isGuest() || !action.is("stonith")) {
+      if (node.isGuest() || !action.is(Task.FENCE)) {
         agenda.hold(ofAccess.get(node), Stream.of(action));
       }
     }
@@ -152,16 +152,16 @@ final class BegunLinks {
         begun.end,
         agenda
             .of(begun.resource.nameOnNodes(), begun.node)
-            .filter(one -> agenda.isOrder(one) || !one.is("notify")));
+            .filter(one -> agenda.isOrder(one) || !one.is(Task.NOTIFY)));
     if (!begun.resource.anonymousInstance()) {
       agenda.order(
           begun.end,
           agenda
               .of(begun.resource)
               .filter(one ->
-                  Intent.Call.ACTIVATING.contains(one.task())
-                      || (one.is("stop") && begun.task.equals("demote"))
-                      || (one.takesDown() && begun.task.startsWith("reload"))));
+                  one.task().activates()
+                      || (one.is(Task.STOP) && begun.task == Task.DEMOTE)
+                      || (one.takesDown() && begun.task.reloads())));
     }
   }
 
@@ -178,11 +178,11 @@ final class BegunLinks {
 
   /** The start of a collective stands for its end, unless it is ordered before its own parts. */
   private static boolean comesAfter(Begun begun, Resource first, Order order) {
-    String task = order.first().task();
+    Task task = order.first().task();
     Resource then = order.then().resource();
-    return task.equals(begun.task)
+    return task == begun.task
         ? then == null || !then.isWithin(first)
-        : task.equals(CollectiveActions.completion(begun.task));
+        : task == CollectiveActions.completion(begun.task);
   }
 
   private void follow(Begun begun, Order order) {
@@ -194,7 +194,7 @@ final class BegunLinks {
             : agenda
                 .within(requireNonNull(then.resource()))
                 .filter(one ->
-                    one.is(then.task())
+                    one.operation().equals(then.operation())
                         && (one.resource() == then.resource() || changesRole(then.task())));
     boolean local = holdsOnOneNode(order);
     agenda.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
@@ -203,8 +203,8 @@ final class BegunLinks {
     }
   }
 
-  private static boolean changesRole(String task) {
-    return !CollectiveActions.completion(task).equals(task);
+  private static boolean changesRole(Task task) {
+    return task.bringsUp() || task.takesDown();
   }
 
   private static boolean holdsOnOneNode(Order order) {
@@ -212,7 +212,7 @@ final class BegunLinks {
     Resource then = order.then().resource();
     if (first != null
         && then != null
-        && order.first().task().equals(order.then().task())
+        && order.first().operation().equals(order.then().operation())
         && Interleaving.standsAlone(first, then, order.then().task())
         && !Order.has(order.flags(), Relation.SERIALIZE)) {
       return true;
@@ -266,7 +266,7 @@ final class BegunLinks {
    */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
-    if (begun.task.equals("stop")
+    if (begun.task == Task.STOP
         && group != null
         && group.isGroup()
         && group.metaIs(ResourceOption.ORDERED, true)) {
@@ -278,7 +278,7 @@ final class BegunLinks {
                   member.anonymousInstance()
                       ? agenda.of(member.nameOnNodes(), begun.node)
                       : agenda.of(member))
-              .filter(one -> one.is("stop") || one.is("start") || one.is("migrate_to")));
+              .filter(one -> one.is(Task.STOP) || one.is(Task.START) || one.is(Task.MIGRATE_TO)));
     }
   }
 
@@ -301,7 +301,8 @@ final class BegunLinks {
     Resource connection = node.connection();
     Stream.concat(Stream.ofNullable(connection), node.machine().stream())
         .flatMap(agenda::of)
-        .filter(one -> one.is("stop") || (one.is("migrate_to") && one.resource() == connection))
+        .filter(
+            one -> one.is(Task.STOP) || (one.is(Task.MIGRATE_TO) && one.resource() == connection))
         .forEach(one -> agenda.order(ends.stream(), one));
   }
 }

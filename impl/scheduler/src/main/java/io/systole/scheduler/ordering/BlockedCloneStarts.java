@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -18,8 +19,9 @@ import java.util.List;
  */
 final class BlockedCloneStarts {
 
-  private static final ImmutableSet<String> CHANGES =
-      ImmutableSet.of("start", "stop", "promote", "demote", "migrate_to", "migrate_from");
+  private static final ImmutableSet<Task> CHANGES =
+      ImmutableSet.of(
+          Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final ActionGraph graph;
 
@@ -60,10 +62,10 @@ final class BlockedCloneStarts {
     int top = resource.top().index();
     if (graph.flags.has(action, Flags.RUNNABLE)) {
       changing.set(top);
-      if (action.is("stop")) {
+      if (action.is(Task.STOP)) {
         stopping.set(top);
       }
-    } else if (action.is("start")) {
+    } else if (action.is(Task.START)) {
       stuck.set(top);
     }
   }
@@ -84,7 +86,7 @@ final class BlockedCloneStarts {
 
   /** Where a start is impossible, the ordering is what stops the resource that waits for it. */
   private boolean canStart(Resource resource, Order.End end) {
-    Action start = end.task().equals("start") ? graph.first(resource, "start", null) : null;
+    Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.preferences.Colocation;
@@ -41,10 +42,10 @@ final class Blocking {
 
   private void follow(Action action) {
     Resource resource = action.resource();
-    boolean start = action.is("start");
+    boolean start = action.is(Task.START);
     if (resource == null
         || graph.flags.has(action, Flags.RUNNABLE)
-        || (!start && !action.is("promote"))) {
+        || (!start && !action.is(Task.PROMOTE))) {
       return;
     }
     Resource inner = resource.top();
@@ -53,7 +54,7 @@ final class Blocking {
       return;
     }
     for (Resource part : top.children()) {
-      Action same = graph.first(part, action.task(), null);
+      Action same = graph.first(part, action.operation(), null);
       if (same == null || graph.flags.has(same, Flags.RUNNABLE)) {
         return;
       }
@@ -65,11 +66,13 @@ final class Blocking {
       }
       boolean promotion = colocation.dependentRole() == Role.PROMOTED;
       block(
-          colocation.dependent(), promotion ? "promote" : "start", top.isBundle() ? resource : top);
+          colocation.dependent(),
+          promotion ? Task.PROMOTE : Task.START,
+          top.isBundle() ? resource : top);
     }
   }
 
-  private void block(Resource resource, String task, Resource primary) {
+  private void block(Resource resource, Task task, Resource primary) {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
@@ -79,7 +82,7 @@ final class Blocking {
       }
     }
     // Blocking a container also blocks its content, unless no container is assigned to a node.
-    boolean follows = task.equals("start") && graph.actions.assignment().location(resource) != null;
+    boolean follows = task == Task.START && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));
   }
@@ -95,8 +98,8 @@ final class Blocking {
       boolean stoppedMonitor = "7".equals(action.meta().get("op_target_rc"));
       boolean changed =
           switch (action.task()) {
-            case "stop" -> graph.flags.clear(action, Flags.OPTIONAL);
-            case "start" -> graph.flags.clear(action, Flags.RUNNABLE);
+            case STOP -> graph.flags.clear(action, Flags.OPTIONAL);
+            case START -> graph.flags.clear(action, Flags.RUNNABLE);
             default ->
                 action.interval() > 0
                     && !stoppedMonitor

@@ -79,8 +79,8 @@ final class Bookkeeping {
     return point;
   }
 
-  private Action after(List<Action> actions, String task, String subject, LedgerStep step) {
-    Action point = agenda.add(task, subject + "_" + task + "_0", step);
+  private Action after(List<Action> actions, String operation, String subject, LedgerStep step) {
+    Action point = agenda.add(operation, subject + "_" + operation + "_0", step);
     agenda.order(actions.stream(), point);
     return point;
   }

@@ -6,6 +6,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -48,7 +49,7 @@ final class ClaimLinks {
 
       agenda.holdActivations(answers, rivals(one.claim()));
       // Only the answer shows what has to stop before the machine of a guest.
-      agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, "stop")));
+      agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, Task.STOP)));
       Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
           .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
     }
@@ -77,7 +78,7 @@ final class ClaimLinks {
                 agenda
                     .within(one.top())
                     .filter(other ->
-                        other.is("promote")
+                        other.is(Task.PROMOTE)
                             && requireNonNull(other.resource()).configId().equals(one.configId())));
     return Stream.concat(agenda.of(claim.resource()), promotions);
   }
@@ -87,8 +88,9 @@ final class ClaimLinks {
     Node guest = agenda.cluster.node(claim.node().value());
     if (guest != null
         && guest.machine().isPresent()
-        && agenda.of(claim.resource(), guest).noneMatch(one -> one.is("stop"))) {
-      agenda.holdActivations(agenda.calls(guest.machine().get(), "stop").toList(), rivals(claim));
+        && agenda.of(claim.resource(), guest).noneMatch(one -> one.is(Task.STOP))) {
+      agenda.holdActivations(
+          agenda.calls(guest.machine().get(), Task.STOP).toList(), rivals(claim));
     }
   }
 
@@ -96,12 +98,12 @@ final class ClaimLinks {
   private void awaitNeedlessStart(Claim claim) {
     for (Intent start : agenda.underWay.entriesOf(claim.resource())) {
       if (claim.role() == Claim.Role.PROMOTED
-          && start.call().is("start")
+          && start.call().is(Task.START)
           && Claim.spelling(start.call().node()).equals(claim.node())
           && agenda.underWay.runs(start)) {
         Action end = agenda.ledger.begun(start);
         agenda.replanAfter(end);
-        agenda.order(end, rivals(claim).filter(one -> one.is("promote")));
+        agenda.order(end, rivals(claim).filter(one -> one.is(Task.PROMOTE)));
       }
     }
   }
@@ -112,7 +114,7 @@ final class ClaimLinks {
     boolean later =
         node.machine()
             .filter(one ->
-                one.status().running().isEmpty() || agenda.ordered.isPlanned(one, "migrate_to"))
+                one.status().running().isEmpty() || agenda.ordered.isPlanned(one, Task.MIGRATE_TO))
             .isPresent();
     return agenda.of(open.claim().resource(), node).noneMatch(Action::isProbe)
         && probesOfAccess(node).isEmpty()
@@ -131,7 +133,7 @@ final class ClaimLinks {
     List<Action> probes = probesOfAccess(node);
     boolean runs = node.machine().filter(one -> !one.status().running().isEmpty()).isPresent();
     return probes.isEmpty() && runs
-        ? agenda.of(requireNonNull(node.connection())).filter(one -> one.is("start")).toList()
+        ? agenda.of(requireNonNull(node.connection())).filter(one -> one.is(Task.START)).toList()
         : probes;
   }
 
@@ -141,7 +143,7 @@ final class ClaimLinks {
         .machine()
         .filter(machine -> !machine.status().running().isEmpty())
         .ifPresent(machine ->
-            agenda.free(probe, first -> first.resource() == machine && first.is("start")));
+            agenda.free(probe, first -> first.resource() == machine && first.is(Task.START)));
   }
 
   /** The actions of the connection and the machine of a node. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.history.Duty;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 record Cleanups(Agenda agenda, DutyStatement duties) {
   void order() {
-    agenda.all(one -> one.is("clear_failcount")).forEach(this::order);
+    agenda.all(one -> one.is(Task.CLEAR_FAIL_COUNT)).forEach(this::order);
   }
 
   private void order(Action cleanup) {
@@ -24,7 +25,8 @@ record Cleanups(Agenda agenda, DutyStatement duties) {
     Node node = requireNonNull(cleanup.node());
     List<Action> exits =
         agenda.subjects.named(resource.nameOnNodes()).stream()
-            .flatMap(one -> Stream.concat(agenda.calls(one, "demote"), agenda.calls(one, "stop")))
+            .flatMap(
+                one -> Stream.concat(agenda.calls(one, Task.DEMOTE), agenda.calls(one, Task.STOP)))
             .filter(one -> one.resource() == null || agenda.isOrder(one))
             .distinct()
             .toList();

@@ -9,6 +9,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.state.Node;
@@ -49,7 +50,7 @@ final class CloneNotifications {
 
   void add() {
     boolean first = true;
-    for (String task : NotificationRound.TASKS) {
+    for (Task task : NotificationRound.TASKS) {
       NotificationRound round = shared.rounds.of(clone, task);
       List<Action> orders = orders(task);
       Map<Place, String> reached = round.reached(shared.rounds::isGone);
@@ -64,7 +65,7 @@ final class CloneNotifications {
       keep(goesOn ? round.entries() : List.of(), orders, end);
       first &= orders.isEmpty();
     }
-    Stream.of("demote", "stop").forEach(this::oweForFencings);
+    Stream.of(Task.DEMOTE, Task.STOP).forEach(this::oweForFencings);
     List<Action> probes = decidingProbes();
     probes.forEach(agenda::replanAfter);
     for (Action action : Iterables.filter(planned, one -> !one.isProbe())) {
@@ -91,12 +92,11 @@ final class CloneNotifications {
   }
 
   /** The planned operations of a task, and their notifications. */
-  private List<Action> orders(String task) {
+  private List<Action> orders(Task task) {
     return planned.stream()
         .filter(one ->
             agenda.isOrder(one, task)
-                || (agenda.isOrder(one, "notify")
-                    && agenda.meta(one, "notify_operation").equals(task)))
+                || (agenda.isOrder(one, Task.NOTIFY) && agenda.notified(one) == task))
         .toList();
   }
 
@@ -105,11 +105,11 @@ final class CloneNotifications {
   }
 
   private boolean isOfType(Action action, String type) {
-    return action.is("notify") && agenda.meta(action, "notify_type").equals(type);
+    return action.is(Task.NOTIFY) && agenda.meta(action, "notify_type").equals(type);
   }
 
   /** A fencing erases the history from which its notifications are planned, so they are duties. */
-  private void oweForFencings(String task) {
+  private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
         .filter(one -> one.is(task) && !agenda.isOrder(one) && one.node() != null)
@@ -117,7 +117,7 @@ final class CloneNotifications {
         .filter(one -> requireNonNull(one.resource()).isPrimitive())
         .forEach(one -> fenced.put(Place.of(one), requireNonNull(one.resource()).id()));
     List<Action> announcements = notifications(orders(task), "pre").toList();
-    Set<Place> announced = shared.rounds.of(clone, task).listed(task).keySet();
+    Set<Place> announced = shared.rounds.of(clone, task).listed(task.word()).keySet();
     if (!fenced.isEmpty() && !announcements.isEmpty()) {
       agenda.order(
           shared.duties.oweUntil(duties(task, fenced), announcements),
@@ -141,7 +141,7 @@ final class CloneNotifications {
   }
 
   /** Only the plan after this fencing lists the node's instance, so it sends the notifications. */
-  private Action planAfterFencing(Node node, String task) {
+  private Action planAfterFencing(Node node, Task task) {
     return agenda.ledger.replan(
         new NodeName(node.name()),
         clone.id() + "_" + task + "_fenced_0",
@@ -156,7 +156,7 @@ final class CloneNotifications {
         .forEach(agenda::replanAfter);
     return !unseen.isEmpty()
         || !reconnections().isEmpty()
-        || (clone.primitives().anyMatch(this::isUntouchable) && orders("start").isEmpty());
+        || (clone.primitives().anyMatch(this::isUntouchable) && orders(Task.START).isEmpty());
   }
 
   /** The instances with a claim that only a probe can show, as after a refresh. */
@@ -197,10 +197,10 @@ final class CloneNotifications {
   }
 
   /** The instances whose role a planned fencing ends, even if their own actions are blocked. */
-  private Map<Place, String> toBeFenced(String task) {
+  private Map<Place, String> toBeFenced(Task task) {
     Map<Place, String> all = new LinkedHashMap<>();
     for (Resource instance : clone.primitives().toList()) {
-      if (task.equals("stop") || instance.status().role() == Role.PROMOTED) {
+      if (task == Task.STOP || instance.status().role() == Role.PROMOTED) {
         instance.status().running().stream()
             .filter(
                 node -> !Subjects.isReachable(node) && agenda.on(node).anyMatch(Action::isFencing))
@@ -211,7 +211,7 @@ final class CloneNotifications {
     return all;
   }
 
-  private static List<Duty> duties(String task, Map<Place, String> instances) {
+  private static List<Duty> duties(Task task, Map<Place, String> instances) {
     return instances.entrySet().stream()
         .map(one ->
             new Duty(
@@ -224,12 +224,12 @@ final class CloneNotifications {
   }
 
   /** The point at which all instances know that the task is done; empty if it is blocked. */
-  private Optional<Action> end(String task) {
+  private Optional<Action> end(Task task) {
     return agenda
         .of(clone)
         .filter(one ->
             agenda.meta(one, "notify_key_type").equals("confirmed-post")
-                && agenda.meta(one, "notify_operation").equals(task))
+                && agenda.notified(one) == task)
         .findFirst();
   }
 
@@ -250,7 +250,7 @@ final class CloneNotifications {
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
         // Instances that start together are not notified before.
-        if ((round.task().equals("start") && reached.containsKey(place))
+        if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           agenda.skip(order);
         }
@@ -301,7 +301,7 @@ final class CloneNotifications {
     List<Intent> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
     Set<Place> notified = sent.stream().map(Place::of).collect(toImmutableSet());
     Set<Place> spared =
-        round.task().equals("stop") ? Sets.union(notified, reached.keySet()) : notified;
+        round.task() == Task.STOP ? Sets.union(notified, reached.keySet()) : notified;
     Map<String, String> variables = round.variables("post", reached, agenda.ordered);
     List<Action> all = new ArrayList<>();
     for (Resource instance : clone.primitives().toList()) {
@@ -312,7 +312,8 @@ final class CloneNotifications {
             && (round.hasReached(place)
                 || (instance.status().managed() && staysActive(instance)))) {
           String key = instance.id() + "_post_notify_" + round.task() + "_0";
-          Action order = agenda.owe(new Action.Name(instance, "notify", 0, key), node, variables);
+          Action order =
+              agenda.owe(new Action.Name(instance, Task.NOTIFY, 0, key), node, variables);
           agenda.order(earlier.stream(), order);
           awaitAll(before, order);
           shared.begun.uses(node, order);
@@ -332,14 +333,14 @@ final class CloneNotifications {
         .filter(node -> agenda.on(node).noneMatch(Action::isFencing))
         .flatMap(node -> Stream.ofNullable(node.connection()))
         .flatMap(agenda::of)
-        .filter(one -> one.is("start"))
+        .filter(one -> one.is(Task.START))
         .distinct()
         .toList();
   }
 
   private boolean staysActive(Resource instance) {
     return agenda.assignment().node(instance) != null
-        || !agenda.ordered.isPlanned(instance, "stop");
+        || !agenda.ordered.isPlanned(instance, Task.STOP);
   }
 
   private void awaitAll(List<Intent> begun, Action then) {

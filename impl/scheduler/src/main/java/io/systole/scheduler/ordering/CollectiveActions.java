@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.cib.options.ResourceOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.state.Node;
@@ -75,17 +76,15 @@ final class CollectiveActions {
       return flags;
     }
     Tally members = tally(action, group, node);
-    String task = partTask(action, group.children().getFirst());
-    if (members.size() < group.children().size()
-        && !task.equals("stop")
-        && !task.equals("demote")) {
+    Task task = partTask(action, group.children().getFirst());
+    if (members.size() < group.children().size() && !task.takesDown()) {
       flags &= ~Flags.RUNNABLE;
     }
     if (members.anyNeeded()) {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
     }
-    boolean isCompletion = !task.equals(action.task());
+    boolean isCompletion = task != action.task();
     if (isCompletion && members.anyImpossible()) {
       flags &= ~Flags.RUNNABLE;
       graph.flags.clear(action, Flags.RUNNABLE);
@@ -103,8 +102,8 @@ final class CollectiveActions {
     // The stops that a recovery has made count as possible ones.
     boolean possible =
         instances.anyPossible()
-            || (action.is("stopped") && graph.actions.preferences().duties().stops(clone));
-    if (!possible || (action.is("running") && staysEmpty(clone))) {
+            || (action.is(Task.STOPPED) && graph.actions.preferences().duties().stops(clone));
+    if (!possible || (action.is(Task.STARTED) && staysEmpty(clone))) {
       flags &= ~Flags.RUNNABLE;
       if (node == null) {
         graph.flags.clear(action, Flags.RUNNABLE);
@@ -149,13 +148,13 @@ final class CollectiveActions {
   private Parts findParts(Action action, Resource collective) {
     Parts found = new Parts(new Tally(), new LinkedHashMap<>(), new ArrayList<>(0));
     for (Resource instance : instances(action, collective)) {
-      String task = partTask(action, instance);
+      Task task = partTask(action, instance);
       Action first = graph.first(instance, task, null);
       if (first != null && !instance.isPrimitive()) {
         found.groups.add(first);
       } else if (first != null) {
         graph.flags.count(first, found.anywhere);
-        for (Action part : graph.find(instance, task, 0)) {
+        for (Action part : graph.find(instance, task)) {
           Node node = part.node();
           if (node != null && graph.first(instance, task, node) == part) {
             graph.flags.count(part, found.byNode.computeIfAbsent(node, _ -> new Tally()));
@@ -176,7 +175,7 @@ final class CollectiveActions {
         Viewpoint.of(action, node),
         _ ->
             collective.instances().stream()
-                .map(part -> graph.first(part, action.task(), node))
+                .map(part -> graph.first(part, action.operation(), node))
                 .filter(Objects::nonNull)
                 .toList());
   }
@@ -188,7 +187,7 @@ final class CollectiveActions {
       return collective.instances();
     }
     return switch (action.task()) {
-      case "promote", "promoted", "demote", "demoted", "notify", "notified" -> content.children();
+      case PROMOTE, PROMOTED, DEMOTE, DEMOTED, NOTIFY, NOTIFIED -> content.children();
       default -> collective.instances();
     };
   }
@@ -196,38 +195,38 @@ final class CollectiveActions {
   /**
    * Returns a member's task for an action of its collective. A primitive has no completion actions.
    */
-  static String partTask(Action action, Resource part) {
-    String task = taskTold(action);
+  static Task partTask(Action action, Resource part) {
+    Task task = reportedTask(action);
     if (!part.isPrimitive()) {
       return task;
     }
     return switch (task) {
-      case "running" -> "start";
-      case "stopped" -> "stop";
-      case "promoted" -> "promote";
-      case "demoted" -> "demote";
+      case STARTED -> Task.START;
+      case STOPPED -> Task.STOP;
+      case PROMOTED -> Task.PROMOTE;
+      case DEMOTED -> Task.DEMOTE;
       default -> task;
     };
   }
 
   /** Returns the task, or for a notification the task that it reports. */
-  static String taskTold(Action action) {
-    if (!action.task().startsWith("notif")) {
+  static Task reportedTask(Action action) {
+    if (!action.task().notifies()) {
       return action.task();
     }
     int at = action.key().lastIndexOf("_notify_");
     return at < 0
         ? action.task()
-        : action.key().substring(at + "_notify_".length(), action.key().lastIndexOf('_'));
+        : Task.of(action.key().substring(at + "_notify_".length(), action.key().lastIndexOf('_')));
   }
 
   /** The point that follows a task of a collective, such as {@code running} for {@code start}. */
-  static String completion(String task) {
+  static Task completion(Task task) {
     return switch (task) {
-      case "start" -> "running";
-      case "stop" -> "stopped";
-      case "promote" -> "promoted";
-      case "demote" -> "demoted";
+      case START -> Task.STARTED;
+      case STOP -> Task.STOPPED;
+      case PROMOTE -> Task.PROMOTED;
+      case DEMOTE -> Task.DEMOTED;
       default -> task;
     };
   }
@@ -240,13 +239,12 @@ final class CollectiveActions {
     if (resource == null || resource.isPrimitive() || first.interval() > 0) {
       return first;
     }
-    if (first.task().startsWith("notif")) {
+    if (first.task().notifies()) {
       return first;
     }
-    String done = completion(first.task());
+    Task done = completion(first.task());
     boolean tells = !resource.isGroup() && resource.metaIs(ResourceOption.NOTIFY);
-    String task = tells ? "confirmed-post_notify_" + done : done;
-    Action end = graph.first(resource, task, null);
+    Action end = graph.first(resource, (tells ? "confirmed-post_notify_" : "") + done, null);
     return end == null ? first : end;
   }
 }

@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import static java.util.Objects.requireNonNull;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -46,10 +47,10 @@ record DistantProbes(Agenda agenda) {
 
   private boolean isConnecting(Resource connection) {
     return isStarting(connection)
-        || agenda.of(connection).anyMatch(one -> agenda.isOrder(one, "start"));
+        || agenda.of(connection).anyMatch(one -> agenda.isOrder(one, Task.START));
   }
 
   private boolean isStarting(Resource resource) {
-    return agenda.begun(resource, "start").findAny().isPresent();
+    return agenda.begun(resource, Task.START).findAny().isPresent();
   }
 }

@@ -13,6 +13,7 @@ import com.google.common.collect.Streams;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.FailedPrimaries;
@@ -127,7 +128,7 @@ final class DutyStatement {
         Action _ = oweUntil(List.of(duty), demotions);
       }
     }
-    for (Action promotion : agenda.all(one -> one.is("promote") && agenda.isOrder(one))) {
+    for (Action promotion : agenda.all(one -> one.is(Task.PROMOTE) && agenda.isOrder(one))) {
       FailedPrimaries.ofPromotion(
               requireNonNull(promotion.resource()), requireNonNull(promotion.node()))
           .filter(duty -> groundless.stream().noneMatch(one -> one.id().equals(duty.id())))
@@ -146,7 +147,8 @@ final class DutyStatement {
         Stream.concat(
                 agenda
                     .of(primary.resource(), node)
-                    .filter(one -> one.is("monitor") && one.interval() == 0 && agenda.isOrder(one)),
+                    .filter(
+                        one -> one.is(Task.MONITOR) && one.interval() == 0 && agenda.isOrder(one)),
                 begun(primary, Intent.Call::isProbe))
             .toList();
     if (!probes.isEmpty()) {
@@ -164,13 +166,13 @@ final class DutyStatement {
   }
 
   private List<Action> demotions(Duty primary) {
-    String id = Duty.id(primary.resource(), "demote", primary.node().value());
+    String id = Duty.id(primary.resource(), Task.DEMOTE.word(), primary.node().value());
     return Stream.concat(
             agenda
                 .all(one ->
                     agenda.isOrder(one) && duty(one).filter(its -> its.id().equals(id)).isPresent())
                 .stream(),
-            begun(primary, call -> call.is("demote")))
+            begun(primary, call -> call.is(Task.DEMOTE)))
         .toList();
   }
 
@@ -185,7 +187,7 @@ final class DutyStatement {
   private boolean completesSteps(Action action) {
     return action.isFencing()
         || (agenda.isOrder(action)
-            && (action.is("notify") || action.is("reload-agent") || action.interval() > 0));
+            && (action.is(Task.NOTIFY) || action.is(Task.RELOAD_AGENT) || action.interval() > 0));
   }
 
   private boolean isUnplannedFencing(Duty duty) {
@@ -208,7 +210,7 @@ final class DutyStatement {
   /** An empty guest has no action for its fencing. Its failed connection stops its machine. */
   private Stream<Node> endedGuests() {
     ImmutableSet<Resource> stopped =
-        agenda.all(one -> one.is("stop") && agenda.isOrder(one)).stream()
+        agenda.all(one -> one.is(Task.STOP) && agenda.isOrder(one)).stream()
             .map(one -> requireNonNull(one.resource()))
             .filter(one -> !one.status().mustStopOn().isEmpty())
             .collect(ImmutableSet.toImmutableSet());
@@ -289,11 +291,11 @@ final class DutyStatement {
     }
     Optional<Duty.Kind> task =
         switch (action.task()) {
-          case "demote" -> Optional.of(Duty.Kind.DEMOTE);
-          case "stop" -> Optional.of(Duty.Kind.STOP);
-          case "start" -> Optional.of(Duty.Kind.START);
-          case "promote" -> Optional.of(Duty.Kind.PROMOTE);
-          case "migrate_to", "migrate_from" -> Optional.of(Duty.Kind.MIGRATE);
+          case DEMOTE -> Optional.of(Duty.Kind.DEMOTE);
+          case STOP -> Optional.of(Duty.Kind.STOP);
+          case START -> Optional.of(Duty.Kind.START);
+          case PROMOTE -> Optional.of(Duty.Kind.PROMOTE);
+          case MIGRATE_TO, MIGRATE_FROM -> Optional.of(Duty.Kind.MIGRATE);
           default -> Optional.empty();
         };
     return task.map(one -> duty(resource, node, one));

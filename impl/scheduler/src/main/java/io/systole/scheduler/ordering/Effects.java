@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
@@ -71,11 +72,11 @@ final class Effects {
   /** Whether a one-way ordering finds that what then does is done. */
   private boolean settled(Resource resource, Action then) {
     Role role = graph.greatestRole(resource);
-    if (then.is("stop") && role == Role.STOPPED) {
+    if (then.is(Task.STOP) && role == Role.STOPPED) {
       return true;
     }
     List<Node> running = resource.status().running();
-    return then.is("start")
+    return then.is(Task.START)
         && role.atLeast(Role.STARTED)
         && running.size() == 1
         && running.get(0) == graph.actions.assignment().node(resource);

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class GuestCycles {
     List<Link> dropped = new ArrayList<>();
     for (Action action : ordered.all()) {
       Node node = action.node();
-      if (action.is("stonith") && node != null && node.isGuest()) {
+      if (action.is(Task.FENCE) && node != null && node.isGuest()) {
         for (Link link : ordered.before(action)) {
           dropped.addAll(inTheWay(link.first(), action));
         }
@@ -35,7 +36,7 @@ final class GuestCycles {
 
   private List<Link> inTheWay(Action stop, Action fencing) {
     return ordered.before(stop).stream()
-        .filter(link -> stop.is("stop") && waits.through(link, fencing))
+        .filter(link -> stop.is(Task.STOP) && waits.through(link, fencing))
         .toList();
   }
 }

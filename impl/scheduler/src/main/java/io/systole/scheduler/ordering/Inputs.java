@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -49,10 +50,10 @@ public final class Inputs {
     }
     Resource resource = action.resource();
     boolean unmanaged = resource != null && !ordered.actions().assignment().managed(resource);
-    if (unmanaged && !action.is("monitor") && action.interval() == 0) {
+    if (unmanaged && !action.is(Task.MONITOR) && action.interval() == 0) {
       return false;
     }
-    if (ordered.pseudo(action) || action.is("stonith") || action.is("do_shutdown")) {
+    if (ordered.pseudo(action) || action.is(Task.FENCE) || action.is(Task.SHUTDOWN)) {
       return true;
     }
     Node node = action.node();
@@ -106,7 +107,7 @@ public final class Inputs {
     if (link.has(Relation.IF_FIRST_UNMIGRATABLE) && ordered.migratable(first)) {
       return false;
     }
-    if (isMerelyOrdered(link) && first.is("stop") && ordered.migratable(first)) {
+    if (isMerelyOrdered(link) && first.is(Task.STOP) && ordered.migratable(first)) {
       // A plain ordering need not wait for the end of a live migration.
       return false;
     }
@@ -128,7 +129,7 @@ public final class Inputs {
   private boolean isLeftToInstances(Link link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();
-    String task = link.then().task();
+    Task task = link.then().task();
     return first != null
         && then != null
         && Interleaving.standsAlone(first, then, task)
@@ -158,7 +159,7 @@ public final class Inputs {
   private boolean concernsTarget(Link link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();
-    if (resource != null && link.then().is("migrate_to")) {
+    if (resource != null && link.then().is(Task.MIGRATE_TO)) {
       return freed != null && freed == ordered.actions().assignment().node(resource);
     }
     return freed != null && freed == link.then().node() && !ordered.optional(link.first());
@@ -173,7 +174,7 @@ public final class Inputs {
         && first != then
         && first.status().failed()
         && !ordered.actions().assignment().managed(first)
-        && link.first().is("stop")
+        && link.first().is(Task.STOP)
         && then.isClone();
   }
 }

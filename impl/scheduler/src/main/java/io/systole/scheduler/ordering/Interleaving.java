@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Relation;
@@ -49,12 +50,12 @@ final class Interleaving {
    * Whether the links between instances replace the one between two clones, if both ends have this
    * task. Notifications tie all instances together.
    */
-  static boolean standsAlone(Resource first, Resource then, String task) {
+  static boolean standsAlone(Resource first, Resource then, Task task) {
     return first != then
         && isOnePerNode(first)
         && isOnePerNode(then)
         && !first.notifies()
-        && (task.equals("start") ? then.interleave() : task.equals("stop") && first.interleave());
+        && (task == Task.START ? then.interleave() : task == Task.STOP && first.interleave());
   }
 
   private static boolean isOnePerNode(Resource resource) {
@@ -67,14 +68,14 @@ final class Interleaving {
 
   /** Of a replica what runs in it is waited for, unless it is its end. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
-    boolean ends = first.is("stop") || first.is("stopped");
+    boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
   }
 
   /** Of a replica the container waits, unless it is for a role. */
   private static Resource waiting(Action then, Resource collective, Resource instance) {
     return switch (then.task()) {
-      case "promote", "promoted", "demote", "demoted" -> content(collective, instance);
+      case PROMOTE, PROMOTED, DEMOTE, DEMOTED -> content(collective, instance);
       default -> instance;
     };
   }
@@ -90,12 +91,12 @@ final class Interleaving {
   }
 
   private static boolean goesDown(Action action) {
-    return action.is("stop") || action.is("demote");
+    return action.is(Task.STOP) || action.is(Task.DEMOTE);
   }
 
   private static boolean hasGoneDown(Action action) {
-    String task = CollectiveActions.taskTold(action);
-    return task.equals("stopped") || task.equals("demoted");
+    Task task = CollectiveActions.reportedTask(action);
+    return task == Task.STOPPED || task == Task.DEMOTED;
   }
 
   void apply(Relation relation, Propagation.Pair pair, @Nullable Node node) {
@@ -123,7 +124,8 @@ final class Interleaving {
               waitedFor,
               CollectiveActions.partTask(pair.first(), waitedFor),
               waitedFor == match ? node : null);
-      Action then = graph.first(waiting, pair.then().task(), waiting == instance ? node : null);
+      Action then =
+          graph.first(waiting, pair.then().operation(), waiting == instance ? node : null);
       if (first == null || then == null) {
         continue;
       }

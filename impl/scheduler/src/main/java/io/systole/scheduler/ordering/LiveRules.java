@@ -13,6 +13,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.state.Digests;
@@ -20,7 +21,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.Doubt;
+import io.systole.scheduler.underway.PossiblyActive;
 import io.systole.scheduler.underway.Subjects;
 import io.systole.scheduler.underway.UnderWay;
 import java.util.ArrayList;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
 /** The last step of the ordering of a live plan: it takes in the entries of the ledger. */
 final class LiveRules {
 
-  private static final ImmutableSet<String> ENDING_MONITORS =
-      ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
+  private static final ImmutableSet<Task> ENDING_MONITORS =
+      ImmutableSet.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.RELOAD_AGENT);
 
   private final Agenda agenda;
   private final Bookkeeping ledger;
@@ -92,16 +93,17 @@ final class LiveRules {
     Action end = ledger.begun(intent);
     boolean foreseen;
     if (call.hasEffect()) {
-      resource.ifPresent(one -> begun.add(new BegunLinks.Begun(one, call.operation(), node, end)));
+      resource.ifPresent(one -> begun.add(new BegunLinks.Begun(one, call.task(), node, end)));
       foreseen =
           underWay.isForeseen(intent)
-              && (call.is("stop") || call.is("notify") || hasSameParameters(intent))
+              && (call.is(Task.STOP) || call.is(Task.NOTIFY) || hasSameParameters(intent))
               && !hidesParameters(call);
     } else {
       foreseen = takeOver(intent, node, end);
       resource.filter(_ -> call.recurs()).ifPresent(one -> awaitScore(one.top(), end));
       if (!foreseen && call.isProbe() && underWay.isClaimed(call.resource(), call.node().value())) {
-        resource.ifPresent(one -> begun.keepBases(new BegunLinks.Begun(one, "monitor", node, end)));
+        resource.ifPresent(
+            one -> begun.keepBases(new BegunLinks.Begun(one, Task.MONITOR, node, end)));
       }
     }
     begun.uses(node, end);
@@ -117,15 +119,15 @@ final class LiveRules {
           firstMonitor,
           agenda
               .within(clone)
-              .filter(one ->
-                  one.is("promote") || agenda.meta(one, "notify_operation").equals("promote")));
+              .filter(one -> one.is(Task.PROMOTE) || agenda.notified(one) == Task.PROMOTE));
     }
   }
 
   /** After a refresh, only the result of a demotion shows the parameters in use. */
   private boolean hidesParameters(Intent.Call call) {
     Subjects present = underWay.subjects();
-    return call.is("demote") && present.last(call.resource(), present.node(call.node())).isEmpty();
+    return call.is(Task.DEMOTE)
+        && present.last(call.resource(), present.node(call.node())).isEmpty();
   }
 
   private boolean hasSameParameters(Intent intent) {
@@ -147,7 +149,7 @@ final class LiveRules {
     }
     Optional<Action> same =
         planned.stream()
-            .filter(one -> agenda.isOrder(one, call.operation()))
+            .filter(one -> agenda.isOrder(one) && one.operation().equals(call.operation()))
             .filter(one -> !agenda.ordered.marks(one).contains(LedgerMarks.REPLANS))
             .filter(one -> one.interval() == call.intervalMillis())
             .filter(one ->
@@ -162,21 +164,21 @@ final class LiveRules {
   }
 
   /** A stop ends a doubt only if it comes after the operation that is in doubt. */
-  private void resolve(Doubt doubt) {
+  private void resolve(PossiblyActive doubt) {
     String name = doubt.call().resource();
     List<Intent> open = doubt.entries().stream().filter(Intent::isOpen).toList();
     List<Action> stops = new ArrayList<>();
     boolean ends = open.stream().allMatch(this::ends);
     for (Node node : Lists.transform(doubt.openNodes(underWay), agenda.subjects::node)) {
       ends &=
-          agenda.of(name, node).anyMatch(one -> one.is("stop"))
+          agenda.of(name, node).anyMatch(one -> one.is(Task.STOP))
               || !agenda.subjects.runs(name, node);
       agenda.of(name, node).filter(Action::takesDown).forEach(stops::add);
     }
     for (Action stop : Iterables.filter(stops, agenda::isOrder)) {
       agenda.order(
           open.stream()
-              .filter(one -> !(one.call().is("stop") && underWay.runs(one)))
+              .filter(one -> !(one.call().is(Task.STOP) && underWay.runs(one)))
               .map(this::endOf),
           stop);
     }
@@ -203,11 +205,11 @@ final class LiveRules {
    * after the demotion of its members.
    */
   private void holdPromotions() {
-    for (Action promote : agenda.all(one -> agenda.isOrder(one, "promote"))) {
+    for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
       Set<Action> earlier = agenda.ordered.inputs().upTo(List.of(promote));
       agenda
           .within(requireNonNull(promote.resource()).top())
-          .filter(one -> one.is("demote") && requireNonNull(one.resource()).isPrimitive())
+          .filter(one -> one.is(Task.DEMOTE) && requireNonNull(one.resource()).isPrimitive())
           .filter(one -> one.node() != promote.node() && !earlier.contains(one))
           .forEach(one -> agenda.hold(List.of(one), Stream.of(promote)));
     }
@@ -215,7 +217,7 @@ final class LiveRules {
 
   /** A reload before a stop serves only a migration, which the ordering may have ruled out. */
   private boolean reloadsInVain(Action action) {
-    if (!agenda.isOrder(action, "reload-agent")) {
+    if (!agenda.isOrder(action, Task.RELOAD_AGENT)) {
       return false;
     }
     List<Action> there =
@@ -223,18 +225,18 @@ final class LiveRules {
             .of(requireNonNull(action.resource()))
             .filter(one -> one.node() == action.node())
             .toList();
-    return there.stream().anyMatch(one -> agenda.isOrder(one, "stop"))
-        && there.stream().noneMatch(one -> agenda.isOrder(one, "migrate_to"));
+    return there.stream().anyMatch(one -> agenda.isOrder(one, Task.STOP))
+        && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
   }
 
   /** The reload of a primary is recorded as a promotion, and would hide that another is owed. */
   private void promoteBeforeReloads() {
-    for (Action reload : agenda.all(one -> agenda.isOrder(one, "reload-agent"))) {
+    for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
       if (resource.status().role() == Role.PROMOTED
-          && !agenda.ordered.isPlanned(resource, "demote")) {
+          && !agenda.ordered.isPlanned(resource, Task.DEMOTE)) {
         for (Action promote :
-            agenda.of(resource).filter(one -> agenda.isOrder(one, "promote")).toList()) {
+            agenda.of(resource).filter(one -> agenda.isOrder(one, Task.PROMOTE)).toList()) {
           agenda.free(promote, reload::equals);
           agenda.putMeta(promote, ImmutableMap.of(LedgerMarks.AS_STARTED, "true"));
           agenda.hold(List.of(promote), Stream.of(reload));
@@ -248,8 +250,8 @@ final class LiveRules {
     for (Resource orphan : agenda.cluster.resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
         agenda.holdActivations(
-            agenda.calls(orphan, "stop").toList(),
-            agenda.of(orphan.nameOnNodes()).filter(one -> one.is("start")));
+            agenda.calls(orphan, Task.STOP).toList(),
+            agenda.of(orphan.nameOnNodes()).filter(one -> one.is(Task.START)));
       }
     }
   }
@@ -273,7 +275,7 @@ final class LiveRules {
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
     Node node = action.node();
-    if (resource == null || node == null || !resource.orphan() || !action.is("demote")) {
+    if (resource == null || node == null || !resource.orphan() || !action.is(Task.DEMOTE)) {
       return false;
     }
     ResourceStatus.History history = resource.status().histories().get(node);
@@ -282,13 +284,13 @@ final class LiveRules {
             .flatMap(known -> known.entries().reversed().stream())
             .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
             .limit(1)
-            .anyMatch(last -> last.rc() == OcfResult.OK && !last.task().equals("promote"));
+            .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
   }
 
   /** A claim has the role also after a refresh has erased the history. */
   private boolean isClaimedUnpromoted(String name, Node node) {
     return underWay.entriesOf(name).stream()
-            .noneMatch(one -> one.call().is("promote") && isOn(one.call().node(), node))
+            .noneMatch(one -> one.call().is(Task.PROMOTE) && isOn(one.call().node(), node))
         && underWay.claims().stream()
             .filter(one -> one.resource().equals(name) && isOn(one.node(), node))
             .anyMatch(one -> one.role() != Claim.Role.PROMOTED);
@@ -311,11 +313,11 @@ final class LiveRules {
 
   /** A node that has left counts as empty, so it first has to report all that it runs. */
   private void holdShutdowns() {
-    for (Action shutdown : agenda.all(one -> one.is("do_shutdown"))) {
+    for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
       Node node = requireNonNull(shutdown.node());
       agenda.order(
           agenda.all(one -> one.node() == node && agenda.isOrder(one)).stream()
-              .filter(one -> !one.is("notify") && one.interval() == 0),
+              .filter(one -> !one.is(Task.NOTIFY) && one.interval() == 0),
           shutdown);
       agenda.order(
           underWay.entries().stream()

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class LoadCycles {
   /** The links that are not to be waited for. */
   Set<Link> find() {
     for (Action action : ordered.all().reversed()) {
-      if (!action.is("migrate_to")) {
+      if (!action.is(Task.MIGRATE_TO)) {
         continue;
       }
       for (Link link : ordered.before(action)) {

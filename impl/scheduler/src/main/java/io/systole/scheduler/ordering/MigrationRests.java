@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -37,15 +38,12 @@ final class MigrationRests {
   }
 
   void add() {
-    for (Action from : agenda.all(one -> one.is("migrate_from"))) {
+    for (Action from : agenda.all(one -> one.is(Task.MIGRATE_FROM))) {
       Resource resource = requireNonNull(from.resource());
       List<Action> parts =
-          agenda
-              .of(resource)
-              .filter(one -> one.task().startsWith("migrate_") || one.is("stop"))
-              .toList();
+          agenda.of(resource).filter(one -> one.task().migrates() || one.is(Task.STOP)).toList();
       parts.stream()
-          .filter(one -> one.is("stop"))
+          .filter(one -> one.is(Task.STOP))
           .forEach(stop -> noteStop(resource, requireNonNull(stop.node()), stop));
       agenda.ledger.release(resource.id(), List.of(), parts);
     }
@@ -76,8 +74,8 @@ final class MigrationRests {
       }
       Stream<Resource> later =
           begun.after(first).stream()
-              .filter(order ->
-                  order.first().task().equals("stop") && order.then().task().equals("stop"))
+              .filter(
+                  order -> order.first().task() == Task.STOP && order.then().task() == Task.STOP)
               .flatMap(order -> Stream.ofNullable(order.then().resource()));
       agenda.hold(
           List.of(before),
@@ -101,20 +99,20 @@ final class MigrationRests {
 
     void add() {
       migration
-          .entry("migrate_to")
+          .entry(Task.MIGRATE_TO)
           .filter(underWay::runs)
           .map(agenda.ledger::begun)
           .ifPresent(chain::add);
-      Optional<Action> arrival = next("migrate_from", target);
+      Optional<Action> arrival = next(Task.MIGRATE_FROM, target);
       arrival.ifPresent(from -> arrivals.put(resource, from));
       Optional<Node> source =
           Optional.of(migration.source()).filter(underWay::isReachable).map(agenda.subjects::node);
       source.ifPresent(
-          node -> next("stop", node).ifPresent(stop -> noteStop(resource, node, stop)));
+          node -> next(Task.STOP, node).ifPresent(stop -> noteStop(resource, node, stop)));
       // The target may have been fenced since the arrival.
       if (migration.change() == Digests.Change.RELOADABLE
           && agenda.subjects.runs(migration.resource(), target)) {
-        next("reload-agent", target).ifPresent(agenda::replanAfter);
+        next(Task.RELOAD_AGENT, target).ifPresent(agenda::replanAfter);
       }
       if (!complete) {
         arrival.ifPresent(agenda::replanAfter);
@@ -128,10 +126,11 @@ final class MigrationRests {
               ? agenda.ledger.release(resource.id(), migration.entries(), chain)
               : agenda.ledger.point(resource.id(), chain);
       arrival.ifPresent(from ->
-          begun.byOrders(new BegunLinks.Begun(resource, "migrate_from", target, from), _ -> true));
-      begun.addMigrated(new BegunLinks.Begun(resource, "start", target, end));
+          begun.byOrders(
+              new BegunLinks.Begun(resource, Task.MIGRATE_FROM, target, from), _ -> true));
+      begun.addMigrated(new BegunLinks.Begun(resource, Task.START, target, end));
       source.ifPresent(
-          node -> begun.addMigrated(new BegunLinks.Begun(resource, "stop", node, end)));
+          node -> begun.addMigrated(new BegunLinks.Begun(resource, Task.STOP, node, end)));
     }
 
     /** Without the entries, a lost source would look like a second copy until it is fenced. */
@@ -143,11 +142,11 @@ final class MigrationRests {
 
     /** The result was lost with the host of a remote source, so the stop is repeated. */
     private static boolean isLostStop(Intent entry) {
-      return entry.call().is("stop") && entry.stage() == Intent.Stage.LOST;
+      return entry.call().is(Task.STOP) && entry.stage() == Intent.Stage.LOST;
     }
 
     /** Empty if the operation has ended, or may not begin now. */
-    private Optional<Action> next(String task, Node node) {
+    private Optional<Action> next(Task task, Node node) {
       Optional<Intent> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {
         Optional<Action> running = entry.filter(underWay::runs).map(agenda.ledger::begun);
@@ -165,7 +164,7 @@ final class MigrationRests {
         return Optional.empty();
       }
       Map<String, String> ends =
-          task.equals("migrate_from")
+          task == Task.MIGRATE_FROM
               ? ImmutableMap.of(
                   "migrate_source", migration.source().value(),
                   "migrate_target", migration.target().value())

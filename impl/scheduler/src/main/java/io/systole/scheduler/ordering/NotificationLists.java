@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.state.Node;
@@ -37,17 +38,17 @@ final class NotificationLists {
 
   /** The lists are those of the plan that has fenced these instances. */
   private void addFenced(Rounds rounds) {
-    Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, "demote");
+    Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
     // A round of stops does not go on after new demotions.
     Map<Place, String> stopped =
-        any("demote") || !promoted.isEmpty()
-            ? rounds.fenced(clone, "stop")
-            : rounds.fencedOrAnnounced(clone, "stop");
-    promoted.forEach(
-        (place, id) -> note("demote", new Entry(id, graph.actions.cluster().node(place.node()))));
+        any(Task.DEMOTE) || !promoted.isEmpty()
+            ? rounds.fenced(clone, Task.STOP)
+            : rounds.fencedOrAnnounced(clone, Task.STOP);
+    promoted.forEach((place, id) ->
+        note(Task.DEMOTE.word(), new Entry(id, graph.actions.cluster().node(place.node()))));
     stopped.forEach((place, id) -> {
       Entry entry = new Entry(id, graph.actions.cluster().node(place.node()));
-      note("stop", entry);
+      note(Task.STOP.word(), entry);
       note("active", entry);
       lists.getOrDefault("inactive", new ArrayList<>()).remove(new Entry(id, null));
       if (clone.promotable()) {
@@ -57,15 +58,16 @@ final class NotificationLists {
   }
 
   /** Whether any instance will have that task done. */
-  boolean any(String task) {
-    return lists.containsKey(task);
+  boolean any(Task task) {
+    return lists.containsKey(task.word());
   }
 
   Map<String, String> keys() {
     Map<String, String> keys = new LinkedHashMap<>();
-    for (String task : List.of("stop", "start", "demote", "promote", "active")) {
-      put(keys, task, task);
+    for (Task task : List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE)) {
+      put(keys, task.word(), task.word());
     }
+    put(keys, "active", "active");
     put(keys, "unpromoted", "unpromoted");
     put(keys, "slave", "unpromoted");
     put(keys, "promoted", "promoted");
@@ -156,7 +158,7 @@ final class NotificationLists {
       }
       // Pacemaker also reports the stop on a node that cannot be fenced, in each of its plans.
       boolean fenced =
-          action.is("stop")
+          action.is(Task.STOP)
               && graph.actions.conditions().unclean(node)
               && !graph.actions.cluster().isForLivePlan();
       // Pacemaker also reports an implied demotion of an unmanaged member, which nobody orders.
@@ -166,8 +168,8 @@ final class NotificationLists {
         continue;
       }
       switch (action.task()) {
-        case "start", "stop", "promote", "demote" ->
-            note(action.task(), new Entry(resource.id(), node));
+        case START, STOP, PROMOTE, DEMOTE ->
+            note(action.operation(), new Entry(resource.id(), node));
         default -> {
           // Other tasks change nothing that others would have to know.
         }

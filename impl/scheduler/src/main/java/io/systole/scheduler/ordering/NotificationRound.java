@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.underway.Subjects;
@@ -25,9 +26,10 @@ import java.util.stream.Stream;
  * @param owner the clone
  * @param entries those that have ended or will end with a result
  */
-record NotificationRound(Resource owner, String task, List<Intent> entries) {
+record NotificationRound(Resource owner, Task task, List<Intent> entries) {
   /** In the order in which a plan has them. */
-  static final ImmutableList<String> TASKS = ImmutableList.of("demote", "stop", "start", "promote");
+  static final ImmutableList<Task> TASKS =
+      ImmutableList.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE);
 
   private static final Splitter WORDS = Splitter.on(' ').omitEmptyStrings();
 
@@ -43,19 +45,21 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     }
   }
 
-  static String taskOf(Intent intent) {
-    return intent.call().is("notify") ? intent.meta("notify_operation") : intent.call().operation();
+  static Task taskOf(Intent intent) {
+    return intent.call().is(Task.NOTIFY)
+        ? Task.of(intent.meta("notify_operation"))
+        : intent.call().task();
   }
 
   /** The notifications of the type {@code pre} or {@code post}. */
   Stream<Intent> notifications(String type) {
     return entries.stream()
-        .filter(one -> one.call().is("notify") && one.meta("notify_type").equals(type));
+        .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
 
   /** The instances for which the variables of a notification announce the task, with their ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
-    return listed(task, variables);
+    return listed(task.word(), variables);
   }
 
   /** Whether a plan may add further operations: nothing has failed, and the end is not reported. */
@@ -67,8 +71,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   /** The instances that were active when the round began, and whose nodes were fenced since. */
   Map<Place, String> lost(Predicate<Place> gone) {
     Map<Place, String> active = listed("active");
-    if (!task.equals("demote")) {
-      active.keySet().removeAll(listed("stop").keySet());
+    if (task != Task.DEMOTE) {
+      active.keySet().removeAll(listed(Task.STOP.word()).keySet());
     }
     active.keySet().removeIf(place -> !gone.test(place) || hasFailed(place));
     return active;
@@ -116,9 +120,9 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
   /** The instances that the task has reached: by an operation, or by the fencing of their node. */
   Map<Place, String> reached(Predicate<Place> gone) {
-    Map<Place, String> announced = listed(task);
+    Map<Place, String> announced = listed(task.word());
     Map<Place, String> reached = new LinkedHashMap<>();
-    if (task.equals("stop") || task.equals("demote")) {
+    if (task == Task.STOP || task == Task.DEMOTE) {
       reached.putAll(Maps.filterKeys(announced, gone::test));
     }
     for (Intent operation : entries) {
@@ -152,10 +156,11 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
         "notify_" + task + "_uname",
         String.join(" ", Lists.transform(sorted, one -> one.getKey().node)));
     all.put("notify_type", type);
-    all.put("notify_operation", task);
+    all.put("notify_operation", task.word());
     all.put("notify_key_type", type);
     all.put(
-        "notify_key_operation", type.equals("post") ? CollectiveActions.completion(task) : task);
+        "notify_key_operation",
+        (type.equals("post") ? CollectiveActions.completion(task) : task).word());
     return all;
   }
 }

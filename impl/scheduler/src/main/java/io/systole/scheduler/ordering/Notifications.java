@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -46,11 +47,11 @@ final class Notifications {
       if (!resource.notifies()) {
         continue;
       }
-      add(resource, "start", "running");
-      add(resource, "stop", "stopped");
+      add(resource, Task.START, Task.STARTED);
+      add(resource, Task.STOP, Task.STOPPED);
       if (resource.promotable()) {
-        add(resource, "promote", "promoted");
-        add(resource, "demote", "demoted");
+        add(resource, Task.PROMOTE, Task.PROMOTED);
+        add(resource, Task.DEMOTE, Task.DEMOTED);
       }
       resource.children().forEach(instance -> addFenced(resource, instance));
     }
@@ -58,14 +59,14 @@ final class Notifications {
 
   /** One task of one clone: its pseudo-actions and its notification variables. */
   private record Round(
-      String task,
+      Task task,
       @Nullable Action before,
       @Nullable Action beforeKnown,
       @Nullable Action after,
       @Nullable Action afterKnown,
       Map<String, String> keys) {}
 
-  private void add(Resource clone, String task, String done) {
+  private void add(Resource clone, Task task, Task done) {
     NotificationLists lists = new NotificationLists(graph, clone);
     Round round =
         new Round(
@@ -83,8 +84,8 @@ final class Notifications {
           flags.set(point, live ? Flags.RUNNABLE : 0);
         }
       }
-      for (String end : live ? List.of(task, done) : List.<String>of()) {
-        graph.find(clone, end, 0).forEach(point -> flags.set(point, Flags.RUNNABLE | Flags.SHOWN));
+      for (Task end : live ? List.of(task, done) : List.<Task>of()) {
+        graph.find(clone, end).forEach(point -> flags.set(point, Flags.RUNNABLE | Flags.SHOWN));
       }
     }
     boolean some = lists.any(task);
@@ -94,16 +95,16 @@ final class Notifications {
   /** Adds another notification for an instance that was stopped by the fencing of its node. */
   private void addFenced(Resource clone, Resource part) {
     part.children().forEach(child -> addFenced(clone, child));
-    Action after = point(part, "post", "stonith");
-    Action known = point(part, "confirmed-post", "stonith");
+    Action after = point(part, "post", Task.FENCE);
+    Action known = point(part, "confirmed-post", Task.FENCE);
     if (after != null && known != null) {
       Map<String, String> keys = new NotificationLists(graph, clone).keys();
-      Round round = new Round("stop", null, null, after, known, keys);
+      Round round = new Round(Task.STOP, null, null, after, known, keys);
       clone.children().forEach(instance -> notifyInstance(instance, round, true));
     }
   }
 
-  private @Nullable Action point(Resource clone, String kind, String task) {
+  private @Nullable Action point(Resource clone, String kind, Task task) {
     return graph.first(clone, kind + "_notify_" + task, null);
   }
 
@@ -115,7 +116,7 @@ final class Notifications {
     for (Action action : List.copyOf(graph.of(resource))) {
       boolean changes =
           switch (action.task()) {
-            case "start", "stop", "promote", "demote" -> true;
+            case START, STOP, PROMOTE, DEMOTE -> true;
             default -> false;
           };
       if (changes && action.node() != null && !flags.has(action, Flags.OPTIONAL)) {
@@ -130,7 +131,7 @@ final class Notifications {
       return;
     }
     switch (round.task) {
-      case "stop", "demote" -> notifyOfDescent(resource, round);
+      case STOP, DEMOTE -> notifyOfDescent(resource, round);
       default -> notifyOfAscent(resource, round);
     }
   }
@@ -139,7 +140,7 @@ final class Notifications {
     if (graph.actions.assignment().role(resource) == Role.STOPPED) {
       return;
     }
-    Action stop = graph.first(resource, "stop", null);
+    Action stop = graph.first(resource, Task.STOP, null);
     boolean stays =
         stop == null
             || flags.has(stop, Flags.OPTIONAL)
@@ -151,7 +152,7 @@ final class Notifications {
         continue;
       }
       notify(resource, node, round, true);
-      if (round.task.equals("demote") || stays) {
+      if (round.task == Task.DEMOTE || stays) {
         notify(resource, node, round, false);
       }
     }
@@ -169,12 +170,12 @@ final class Notifications {
     if (node == null || graph.actions.nextRole(resource) == Role.STOPPED) {
       return;
     }
-    Action start = graph.first(resource, "start", null);
+    Action start = graph.first(resource, Task.START, null);
     boolean runs = start == null || flags.has(start, Flags.OPTIONAL);
     if (start != null && !runs && !flags.has(start, Flags.RUNNABLE)) {
       return;
     }
-    if (round.task.equals("promote") || runs) {
+    if (round.task == Task.PROMOTE || runs) {
       notify(resource, node, round, true);
     }
     notify(resource, node, round, false);
@@ -182,7 +183,7 @@ final class Notifications {
 
   /** An instance whose stop is blocked goes on running, wherever the plan has assigned it. */
   private boolean isStuck(Resource instance) {
-    Action stop = graph.first(instance, "stop", null);
+    Action stop = graph.first(instance, Task.STOP, null);
     return stop != null
         && !instance.status().running().isEmpty()
         && !flags.has(stop, Flags.OPTIONAL)
@@ -213,7 +214,7 @@ final class Notifications {
       return;
     }
     for (Action action : List.copyOf(graph.of(resource))) {
-      if (action.interval() > 0 && !action.is("cancel")) {
+      if (action.interval() > 0 && !action.is(Task.CANCEL)) {
         graph.link(known, action, ORDERED);
       }
     }
@@ -226,7 +227,7 @@ final class Notifications {
 
   private Action action(Resource resource, Node node, Round round, boolean before) {
     Action op = before ? round.before : round.after;
-    Map<String, String> meta = new LinkedHashMap<>(metas.of(resource, "notify", 0));
+    Map<String, String> meta = new LinkedHashMap<>(metas.of(resource, Task.NOTIFY.word(), 0));
     if (op != null) {
       meta.putAll(op.meta());
     }
@@ -241,7 +242,7 @@ final class Notifications {
     }
     Action notification =
         graph.add(
-            new Action.Name(resource, "notify", 0, key),
+            new Action.Name(resource, Task.NOTIFY, 0, key),
             node,
             ImmutableMap.copyOf(meta),
             before ? 0 : Score.INFINITY);

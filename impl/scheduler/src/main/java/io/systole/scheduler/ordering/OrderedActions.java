@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.Actions;
@@ -104,7 +105,7 @@ public final class OrderedActions {
   }
 
   /** Whether a task of a resource is needed and possible on any node. */
-  public boolean isPlanned(Resource resource, String task) {
+  public boolean isPlanned(Resource resource, Task task) {
     return actions().table().of(resource, task, 0).stream()
         .anyMatch(action -> !optional(action) && runnable(action));
   }

@@ -2,6 +2,7 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.base.Suppliers;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -26,20 +27,20 @@ record OwedRestarts(Agenda agenda) {
       if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
         continue;
       }
-      if (order.first().task().equals("start")) {
+      if (order.first().task() == Task.START) {
         followStopsOfClone(first, then, order.then().task());
       }
       if (restarts(order)) {
-        String task = order.first().task();
+        Task task = order.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
         if (local || !hasRole(first, task) || (first.isClone() && agenda.duties().stops(then))) {
           hold(
               first,
               task,
-              ends(then, order.then().task().equals("start") ? "stop" : "demote"),
+              ends(then, order.then().task() == Task.START ? Task.STOP : Task.DEMOTE),
               local);
         }
-      } else if (order.first().task().equals("stop") && order.then().task().equals("stop")) {
+      } else if (order.first().task() == Task.STOP && order.then().task() == Task.STOP) {
         keepOrderOfStops(first, then);
       }
     }
@@ -49,12 +50,12 @@ record OwedRestarts(Agenda agenda) {
    * The start of a clone comes after its stops. If its starts were migrations or were blocked, a
    * later plan has no start left that could pass this wait on.
    */
-  private void followStopsOfClone(Resource clone, Resource then, String task) {
+  private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
         && agenda.duties().stops(clone)
         && activates(task)
         && !Interleaving.standsAlone(clone, then, task)) {
-      hold(then, task, ends(clone, "stop"), false);
+      hold(then, task, ends(clone, Task.STOP), false);
     }
   }
 
@@ -63,10 +64,10 @@ record OwedRestarts(Agenda agenda) {
     if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
       hold(
           dependent,
-          "start",
-          ends(base, "stop"),
-          Interleaving.standsAlone(dependent, base, "stop")
-              || Interleaving.standsAlone(base, dependent, "start"));
+          Task.START,
+          ends(base, Task.STOP),
+          Interleaving.standsAlone(dependent, base, Task.STOP)
+              || Interleaving.standsAlone(base, dependent, Task.START));
     }
   }
 
@@ -77,13 +78,13 @@ record OwedRestarts(Agenda agenda) {
         && activates(order.then().task());
   }
 
-  private static boolean activates(String task) {
-    return task.equals("start") || task.equals("promote");
+  private static boolean activates(Task task) {
+    return task == Task.START || task == Task.PROMOTE;
   }
 
   /** The stop of a resource that has the role comes after those of its dependents anyway. */
-  private static boolean hasRole(Resource resource, String task) {
-    if (task.equals("promote")) {
+  private static boolean hasRole(Resource resource, Task task) {
+    if (task == Task.PROMOTE) {
       return resource.primitives().anyMatch(one -> one.status().role() == Role.PROMOTED);
     }
     return resource.isGroup()
@@ -91,7 +92,7 @@ record OwedRestarts(Agenda agenda) {
         : !resource.status().running().isEmpty();
   }
 
-  private Supplier<List<Action>> ends(Resource dependent, String task) {
+  private Supplier<List<Action>> ends(Resource dependent, Task task) {
     return Suppliers.memoize(() ->
         dependent
             .primitives()
@@ -101,7 +102,7 @@ record OwedRestarts(Agenda agenda) {
             .toList());
   }
 
-  private void hold(Resource lost, String task, Supplier<List<Action>> ends, boolean local) {
+  private void hold(Resource lost, Task task, Supplier<List<Action>> ends, boolean local) {
     for (Action activation :
         agenda.within(lost).filter(one -> agenda.isOrder(one, task)).toList()) {
       agenda.hold(

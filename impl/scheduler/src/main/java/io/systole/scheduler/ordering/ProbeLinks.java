@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -35,7 +36,7 @@ final class ProbeLinks {
   }
 
   private List<Action> probes(Resource resource) {
-    return graph.actions.table().of(resource, "monitor", 0);
+    return graph.actions.table().of(resource, Task.MONITOR, 0);
   }
 
   // Actions that wait for a start
@@ -63,7 +64,7 @@ final class ProbeLinks {
         || graph.flags.has(probe, Flags.RUNNABLE)
         || link.has(Relation.UNRUNNABLE_FIRST_BLOCKS)
         || top(probe) != after
-        || !link.then.is("start")) {
+        || !link.then.is(Task.START)) {
       return;
     }
     for (Link inner : List.copyOf(graph.after(link.then))) {
@@ -72,7 +73,7 @@ final class ProbeLinks {
           instance != null
               && instance.status().running().isEmpty()
               && instance.top() == after
-              && inner.then.is("start");
+              && inner.then.is(Task.START);
       if (idle) {
         graph.link(
             probe, inner.then, Order.bits(Relation.ORDERED, Relation.UNRUNNABLE_FIRST_BLOCKS));
@@ -89,7 +90,7 @@ final class ProbeLinks {
 
   /** A container that stops need not wait for a look at what is in it, which may come later. */
   private static boolean endsWithContainer(Order order, Resource first, @Nullable Resource then) {
-    return then != null && first.container() == then && order.then().task().equals("stop");
+    return then != null && first.container() == then && order.then().task() == Task.STOP;
   }
 
   private void addForStops(Order order) {
@@ -99,7 +100,7 @@ final class ProbeLinks {
         || first == null
         || first == then
         || endsWithContainer(order, first, then)
-        || !order.first().task().startsWith("stop")) {
+        || (order.first().task() != Task.STOP && order.first().task() != Task.STOPPED)) {
       return;
     }
     List<Action> probes = probes(first);
@@ -112,12 +113,12 @@ final class ProbeLinks {
             ? List.of(known)
             : then == null
                 ? List.of()
-                : graph.find(then, order.then().task(), order.then().interval());
+                : graph.find(then, order.then().operation(), order.then().interval());
     boolean special = order.flags() == REQUIRED_HERE || order.flags() == HERE_OR_TARGET;
     int flags = special ? order.flags() : ORDERED | (order.flags() & CONDITIONS);
     for (Action probe : probes) {
       for (Action action : thens) {
-        if (action.is("stonith")) {
+        if (action.is(Task.FENCE)) {
           // A node is looked at when it has been unfenced.
           continue;
         }

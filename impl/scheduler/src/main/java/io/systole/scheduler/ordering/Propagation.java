@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -234,7 +235,7 @@ final class Propagation {
 
   private @Nullable Node place(Action action) {
     Resource resource = action.resource();
-    if (resource != null && resource.isGroup() && action.is("start")) {
+    if (resource != null && resource.isGroup() && action.is(Task.START)) {
       return graph.actions.assignment().location(resource);
     }
     return action.node();
@@ -296,7 +297,7 @@ final class Propagation {
   private boolean stuck(Action first) {
     Resource resource = first.resource();
     return resource != null
-        && first.is("stop")
+        && first.is(Task.STOP)
         && resource.status().blocked()
         && !graph.actions.assignment().managed(resource)
         && !flags.has(first, Flags.RUNNABLE);
@@ -399,7 +400,7 @@ final class Propagation {
     for (Resource above = resource == null ? null : resource.parent();
         above != null;
         above = above.parent()) {
-      for (Action action : graph.find(above, part.task(), 0)) {
+      for (Action action : graph.find(above, part.operation(), 0)) {
         enqueueAround(action);
       }
     }

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.history.Claim;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -27,24 +28,24 @@ record Reconnections(Agenda agenda) {
         .allMatch(guest -> {
           Resource machine = guest.machine().orElseThrow();
           return stopsForGood(plan, machine)
-              || (plan.isPlanned(requireNonNull(guest.connection()), "start")
-                  && (!plan.isPlanned(machine, "stop")
-                      || plan.isPlanned(machine, "migrate_to")
+              || (plan.isPlanned(requireNonNull(guest.connection()), Task.START)
+                  && (!plan.isPlanned(machine, Task.STOP)
+                      || plan.isPlanned(machine, Task.MIGRATE_TO)
                       || restartsInPlace(plan, machine)));
         });
   }
 
   /** Whether a machine that works is disabled, or moves without a migration. */
   private static boolean stopsForGood(OrderedActions plan, Resource machine) {
-    return plan.isPlanned(machine, "stop")
-        && !plan.isPlanned(machine, "migrate_to")
+    return plan.isPlanned(machine, Task.STOP)
+        && !plan.isPlanned(machine, Task.MIGRATE_TO)
         && !restartsInPlace(plan, machine)
         && !machine.status().failed()
         && !machine.orphan();
   }
 
   private static boolean restartsInPlace(OrderedActions plan, Resource machine) {
-    return plan.isPlanned(machine, "stop")
+    return plan.isPlanned(machine, Task.STOP)
         && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
   }
 
@@ -56,7 +57,8 @@ record Reconnections(Agenda agenda) {
         for (Action probe : agenda.on(guest).filter(Action::isProbe).toList()) {
           agenda.free(probe, _ -> true);
           agenda.order(
-              probe, agenda.of(requireNonNull(guest.connection())).filter(one -> one.is("stop")));
+              probe,
+              agenda.of(requireNonNull(guest.connection())).filter(one -> one.is(Task.STOP)));
         }
       }
     }
@@ -70,7 +72,7 @@ record Reconnections(Agenda agenda) {
         Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
       agenda
           .of(requireNonNull(guest.connection()))
-          .filter(one -> one.is("start") && (guest.reconnects() || !guest.remoteRequiresReset()))
+          .filter(one -> one.is(Task.START) && (guest.reconnects() || !guest.remoteRequiresReset()))
           .forEach(start -> {
             agenda.hold(List.of(start), agenda.on(guest).filter(_ -> guest.reconnects()));
             guest
@@ -87,17 +89,17 @@ record Reconnections(Agenda agenda) {
   void notifyWhileConnected() {
     for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
       Resource connection = requireNonNull(node.connection());
-      List<Action> starts = agenda.of(connection).filter(one -> one.is("start")).toList();
+      List<Action> starts = agenda.of(connection).filter(one -> one.is(Task.START)).toList();
       List<Action> ends =
           agenda
               .of(connection)
-              .filter(one -> agenda.isOrder(one, "stop") || agenda.isOrder(one, "migrate_to"))
+              .filter(one -> agenda.isOrder(one, Task.STOP) || agenda.isOrder(one, Task.MIGRATE_TO))
               .toList();
       boolean connected = !connection.status().running().isEmpty();
       if (connected && ends.isEmpty()) {
         continue;
       }
-      for (Action notify : agenda.on(node).filter(one -> one.is("notify")).toList()) {
+      for (Action notify : agenda.on(node).filter(one -> one.is(Task.NOTIFY)).toList()) {
         boolean early = connected && agenda.meta(notify, "notify_operation").matches("stop|demote");
         if (early && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), ends)) {
           agenda.order(notify, ends.stream());
@@ -106,7 +108,10 @@ record Reconnections(Agenda agenda) {
         agenda.hold(starts, Stream.of(notify));
         if (early) {
           // Only the next plan sends it through the new host.
-          agenda.of(connection).filter(one -> one.is("migrate_from")).forEach(agenda::replanAfter);
+          agenda
+              .of(connection)
+              .filter(one -> one.is(Task.MIGRATE_FROM))
+              .forEach(agenda::replanAfter);
         }
       }
     }
@@ -151,7 +156,7 @@ record Reconnections(Agenda agenda) {
     Node place = requireNonNull(machine.status().onlyRunning());
     Action start =
         agenda.owe(
-            Action.Name.of(connection, "start", 0),
+            Action.Name.of(connection, Task.START, 0),
             agenda.host(place).orElse(place),
             ImmutableMap.of());
     agenda.replanAfter(start);

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.state.Resource;
@@ -20,8 +21,8 @@ import java.util.function.UnaryOperator;
  * needless. So these wait for the probe, unless a stop that cannot wait needs them.
  */
 record RefreshedFamilies(Agenda agenda) {
-  private static final ImmutableSet<String> DISTURBING =
-      ImmutableSet.of("stop", "demote", "migrate_to", "notify");
+  private static final ImmutableSet<Task> DISTURBING =
+      ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
   /**
    * @param probes by the resource or connection that they will probably find

@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static java.util.Objects.requireNonNull;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.preferences.Duties;
@@ -24,7 +25,8 @@ final class RepeatedRestarts {
   static List<Action> of(Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.table().all().stream()
-        .filter(one -> duties.bindAny() && one.optional() && (one.is("stop") || one.is("start")))
+        .filter(
+            one -> duties.bindAny() && one.optional() && (one.is(Task.STOP) || one.is(Task.START)))
         .filter(one -> duties.hasStarted(requireNonNull(one.resource())))
         .toList();
   }
@@ -54,8 +56,8 @@ final class RepeatedRestarts {
       return false;
     }
     boolean owed = duties.isOpen(resource, action.task(), node);
-    if (action.is("start")) {
-      return !(owed || duties.isOpen(resource, "stop", node))
+    if (action.is(Task.START)) {
+      return !(owed || duties.isOpen(resource, Task.STOP, node))
           || isOvertaken(resource, node, ordered.actions());
     }
     return !owed && action.takesDown() && !duties.hasDone(resource, action.task(), node);
@@ -68,7 +70,7 @@ final class RepeatedRestarts {
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.orders().stream()
-        .filter(order -> OwedRestarts.restarts(order) && order.first().task().equals("start"))
+        .filter(order -> OwedRestarts.restarts(order) && order.first().task() == Task.START)
         .anyMatch(order -> {
           Resource first = order.first().resource();
           Resource then = order.then().resource();

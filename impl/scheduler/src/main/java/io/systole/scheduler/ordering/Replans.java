@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -18,10 +19,10 @@ record Replans(Agenda agenda) {
         .forEach(agenda::replanAfter);
     agenda
         .all(one ->
-            agenda.isOrder(one, "start") && isOfSilentNode(requireNonNull(one.resource()).id()))
+            agenda.isOrder(one, Task.START) && isOfSilentNode(requireNonNull(one.resource()).id()))
         .forEach(agenda::replanAfter);
     agenda.underWay.entries().stream()
-        .filter(one -> one.call().is("start") && agenda.underWay.runs(one))
+        .filter(one -> one.call().is(Task.START) && agenda.underWay.runs(one))
         .filter(one -> isOfSilentNode(one.call().resource()))
         .forEach(one -> agenda.replanAfter(agenda.ledger.begun(one)));
     for (Action fencing : agenda.all(Action::isFencing)) {
@@ -37,14 +38,14 @@ record Replans(Agenda agenda) {
   private boolean leavesNoCopy(Action action) {
     Resource resource = action.resource();
     return resource != null
-        && agenda.isOrder(action, "stop")
+        && agenda.isOrder(action, Task.STOP)
         && resource.multipleActive() == Resource.MultipleActive.STOP_ONLY
         && resource.status().running().size() > 1;
   }
 
   /** The expiry of a failure may free a node, or let a remote node connect. */
   private boolean endsFailure(Action action) {
-    return agenda.isOrder(action, "stop")
+    return agenda.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
@@ -75,6 +76,7 @@ record Replans(Agenda agenda) {
    */
   private boolean abandons(Node node) {
     return node.running().stream()
-        .anyMatch(one -> agenda.of(one).noneMatch(step -> step.is("stop") && step.node() == node));
+        .anyMatch(
+            one -> agenda.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -53,21 +54,21 @@ final class Resolver {
     if (known != null) {
       return ImmutableList.of(known);
     }
-    String task = order.first().task();
+    Task task = order.first().task();
     long interval = order.first().interval();
-    List<Action> found = graph.find(resource, task, interval);
+    List<Action> found = graph.find(resource, order.first().operation(), interval);
     if (!found.isEmpty() || resource == thenResource) {
       return found;
     }
     Role role = graph.greatestRole(resource);
     boolean moot =
         interval == 0
-            && ((task.equals("stop") && role == Role.STOPPED)
-                || (task.equals("demote") && role == Role.UNPROMOTED));
+            && ((task == Task.STOP && role == Role.STOPPED)
+                || (task == Task.DEMOTE && role == Role.UNPROMOTED));
     if (moot) {
       return ImmutableList.of();
     }
-    return ImmutableList.of(graph.addPlaceholder(resource, task, interval));
+    return ImmutableList.of(graph.addPlaceholder(resource, order.first().operation(), interval));
   }
 
   private void linkAll(Action first, Order order, @Nullable Resource thenResource) {
@@ -76,7 +77,7 @@ final class Resolver {
     if (known != null) {
       thens = ImmutableList.of(known);
     } else if (thenResource != null) {
-      thens = graph.find(thenResource, order.then().task(), order.then().interval());
+      thens = graph.find(thenResource, order.then().operation(), order.then().interval());
     } else {
       return;
     }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -98,11 +99,11 @@ final class RestartsAfterProbes {
    */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
-    String down = action.is("start") ? "stop" : action.is("promote") ? "demote" : "";
-    if (resource == null || !resource.isPrimitive() || down.isEmpty()) {
+
+    if (resource == null || !resource.isPrimitive() || !action.activates()) {
       return List.of();
     }
-    return graph.find(resource, down, 0).stream()
+    return graph.find(resource, action.is(Task.START) ? Task.STOP : Task.DEMOTE).stream()
         .filter(stop -> !graph.flags.has(stop, Flags.PSEUDO))
         .toList();
   }

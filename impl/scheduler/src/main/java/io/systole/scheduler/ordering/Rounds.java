@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.ClusterState;
@@ -39,11 +40,11 @@ final class Rounds {
             () -> Duties.stored(cluster).stream().filter(one -> one.task().notifies()).toList());
   }
 
-  static Duty.Kind notification(String task) {
-    return task.equals("stop") ? Duty.Kind.NOTIFY_STOP : Duty.Kind.NOTIFY_DEMOTE;
+  static Duty.Kind notification(Task task) {
+    return task == Task.STOP ? Duty.Kind.NOTIFY_STOP : Duty.Kind.NOTIFY_DEMOTE;
   }
 
-  NotificationRound of(Resource clone, String task) {
+  NotificationRound of(Resource clone, Task task) {
     return new NotificationRound(
         clone,
         task,
@@ -53,7 +54,7 @@ final class Rounds {
             .distinct()
             .flatMap(name -> underWay.entriesOf(name).stream())
             .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one)))
-            .filter(one -> NotificationRound.taskOf(one).equals(task))
+            .filter(one -> NotificationRound.taskOf(one) == task)
             .sorted(Comparator.comparing(Intent::key))
             .toList());
   }
@@ -71,13 +72,13 @@ final class Rounds {
    * The instances that a fencing has demoted or stopped before the others were notified, with their
    * ids. Their histories are erased, but the plan announces them as if it had fenced them itself.
    */
-  Map<Place, String> fenced(Resource clone, String task) {
+  Map<Place, String> fenced(Resource clone, Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>();
-    if (task.equals("stop")) {
-      Stream.of("demote", "start", "promote")
+    if (task == Task.STOP) {
+      Stream.of(Task.DEMOTE, Task.START, Task.PROMOTE)
           .forEach(other ->
               fenced.putAll(of(clone, other).lost(place -> isGone(place) && !isLeftBehind(place))));
-      fenced.keySet().removeAll(of(clone, task).listed(task).keySet());
+      fenced.keySet().removeAll(of(clone, task).listed(task.word()).keySet());
       fenced.keySet().removeAll(of(clone, task).reached(this::isGone).keySet());
     }
     for (Duty duty : duties.get()) {
@@ -95,13 +96,13 @@ final class Rounds {
   }
 
   /** The same, with the fenced instances of a round that has begun and can go on. */
-  Map<Place, String> fencedOrAnnounced(Resource clone, String task) {
+  Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
     if (round.isOpen()) {
       all.putAll(
           Maps.filterKeys(
-              round.listed(task),
+              round.listed(task.word()),
               place ->
                   isGone(place)
                       && !round.hasReached(place)
@@ -131,7 +132,7 @@ final class Rounds {
         || (!subjects.runs(place.name(), node)
             && (!node.online()
                 || subjects.named(place.name()).stream()
-                    .map(one -> graph.first(one, "monitor", node))
+                    .map(one -> graph.first(one, Task.MONITOR, node))
                     .noneMatch(probe -> probe != null && graph.flags.has(probe, Flags.RUNNABLE))));
   }
 }

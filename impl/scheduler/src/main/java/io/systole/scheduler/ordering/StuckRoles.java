@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -26,9 +27,9 @@ final class StuckRoles {
           || resource.operations().isEmpty()) {
         continue;
       }
-      if (action.is("demote")) {
+      if (action.is(Task.DEMOTE)) {
         roles.put(resource, Role.PROMOTED);
-      } else if (action.is("promote")) {
+      } else if (action.is(Task.PROMOTE)) {
         roles.putIfAbsent(resource, Role.UNPROMOTED);
       }
     }
@@ -36,7 +37,7 @@ final class StuckRoles {
         .keySet()
         .removeIf(one ->
             roles.get(one) == ordered.actions().nextRole(one)
-                || (ordered.isPlanned(one, "stop") && !ordered.isPlanned(one, "start")));
+                || (ordered.isPlanned(one, Task.STOP) && !ordered.isPlanned(one, Task.START)));
     return roles;
   }
 
@@ -46,7 +47,7 @@ final class StuckRoles {
     for (Action action : ordered.actions().table().all()) {
       Resource resource = action.resource();
       Node node = action.node();
-      if (action.is("stop")
+      if (action.is(Task.STOP)
           && !ordered.optional(action)
           && !ordered.runnable(action)
           && resource != null
@@ -55,7 +56,7 @@ final class StuckRoles {
           && (!resource.status().failed() || recoversByDemotion(ordered, resource))
           && resource.status().running().equals(List.of(node))
           && ordered.actions().conditions().clean(node)) {
-        boolean demoted = ordered.isPlanned(resource, "demote");
+        boolean demoted = ordered.isPlanned(resource, Task.DEMOTE);
         found.put(
             resource, demoted ? Role.UNPROMOTED : ordered.actions().assignment().role(resource));
       }
@@ -64,6 +65,6 @@ final class StuckRoles {
   }
 
   private static boolean recoversByDemotion(OrderedActions ordered, Resource failed) {
-    return !failed.status().stopFirst() && ordered.isPlanned(failed, "demote");
+    return !failed.status().stopFirst() && ordered.isPlanned(failed, Task.DEMOTE);
   }
 }

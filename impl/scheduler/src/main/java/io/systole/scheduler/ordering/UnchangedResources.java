@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Order;
@@ -74,8 +75,8 @@ final class UnchangedResources {
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE ->
-          actions.table().first(resource, "start", 0, null) != null
-              && actions.table().first(resource, "stop", 0, null) != null;
+          actions.table().first(resource, Task.START, 0, null) != null
+              && actions.table().first(resource, Task.STOP, 0, null) != null;
       case GROUP -> true;
       case CLONE -> !resource.promotable() && !resource.children().isEmpty();
       case BUNDLE -> false;
@@ -113,8 +114,8 @@ final class UnchangedResources {
   /** An action that is waited for and not there is an impossible one. */
   private static boolean isThere(Order.End end, Resource resource) {
     return switch (end.task()) {
-      case "start", "stop" -> true;
-      case "running", "stopped" -> !resource.isPrimitive();
+      case START, STOP -> true;
+      case STARTED, STOPPED -> !resource.isPrimitive();
       default -> false;
     };
   }

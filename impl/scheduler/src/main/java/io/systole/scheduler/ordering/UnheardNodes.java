@@ -6,6 +6,7 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.resources.Allowances;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -62,7 +63,7 @@ final class UnheardNodes {
     return agenda.all(one ->
         agenda.isOrder(one)
             && isClaimed(requireNonNull(one.resource()))
-            && allowed.waitsFor(name, one.resource().nameOnNodes(), one.task()));
+            && allowed.waitsFor(name, one.resource().nameOnNodes(), one.operation()));
   }
 
   private static boolean isClaimed(Resource resource) {
@@ -90,7 +91,7 @@ final class UnheardNodes {
     }
     Resource machine = connection.container();
     if (machine != null) {
-      List<Action> stops = agenda.calls(machine, "stop").toList();
+      List<Action> stops = agenda.calls(machine, Task.STOP).toList();
       if (!stops.isEmpty()) {
         return stops;
       }
@@ -99,8 +100,8 @@ final class UnheardNodes {
       }
     }
     return Stream.concat(
-            agenda.of(connection).filter(one -> agenda.isOrder(one, "start")),
-            agenda.begun(connection, "start"))
+            agenda.of(connection).filter(one -> agenda.isOrder(one, Task.START)),
+            agenda.begun(connection, Task.START))
         .toList();
   }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
-import io.systole.cib.history.Intent;
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.BegunLinks.Begun;
@@ -54,10 +54,10 @@ record UsedCapacity(Agenda agenda) {
   private Stream<Action> arrivals(Node node, ToLongFunction<Resource> need) {
     return agenda
         .on(node)
-        .filter(one -> one.is("start"))
+        .filter(one -> one.is(Task.START))
         .map(start -> requireNonNull(start.resource()))
         .filter(coming -> !coming.status().running().contains(node) && need.applyAsLong(coming) > 0)
         .flatMap(agenda::of)
-        .filter(one -> Intent.Call.ACTIVATING.contains(one.task()));
+        .filter(one -> one.task().activates());
   }
 }

@@ -12,6 +12,7 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -186,8 +187,9 @@ public final class Duties {
   }
 
   /** Whether a task of a primitive on a node is among the {@link #open} duties. */
-  public boolean isOpen(Resource primitive, String task, @Nullable Node node) {
-    return node != null && openIds.contains(Duty.id(primitive.nameOnNodes(), task, node.name()));
+  public boolean isOpen(Resource primitive, Task task, @Nullable Node node) {
+    return node != null
+        && openIds.contains(Duty.id(primitive.nameOnNodes(), task.word(), node.name()));
   }
 
   /** Whether an earlier plan has put off clearing the failures of a primitive on a node. */
@@ -216,7 +218,7 @@ public final class Duties {
     Node node = primitive.status().onlyRunning();
     return node != null
         && binds(primitive, Duty.Kind.START, node)
-        && !isOpen(primitive, "stop", node);
+        && !isOpen(primitive, Task.STOP, node);
   }
 
   /** Whether the recovery has begun to move a primitive by a stop and a start. */
@@ -275,13 +277,13 @@ public final class Duties {
   }
 
   /** Whether a stop or demotion was owed, and is the last call on its node by now. */
-  public boolean hasDone(Resource primitive, String task, Node node) {
+  public boolean hasDone(Resource primitive, Task task, Node node) {
     return binding.get(primitive.nameOnNodes()).stream()
-        .filter(duty -> duty.task().word().equals(task))
+        .filter(duty -> duty.task().word().equals(task.word()))
         .filter(duty -> NodeName.same(duty.node().value(), node.name()))
         .anyMatch(duty ->
             since(duty, primitive, node)
-                .filter(last -> last.task().equals(task) && last.rc() == OcfResult.OK)
+                .filter(last -> last.task() == task && last.rc() == OcfResult.OK)
                 .isPresent());
   }
 
@@ -372,11 +374,11 @@ public final class Duties {
    */
   private static boolean isOpen(Duty duty, Optional<Resource> owner, Node node) {
     Optional<Resource> there = owner.filter(one -> one.status().running().contains(node));
-    Optional<String> since = owner.flatMap(one -> since(duty, one, node)).map(HistoryEntry::task);
+    Optional<Task> since = owner.flatMap(one -> since(duty, one, node)).map(HistoryEntry::task);
     return switch (duty.task()) {
       case STOP ->
           (there.isPresent() || (owner.isPresent() && node.isMember() && node.online()))
-              && since.stream().allMatch("demote"::equals);
+              && since.stream().allMatch(Task.DEMOTE::equals);
       case DEMOTE ->
           since.isEmpty()
               && there.filter(one -> isPromoted(one) || !one.status().doubted()).isPresent();

@@ -11,6 +11,7 @@ import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -109,8 +110,8 @@ public final class FailedPrimaries {
         && history.entries().stream()
             .filter(HistoryEntry::isLastFailure)
             .anyMatch(entry ->
-                entry.task().equals("promote")
-                    || entry.task().equals("demote")
+                entry.task() == Task.PROMOTE
+                    || entry.task() == Task.DEMOTE
                     || entry.targetRc() == OcfResult.PROMOTED
                     || entry.rc() == OcfResult.PROMOTED_FAILED);
   }
@@ -172,7 +173,7 @@ public final class FailedPrimaries {
 
   /** A failed call shows no other role. */
   private static boolean showsPromoted(OperationRecord call) {
-    return call.operation().equals("promote")
+    return call.task() == Task.PROMOTE
         || !call.isDone()
         || OcfResult.withoutDegradation(call.rc()) != OcfResult.OK;
   }

@@ -74,7 +74,7 @@ public final class Families {
       Resource then = order.then().resource();
       Resource known = first == null ? then : first;
       if (known != null) {
-        String point = first == null ? order.first().task() : order.then().task();
+        String point = first == null ? order.first().operation() : order.then().operation();
         tie(known, first != null && then != null ? then : atPoint.putIfAbsent(point, known));
       }
     }

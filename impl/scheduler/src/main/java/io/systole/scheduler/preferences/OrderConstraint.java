@@ -1,6 +1,7 @@
 package io.systole.scheduler.preferences;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +14,18 @@ public record OrderConstraint(String id, End first, End then, ImmutableSet<Relat
    * @param resource null for a point in time
    * @param needed for a point in time: how many actions before it must be possible
    */
-  public record End(@Nullable Resource resource, String task, int needed) {
+  public record End(@Nullable Resource resource, String operation, int needed) {
 
-    public static End of(Resource resource, String task) {
-      return new End(resource, task, 0);
+    public static End of(Resource resource, String operation) {
+      return new End(resource, operation, 0);
     }
 
     public static End point(String name, int needed) {
       return new End(null, name, needed);
+    }
+
+    public Task task() {
+      return Task.of(operation);
     }
   }
 }

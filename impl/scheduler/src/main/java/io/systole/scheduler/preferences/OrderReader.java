@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.OrderConstraint.End;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -76,7 +77,7 @@ final class OrderReader {
           switch (symmetry) {
             case ASYMMETRIC -> Sets.immutableEnumSet(Relation.ORDERED, Relation.ASYMMETRIC);
             case SYMMETRIC -> {
-              boolean rises = firstTask.equals("start") || firstTask.equals("promote");
+              boolean rises = Task.of(firstTask).bringsUp();
               yield rises
                   ? Sets.immutableEnumSet(
                       Relation.ORDERED,
@@ -89,24 +90,26 @@ final class OrderReader {
     };
   }
 
-  private static String inverse(String task) {
-    return switch (task) {
-      case "start" -> "stop";
-      case "stop" -> "start";
-      case "promote" -> "demote";
-      case "demote" -> "promote";
-      case "promoted" -> "demoted";
-      case "demoted" -> "promoted";
-      case "running" -> "stopped";
-      case "stopped" -> "running";
-      default -> "";
-    };
+  private static String inverse(String action) {
+    Task inverse =
+        switch (Task.of(action)) {
+          case START -> Task.STOP;
+          case STOP -> Task.START;
+          case PROMOTE -> Task.DEMOTE;
+          case DEMOTE -> Task.PROMOTE;
+          case PROMOTED -> Task.DEMOTED;
+          case DEMOTED -> Task.PROMOTED;
+          case STARTED -> Task.STOPPED;
+          case STOPPED -> Task.STARTED;
+          default -> Task.OTHER;
+        };
+    return inverse.word();
   }
 
   private void readSimple(Element constraint, Resource first, Resource then) {
     Kind kind = kind(constraint);
     Symmetry symmetry = symmetry(constraint, kind, "");
-    String firstTask = constraint.attribute("first-action", "start");
+    String firstTask = constraint.attribute("first-action", Task.START.word());
     String thenTask = constraint.attribute("then-action", firstTask);
     ImmutableSet<Relation> relations = relations(kind, firstTask, symmetry);
     int needed = neededInstances(constraint, first);
@@ -193,7 +196,7 @@ final class OrderReader {
   private void readSet(Element constraint, Element set, Kind parentKind) {
     Kind kind = set.has("kind") ? kind(set) : parentKind;
     Symmetry symmetry = symmetry(set, kind, constraint.attribute("symmetrical", ""));
-    String task = set.attribute("action", "start");
+    String task = set.attribute("action", Task.START.word());
     ImmutableSet<Relation> relations = relations(kind, task, symmetry);
     List<Resource> members = members(set);
     for (int i = 0; i < members.size(); i++) {
@@ -247,7 +250,7 @@ final class OrderReader {
   }
 
   private static String task(Element set, boolean down) {
-    String task = set.attribute("action", "start");
+    String task = set.attribute("action", Task.START.word());
     return down ? inverse(task) : task;
   }
 }

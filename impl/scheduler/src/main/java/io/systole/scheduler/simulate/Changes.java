@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
@@ -43,7 +44,7 @@ public final class Changes {
   private void nodes() {
     List<Action> latestFirst =
         ordered.all().stream()
-            .filter(action -> action.is("stonith"))
+            .filter(action -> action.is(Task.FENCE))
             .sorted(Comparator.comparingInt(Action::place).reversed())
             .toList();
     for (Action action : latestFirst) {
@@ -106,21 +107,21 @@ public final class Changes {
       this.role = current != null && now == Role.STOPPED ? Role.STARTED : now;
       this.nextRole =
           ordered.withdrawn(resource) ? Role.STOPPED : ordered.actions().nextRole(resource);
-      this.start = find("start", next);
+      this.start = find(Task.START, next);
       this.stop = findStop();
-      this.promote = find("promote", next);
-      this.demote = find("demote", next);
+      this.promote = find(Task.PROMOTE, next);
+      this.demote = find(Task.DEMOTE, next);
     }
 
-    private @Nullable Action find(String task, @Nullable Node node) {
+    private @Nullable Action find(Task task, @Nullable Node node) {
       return ordered.actions().table().first(resource, task, 0, node);
     }
 
     private @Nullable Action findStop() {
       Node where = start != null && ordered.runnable(start) ? current : null;
-      Action found = find("stop", where);
+      Action found = find(Task.STOP, where);
       boolean elsewhere = resource.multipleActive() == Resource.MultipleActive.STOP_UNEXPECTED;
-      return found == null && elsewhere ? find("stop", null) : found;
+      return found == null && elsewhere ? find(Task.STOP, null) : found;
     }
 
     private boolean needed(@Nullable Action action) {
@@ -132,7 +133,7 @@ public final class Changes {
     }
 
     private boolean reloads() {
-      Action reload = find("reload-agent", null);
+      Action reload = find(Task.RELOAD_AGENT, null);
       return needed(reload);
     }
 
@@ -145,7 +146,7 @@ public final class Changes {
     }
 
     private void stays() {
-      Action migration = find("migrate_from", next);
+      Action migration = find(Task.MIGRATE_FROM, next);
       if (migration != null && current != null && ordered.runnable(migration)) {
         add("Migrate", current, next, start);
       } else if (reloads()) {
@@ -170,7 +171,7 @@ public final class Changes {
       boolean ends = nextRole == Role.STOPPED || (start != null && !ordered.runnable(start));
       if (stop != null && ends) {
         for (Node node : status.running()) {
-          Action here = find("stop", node);
+          Action here = find(Task.STOP, node);
           boolean silent = here == null || ordered.reason(here) == ActionReason.Simple.NONE;
           Action source = silent && start != null ? start : here;
           add("Stop", node, null, here, source);

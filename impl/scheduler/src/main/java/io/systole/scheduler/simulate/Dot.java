@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.Inputs;
@@ -46,7 +47,7 @@ final class Dot {
   /** A change of role that exists only to be ordered is drawn where its resource will be. */
   private @Nullable Node place(Action action) {
     Resource resource = action.resource();
-    boolean changesRole = action.is("promote") || action.is("demote");
+    boolean changesRole = action.is(Task.PROMOTE) || action.is(Task.DEMOTE);
     return action.node() == null && changesRole && resource != null && resource.isPrimitive()
         ? ordered.actions().assignment().node(resource)
         : action.node();
@@ -60,23 +61,23 @@ final class Dot {
     Resource resource = action.resource();
     if (resource == null) {
       String how = action.meta().getOrDefault("stonith_action", "");
-      if (action.is("stonith")) {
+      if (action.is(Task.FENCE)) {
         return "stonith '" + how + "'";
       }
-      return action.node() == null ? action.key() : action.task();
+      return action.node() == null ? action.key() : action.operation();
     }
     // A history's name for an instance is what its node knows it by.
     String known = resource.isPrimitive() ? resource.status().historyName() : "";
     String key =
         known.isEmpty() ? action.key() : known + action.key().substring(resource.id().length());
-    if (action.is("notify") && !known.isEmpty()) {
+    if (action.is(Task.NOTIFY) && !known.isEmpty()) {
       // An executor identifies a notification by the operation that it reports.
       String name = "notify_key_operation";
       String first = action.meta().getOrDefault(name, "");
       String told = ordered.told(action).getOrDefault(name, first);
       key = key.substring(0, key.lastIndexOf("_notify_")) + "_notify_" + told + "_0";
     }
-    return action.is("cancel") ? "Cancel " + key : key;
+    return action.is(Task.CANCEL) ? "Cancel " + key : key;
   }
 
   private void action(Action action) {

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -91,16 +92,18 @@ final class Execution {
     Element action = synapse.action();
     String task = action.attribute("operation", "");
     String node = action.attribute("on_node", "");
-    if (action.is("pseudo_event") && task.equals("stonith")) {
+    if (action.is("pseudo_event") && Task.of(task) == Task.FENCE) {
       draft.node(node, action.attribute("on_node_uuid", node)).forget();
       startedAfterReset.put(node, new HashSet<>());
     }
     Set<String> started = startedAfterReset.get(node);
     if (started != null && action.is("rsc_op")) {
       String resource = action.child("primitive").orElseThrow().id();
-      if (task.equals("start")) {
+      if (Task.of(task) == Task.START) {
         started.add(resource);
-      } else if (task.equals("monitor") && interval(action) > 0 && !started.contains(resource)) {
+      } else if (Task.of(task) == Task.MONITOR
+          && interval(action) > 0
+          && !started.contains(resource)) {
         return true;
       }
     }
@@ -117,7 +120,7 @@ final class Execution {
     String node = action.attribute("on_node", "");
     if (action.is("pseudo_event")) {
       executed.add(new Executed.PseudoAction(action.attribute("operation_key", ""), node));
-    } else if (task.equals("stonith")) {
+    } else if (Task.of(task) == Task.FENCE) {
       fence(action, node);
     } else if (action.is("crm_event")) {
       String resource = action.child("primitive").map(Element::id).orElse("");
@@ -224,7 +227,7 @@ final class Execution {
   }
 
   private static String notified(Element attributes, String task) {
-    return task.equals("notify")
+    return Task.of(task) == Task.NOTIFY
         ? attributes.attribute(META + "notify_type", "")
             + "_notify_"
             + attributes.attribute(META + "notify_operation", "")
@@ -233,7 +236,7 @@ final class Execution {
 
   private static Map<String, String> migration(Element attributes, String task) {
     Map<String, String> migration = new TreeMap<>();
-    if (task.startsWith("migrate_")) {
+    if (Task.of(task).migrates()) {
       for (String end : new String[] {"migrate_source", "migrate_target"}) {
         attributes.attribute(META + end).ifPresent(v -> migration.put(end, v));
       }

@@ -3,6 +3,7 @@ package io.systole.scheduler.simulate;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import java.util.List;
 
 /** Counts a failure in a node's transient attributes, as the controller does. */
@@ -18,7 +19,7 @@ final class FailCounting {
    */
   static List<Modification.OfAttribute> add(
       StatusDraft.NodeDraft node, OperationSpec failure, boolean fatal, long nowEpochSeconds) {
-    boolean probe = failure.task().equals("monitor") && failure.intervalMillis() == 0;
+    boolean probe = Task.of(failure.task()) == Task.MONITOR && failure.intervalMillis() == 0;
     if (failure.rc() == OcfResult.OK || (probe && failure.rc() == OcfResult.NOT_RUNNING)) {
       return List.of();
     }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -145,7 +146,7 @@ public record Injections(
         return;
       }
       StatusDraft.NodeDraft state = draft.node(node.name(), node.id());
-      boolean fatal = spec.task().equals("start") || spec.task().equals("stop");
+      boolean fatal = Task.of(spec.task()) == Task.START || Task.of(spec.task()) == Task.STOP;
       done.addAll(FailCounting.add(state, spec, fatal, cluster.now()));
       Element primitive = resource.xml().with("id", spec.resource());
       StatusDraft.HistoryDraft history = Histories.of(state, spec.resource(), primitive);

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -35,7 +36,7 @@ record OperationResult(
   /** The result that an administrator asks for, of an operation that should have succeeded. */
   static OperationResult injected(
       OperationSpec spec, ClusterState cluster, Resource resource, Node node) {
-    boolean probe = spec.task().equals("monitor") && spec.intervalMillis() == 0;
+    boolean probe = Task.of(spec.task()) == Task.MONITOR && spec.intervalMillis() == 0;
     Map<String, String> parameters =
         new Digests(cluster, container -> null)
             .parameters(resource, node, spec.task(), spec.intervalMillis());
@@ -63,7 +64,7 @@ record OperationResult(
       history.put(entry(resource + "_" + notified + "_0", resource + "_notify_0", call, node));
       return;
     }
-    boolean migrates = task.startsWith("migrate_");
+    boolean migrates = Task.of(task).migrates();
     boolean failed = rc != expectedRc;
     String key = resource + "_" + recordedTask() + "_" + intervalMillis;
     if (!migrates && failed) {
@@ -78,7 +79,7 @@ record OperationResult(
 
   /** A reload that succeeds takes the place of the start in the history. */
   private String recordedTask() {
-    return task.startsWith("reload") && rc == expectedRc ? "start" : task;
+    return Task.of(task).reloads() && rc == expectedRc ? Task.START.word() : task;
   }
 
   private Element entry(String id, String key, int call, String node) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Resource;
@@ -59,8 +60,8 @@ public final class PlanDifference {
     return resource.status().histories().values().stream()
         .flatMap(history -> history.entries().stream())
         .filter(entry ->
-            !entry.task().equals("monitor")
-                && !entry.task().equals("notify")
+            entry.task() != Task.MONITOR
+                && entry.task() != Task.NOTIFY
                 && !entry.xml().has(HistoryEntry.PROJECTED))
         .map(entry -> entry.xml().attribute("transition-key", ""))
         .toList();

@@ -2,6 +2,7 @@ package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -76,7 +77,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       Execution.Result result = execute(LivePlan.ofHistories(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
       // A stop that is blocked sends its notifications in each transition.
-      if (steps.stream().skip(before).allMatch(step -> step.task().equals("notify"))) {
+      if (steps.stream().skip(before).allMatch(step -> Task.of(step.task()) == Task.NOTIFY)) {
         return new Playthrough(
             cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);
       }
@@ -126,7 +127,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
           Element action = synapse.action();
           String task = action.attribute("operation", "");
           String node = action.attribute("on_node", "");
-          boolean byDevice = action.is("crm_event") && task.equals("stonith");
+          boolean byDevice = action.is("crm_event") && Task.of(task) == Task.FENCE;
           boolean fencing = byDevice && !isUnfencing(action);
           if (fencing && !conditions.canFence(plan.cluster(), node)) {
             return false;
@@ -137,9 +138,12 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                   .max()
                   .orElse(begin);
           boolean counts =
-              fencing || (action.is("rsc_op") && !task.equals("delete") && !task.equals("cancel"));
+              fencing
+                  || (action.is("rsc_op")
+                      && Task.of(task) != Task.DELETE
+                      && Task.of(task) != Task.CANCEL);
           Took took = counts ? conditions.took(action) : new Took(0, true);
-          if (counts && !fencing && !task.equals("monitor")) {
+          if (counts && !fencing && Task.of(task) != Task.MONITOR) {
             Queue<Long> places = busyUntil.computeIfAbsent(node, _ -> new PriorityQueue<>());
             from = places.size() < conditions.places(node) ? from : Math.max(from, places.remove());
             places.add(from + took.millis());
@@ -156,7 +160,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                     to,
                     took.measured()));
           }
-          if (byDevice || (counts && task.equals("start"))) {
+          if (byDevice || (counts && Task.of(task) == Task.START)) {
             done.add(action);
           }
           return true;

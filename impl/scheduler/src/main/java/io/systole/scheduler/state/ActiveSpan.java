@@ -22,13 +22,13 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
     for (int i = 0; i < entries.size(); i++) {
       HistoryEntry entry = entries.get(i);
       switch (entry.task()) {
-        case "stop" -> stop = entry.status() == OperationRecord.DONE ? i : stop;
-        case "start", "migrate_from" -> start = i;
-        case "promote" -> promoted = i;
+        case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
+        case START, MIGRATE_FROM -> start = i;
+        case PROMOTE -> promoted = i;
         // A demotion that still runs has no parameters on record, so those of the promotion count.
-        case "demote" ->
+        case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
-        case "monitor" -> {
+        case MONITOR -> {
           if (monitored <= stop
               && (entry.rc() == OcfResult.OK || entry.rc() == OcfResult.PROMOTED)) {
             monitored = i;

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.SetKind;
+import io.systole.kernel.Task;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,12 @@ public final class Digests {
       // Only the result shows whether a change needs a restart or a reload.
       return Change.SAME;
     }
-    Change change = compare(resource, node, entry, entry.task());
+    Change change = compare(resource, node, entry, entry.operation());
     // An executor records a probe with the parameters of the start, if it knows them.
     return change != Change.SAME
             && entry.isProbe()
-            && Stream.of("start", "migrate_from")
+            && Stream.of(Task.START, Task.MIGRATE_FROM)
+                .map(Task::word)
                 .anyMatch(task -> compare(resource, node, entry, task) == Change.SAME)
         ? Change.SAME
         : change;
@@ -130,7 +132,8 @@ public final class Digests {
     if (digest.isEmpty()) {
       return false;
     }
-    Map<String, String> open = parameters(resource, node, entry.task(), entry.intervalMillis());
+    Map<String, String> open =
+        parameters(resource, node, entry.operation(), entry.intervalMillis());
     List<String> secrets =
         Splitter.on(' ')
             .omitEmptyStrings()

@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.Task;
 import java.util.function.BooleanSupplier;
 
 /** Decides whether a result is so old that it no longer counts as a failure. */
@@ -65,14 +66,14 @@ final class Expiry {
     Node remote = cluster.nodesByName.get(resource.id);
     return resource.reconnectMillis > 0
         && cluster.options.fencing()
-        && entry.task().equals("monitor")
+        && entry.task() == Task.MONITOR
         && entry.intervalMillis() > 0
         && remote != null
         && !remote.remoteWasFenced;
   }
 
   private boolean parametersChanged(Resource resource, Node node, HistoryEntry entry) {
-    boolean tells = entry.task().equals("start") || entry.task().equals("monitor");
+    boolean tells = entry.task() == Task.START || entry.task() == Task.MONITOR;
     if (tells && ContainerHost.awaited(Parameters.of(cluster.sets, cluster.now, resource, node))) {
       cluster.unresolvedFailures.add(new ClusterState.UnresolvedFailure(resource, node, entry));
       return false;

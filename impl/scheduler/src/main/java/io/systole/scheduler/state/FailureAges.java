@@ -6,6 +6,7 @@ import io.systole.cib.FailCountKey;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -181,7 +182,7 @@ public final class FailureAges {
         && entries.stream()
             .noneMatch(later ->
                 later.callId() > failure.callId()
-                    && !later.operation().equals("monitor")
+                    && later.task() != Task.MONITOR
                     && later.isAsExpected());
   }
 }

@@ -108,11 +108,11 @@ public final class FailureHistory {
   }
 
   private static boolean failed(Operation operation, Resource resource, HistoryEntry entry) {
-    if (!operation.is(entry.task(), entry.intervalMillis())) {
+    if (!operation.is(entry.operation(), entry.intervalMillis())) {
       return false;
     }
     String name = resource.status.historyName.isEmpty() ? resource.id : resource.status.historyName;
-    boolean own = entry.id().equals(name + "_" + entry.task() + "_" + entry.intervalMillis());
+    boolean own = entry.id().equals(name + "_" + entry.operation() + "_" + entry.intervalMillis());
     return entry.isLastFailure() || (own && entry.rc() != entry.targetRc());
   }
 

@@ -4,6 +4,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,7 @@ public record HistoryEntry(
     Element xml,
     String id,
     String key,
-    String task,
+    String operation,
     long intervalMillis,
     int callId,
     int rc,
@@ -69,8 +70,12 @@ public record HistoryEntry(
     return magic.substring(magic.indexOf(';') + 1);
   }
 
+  public Task task() {
+    return Task.of(operation);
+  }
+
   public boolean isProbe() {
-    return task.equals("monitor") && intervalMillis == 0;
+    return task() == Task.MONITOR && intervalMillis == 0;
   }
 
   /**
@@ -128,7 +133,7 @@ public record HistoryEntry(
         xml,
         id,
         key,
-        task,
+        operation,
         intervalMillis,
         callId,
         rc,
@@ -145,7 +150,7 @@ public record HistoryEntry(
         xml,
         id,
         key,
-        task,
+        operation,
         intervalMillis,
         callId,
         newRc,

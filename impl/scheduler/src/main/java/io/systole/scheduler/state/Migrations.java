@@ -5,6 +5,7 @@ import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +142,8 @@ final class Migrations {
         .anyMatch(node ->
             entries(connection, node).stream()
                 .anyMatch(e ->
-                    !e.task().matches("stop|monitor")
+                    e.task() != Task.STOP
+                        && e.task() != Task.MONITOR
                         && !e.isOfSameOrder(since)
                         && newer(e, since, node)));
   }
@@ -173,7 +175,7 @@ final class Migrations {
 
   private @Nullable HistoryEntry received(Resource resource, Node target, Node source) {
     for (HistoryEntry entry : entries(resource, target)) {
-      if (entry.task().equals("migrate_from")
+      if (entry.task() == Task.MIGRATE_FROM
           && entry.xml().attribute("migrate_source", "").equals(source.name)) {
         return entry;
       }
@@ -184,7 +186,7 @@ final class Migrations {
   /** Whether more than a look was taken on the node since. */
   private boolean actedSince(Resource resource, Node node, HistoryEntry since) {
     return entries(resource, node).stream()
-        .anyMatch(e -> !e.task().equals("monitor") && newer(e, since, node));
+        .anyMatch(e -> e.task() != Task.MONITOR && newer(e, since, node));
   }
 
   /** Whether a later result on the node supersedes the migration. */
@@ -192,7 +194,7 @@ final class Migrations {
     return entries(resource, node).stream()
         .anyMatch(e ->
             newer(e, since, node)
-                && (!e.task().equals("monitor")
+                && (e.task() != Task.MONITOR
                     || (e.rc() == OcfResult.NOT_RUNNING && e.status() == OperationRecord.DONE)));
   }
 

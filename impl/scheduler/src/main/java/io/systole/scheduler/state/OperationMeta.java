@@ -11,6 +11,7 @@ import io.systole.cib.resources.OperationOptions;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -54,7 +55,7 @@ public final class OperationMeta {
         return operation;
       }
     }
-    if (task.equals("migrate_to") || task.equals("migrate_from")) {
+    if (Task.of(task) == Task.MIGRATE_TO || Task.of(task) == Task.MIGRATE_FROM) {
       return find(resource, "migrate", 0, disabledToo);
     }
     return null;
@@ -76,7 +77,7 @@ public final class OperationMeta {
         configured == null
             ? new LinkedHashMap<>()
             : OperationOptions.own(sets, configured.xml().without("id"), input);
-    if (task.equals("monitor") && interval == 0 && !meta.containsKey("timeout")) {
+    if (Task.of(task) == Task.MONITOR && interval == 0 && !meta.containsKey("timeout")) {
       Operation model = mostFrequentMonitor(resource);
       if (model != null) {
         timeoutOf(model, input).ifPresent(t -> meta.put("timeout", t));
@@ -94,7 +95,7 @@ public final class OperationMeta {
     if (onFailIsNonsense(meta, resource, task, interval)) {
       meta.remove("on-fail");
     }
-    if (task.equals("demote") && !meta.containsKey("on-fail")) {
+    if (Task.of(task) == Task.DEMOTE && !meta.containsKey("on-fail")) {
       onFailOfPromotedMonitor(resource).ifPresent(value -> meta.put("on-fail", value));
     }
     return meta;
@@ -106,7 +107,7 @@ public final class OperationMeta {
    */
   private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
     return resource.operations.stream()
-        .filter(op -> op.enabled() && op.name().equals("monitor") && op.intervalMillis() > 0)
+        .filter(op -> op.enabled() && Task.of(op.name()) == Task.MONITOR && op.intervalMillis() > 0)
         .filter(op -> isPromoted(op.xml().attribute("role", "")))
         .flatMap(op -> op.xml().attribute("on-fail").stream())
         .filter(value -> !value.matches("(?i)demote|ignore|nothing"))
@@ -126,7 +127,7 @@ public final class OperationMeta {
     for (Operation operation : resource.operations) {
       boolean candidate =
           operation.enabled()
-              && operation.name().equals("monitor")
+              && Task.of(operation.name()) == Task.MONITOR
               && operation.intervalMillis() > 0;
       if (candidate && (found == null || operation.intervalMillis() < found.intervalMillis())) {
         found = operation;
@@ -136,7 +137,8 @@ public final class OperationMeta {
   }
 
   private long timeout(Resource resource, String task, Map<String, String> meta) {
-    if (resource.isFenceDevice() && (task.equals("monitor") || task.equals("start"))) {
+    if (resource.isFenceDevice()
+        && (Task.of(task) == Task.MONITOR || Task.of(task) == Task.START)) {
       String own = Parameters.of(sets, now, resource, null).get("pcmk_monitor_timeout");
       if (own != null) {
         return Values.millis(own).orElse(STANDARD_TIMEOUT);
@@ -168,12 +170,12 @@ public final class OperationMeta {
       Map<String, String> meta, Resource resource, String task, long interval) {
     String value = meta.getOrDefault("on-fail", "").toLowerCase(Locale.ROOT);
     boolean demote = value.equals("demote");
-    boolean promotes = task.equals("promote");
+    boolean promotes = Task.of(task) == Task.PROMOTE;
     boolean watchesPromoted =
-        task.equals("monitor") && interval > 0 && isPromoted(meta.getOrDefault("role", ""));
+        Task.of(task) == Task.MONITOR && interval > 0 && isPromoted(meta.getOrDefault("role", ""));
     boolean needsAStop = value.equals("stop") || value.equals("standby");
     return (demote && !promotes && !watchesPromoted)
-        || (task.equals("stop") && needsAStop && resource.isPrimitive());
+        || (Task.of(task) == Task.STOP && needsAStop && resource.isPrimitive());
   }
 
   /** The policy for the failures of an operation. A connection has only its {@code on-fail}. */
@@ -230,8 +232,8 @@ public final class OperationMeta {
     boolean losesNode =
         resource.isConnection
             && resource.container == null
-            && !task.equals("start")
-            && !(task.equals("monitor") && interval == 0);
+            && Task.of(task) != Task.START
+            && !(Task.of(task) == Task.MONITOR && interval == 0);
     if (losesNode && !resource.status.managed) {
       return OnFail.STOP;
     }
@@ -241,7 +243,7 @@ public final class OperationMeta {
       case "fence" ->
           options.fencing()
               ? OnFail.FENCE
-              : policy.isLimited() && task.equals("stop") ? OnFail.BLOCK : OnFail.STOP;
+              : policy.isLimited() && Task.of(task) == Task.STOP ? OnFail.BLOCK : OnFail.STOP;
       case "standby" -> OnFail.STANDBY;
       case "ignore", "nothing" -> OnFail.IGNORE;
       case "migrate" -> OnFail.BAN;
@@ -257,7 +259,7 @@ public final class OperationMeta {
       // A resource that failed in a container is restarted in a new container.
       return OnFail.RESTART_CONTAINER;
     }
-    if (task.equals("stop")) {
+    if (Task.of(task) == Task.STOP) {
       return options.fencing() ? OnFail.FENCE : OnFail.BLOCK;
     }
     return OnFail.RESTART;

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -195,10 +196,10 @@ public final class ResourceStatus {
   boolean hasFailedToStart() {
     return histories.values().stream()
             .flatMap(history -> history.entries().stream())
-            .anyMatch(one -> one.isLastFailure() && one.task().equals("start"))
+            .anyMatch(one -> one.isLastFailure() && one.task() == Task.START)
         && running.stream()
             .flatMap(node -> lastCall(node).stream())
-            .filter(last -> last.status() != OperationRecord.PENDING && !last.task().equals("stop"))
+            .filter(last -> last.status() != OperationRecord.PENDING && last.task() != Task.STOP)
             .noneMatch(
                 last -> last.rc() == OcfResult.OK && !last.xml().has(HistoryEntry.PROJECTED));
   }
@@ -217,9 +218,9 @@ public final class ResourceStatus {
             .filter(last -> last.status() != OperationRecord.PENDING && last.rc() != OcfResult.OK)
             .map(HistoryEntry::task)
             .anyMatch(task ->
-                task.equals("start")
-                    || task.equals("migrate_from")
-                    || (task.equals("promote") && goal == Role.PROMOTED));
+                task == Task.START
+                    || task == Task.MIGRATE_FROM
+                    || (task == Task.PROMOTE && goal == Role.PROMOTED));
   }
 
   /** Whether it counts as active on a node only because its probe has failed there. */

@@ -6,6 +6,7 @@ import io.systole.cib.history.DutySection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,7 @@ final class ResultReader {
 
   /** The resource has to be stopped, but no failure is counted. It is not multiply active. */
   private static void doubted(Outcome outcome, HistoryEntry entry) {
-    if (entry.task().equals("promote")) {
+    if (entry.task() == Task.PROMOTE) {
       outcome.role(Role.PROMOTED);
     }
     activateIfLess(outcome);
@@ -145,10 +146,9 @@ final class ResultReader {
   }
 
   private static boolean isInformative(HistoryEntry entry) {
-    return switch (entry.task()) {
-      case "notify", "meta-data" -> false;
-      default -> entry.status() >= OperationRecord.PENDING;
-    };
+    return entry.task() != Task.NOTIFY
+        && !entry.operation().equals("meta-data")
+        && entry.status() >= OperationRecord.PENDING;
   }
 
   private static HistoryEntry withoutDegradation(HistoryEntry entry) {
@@ -207,7 +207,7 @@ final class ResultReader {
 
   /** Marks a failure that a retry on this node cannot fix. */
   private HistoryEntry hard(Outcome outcome, HistoryEntry entry, boolean expired) {
-    if (entry.task().equals("stop") && !expired && !cluster.canFence(outcome.node)) {
+    if (entry.task() == Task.STOP && !expired && !cluster.canFence(outcome.node)) {
       outcome.resource.status.managed = false;
       outcome.resource.status.blocked = true;
     }
@@ -218,7 +218,7 @@ final class ResultReader {
     HistoryEntry last = outcome.lastFailure;
     boolean answered =
         last != null
-            && last.task().equals(entry.task())
+            && last.operation().equals(entry.operation())
             && last.intervalMillis() == entry.intervalMillis()
             && (last.isOfSameOrder(entry) || HistoryEntry.compareAge(last, entry) > 0);
     if (answered) {
@@ -226,12 +226,12 @@ final class ResultReader {
     }
     ResourceStatus status = outcome.resource.status;
     switch (entry.task()) {
-      case "start" -> {
+      case START -> {
         status.startPending = true;
         outcome.activate();
       }
-      case "promote" -> outcome.role(Role.PROMOTED);
-      case "migrate_to" -> {
+      case PROMOTE -> outcome.role(Role.PROMOTED);
+      case MIGRATE_TO -> {
         Node target = cluster.node(entry.xml().attribute("migrate_target", ""));
         if (outcome.node.unclean && target != null) {
           status.requireStop(target);
@@ -242,7 +242,7 @@ final class ResultReader {
       }
     }
     if (status.pendingTask.isEmpty() && !entry.isProbe()) {
-      status.pendingTask = entry.task();
+      status.pendingTask = entry.operation();
       status.pendingNode = outcome.node;
     }
   }
@@ -255,28 +255,28 @@ final class ResultReader {
       clears = true;
     } else {
       switch (entry.task()) {
-        case "monitor" -> {
+        case MONITOR -> {
           HistoryEntry last = outcome.lastFailure;
           clears = last != null && last.key().equals(entry.key()) && !isOwedRecovery(outcome);
           activateIfLess(outcome);
         }
-        case "start", "migrate_from" -> {
+        case START, MIGRATE_FROM -> {
           outcome.role(Role.STARTED);
           clears = true;
         }
-        case "stop" -> {
+        case STOP -> {
           outcome.role(Role.STOPPED);
           clears = true;
         }
-        case "promote" -> {
+        case PROMOTE -> {
           outcome.role(Role.PROMOTED);
           clears = true;
         }
-        case "demote" -> {
+        case DEMOTE -> {
           clears = outcome.onFail == OnFail.DEMOTE || wasRecovered(outcome.lastFailure, entry);
           outcome.role(Role.UNPROMOTED);
         }
-        case "migrate_to" -> {
+        case MIGRATE_TO -> {
           clears = wasRecovered(outcome.lastFailure, entry);
           migrations.sent(outcome, entry, from -> isFailedHandover(outcome, from));
         }
@@ -321,14 +321,14 @@ final class ResultReader {
   // Failures
 
   private OnFail onFail(Outcome outcome, HistoryEntry entry) {
-    int counted = counted(outcome, entry.task(), entry.intervalMillis());
-    OnFail own = metas.onFail(outcome.resource, entry.task(), entry.intervalMillis(), counted);
-    return entry.task().equals("demote") && own != OnFail.IGNORE ? escalated(outcome, own) : own;
+    int counted = counted(outcome, entry.operation(), entry.intervalMillis());
+    OnFail own = metas.onFail(outcome.resource, entry.operation(), entry.intervalMillis(), counted);
+    return entry.task() == Task.DEMOTE && own != OnFail.IGNORE ? escalated(outcome, own) : own;
   }
 
   /** A failure in a recovery takes the place of the one that has led to it, but not its count. */
   private OnFail escalated(Outcome outcome, OnFail own) {
-    OnFail worst = Comparators.max(own, escalation(outcome, "promote", 0));
+    OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
     for (Operation operation : outcome.resource.operations) {
       if (operation.intervalMillis() > 0) {
         worst =
@@ -352,7 +352,7 @@ final class ResultReader {
 
   /** Whether a new host could not connect, in a live plan and with the default {@code on-fail}. */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
-    return entry.task().equals("migrate_from")
+    return entry.task() == Task.MIGRATE_FROM
         && !isAsExpected(entry)
         && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         && onFail(outcome, entry) == OnFail.RESET_REMOTE;
@@ -365,7 +365,7 @@ final class ResultReader {
       migrations.notHandedOver(outcome, entry);
       return;
     }
-    boolean stop = entry.task().equals("stop");
+    boolean stop = entry.task() == Task.STOP;
     if (configured == OnFail.IGNORE || (configured == OnFail.RESTART_CONTAINER && stop)) {
       succeeded(outcome, entry, entry.targetRc());
       outcome.resource.status.ignoresFailure = true;
@@ -374,7 +374,7 @@ final class ResultReader {
         worsen(outcome, configured);
       }
       OnFail replaced = escalated(outcome, OnFail.IGNORE);
-      if ((stop || entry.task().equals("demote")) && replaced.compareTo(OnFail.BAN) >= 0) {
+      if ((stop || entry.task() == Task.DEMOTE) && replaced.compareTo(OnFail.BAN) >= 0) {
         worsen(outcome, replaced);
       }
       return;
@@ -384,7 +384,7 @@ final class ResultReader {
       ban(
           blamed(outcome.resource),
           outcome.node,
-          "its " + entry.task() + " failed there with an error that a retry does not cure");
+          "its " + entry.operation() + " failed there with an error that a retry does not cure");
     } else if (entry.status() == OperationRecord.ERROR_FATAL) {
       ban(blamed(outcome.resource), null, "its configuration cannot work anywhere");
     }
@@ -408,11 +408,11 @@ final class ResultReader {
     }
     worsen(outcome, configured);
     switch (entry.task()) {
-      case "stop" -> ban(cluster.namesakes(resource), outcome.node, "a stop failed there");
-      case "migrate_to" -> migrations.notSent(outcome, entry);
-      case "migrate_from" -> migrations.notReceived(outcome, entry);
-      case "promote" -> outcome.role(Role.PROMOTED);
-      case "demote" -> {
+      case STOP -> ban(cluster.namesakes(resource), outcome.node, "a stop failed there");
+      case MIGRATE_TO -> migrations.notSent(outcome, entry);
+      case MIGRATE_FROM -> migrations.notReceived(outcome, entry);
+      case PROMOTE -> outcome.role(Role.PROMOTED);
+      case DEMOTE -> {
         if (configured == OnFail.BLOCK) {
           outcome.role(Role.PROMOTED);
           outcome.nextRole(Role.STOPPED);
@@ -450,7 +450,7 @@ final class ResultReader {
     if (onFail == OnFail.RESET_REMOTE && outcome.resource.reconnectMillis > 0) {
       return Role.STOPPED;
     }
-    return entry.task().equals("promote") ? Role.UNPROMOTED : Role.STARTED;
+    return entry.task() == Task.PROMOTE ? Role.UNPROMOTED : Role.STARTED;
   }
 
   private static void worsen(Outcome outcome, OnFail configured) {

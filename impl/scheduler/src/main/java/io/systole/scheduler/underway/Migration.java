@@ -8,6 +8,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ public record Migration(
             .collect(toImmutableList());
     Digests.Change change =
         entries.stream()
-            .filter(one -> one.call().is("migrate_to"))
+            .filter(one -> one.call().is(Task.MIGRATE_TO))
             .findFirst()
             .map(underWay::changeSince)
             .orElse(Digests.Change.SAME);
@@ -60,32 +61,32 @@ public record Migration(
   }
 
   /** The repetition of a lost operation takes its place. */
-  public Optional<Intent> entry(String operation) {
+  public Optional<Intent> entry(Task task) {
     return entries.stream()
-        .filter(one -> one.call().is(operation))
+        .filter(one -> one.call().is(task))
         .min(Comparator.comparing(one -> one.stage() == Intent.Stage.LOST));
   }
 
   boolean hasArrived() {
-    return entry("migrate_from").filter(from -> from.stage() == Intent.Stage.DONE).isPresent();
+    return entry(Task.MIGRATE_FROM).filter(from -> from.stage() == Intent.Stage.DONE).isPresent();
   }
 
   /** Whether the resource has arrived, and the maintenance of the source holds its stop back. */
   boolean isHalted(UnderWay underWay) {
     return hasArrived()
-        && entry("stop").isEmpty()
+        && entry(Task.STOP).isEmpty()
         && underWay.isReachable(source)
         && underWay.subjects().node(source).maintenance();
   }
 
   /** Whether the resource can still arrive on the target, or has arrived there. */
   boolean canGoOn(UnderWay underWay) {
-    boolean arrives = entry("migrate_from").isPresent();
+    boolean arrives = entry(Task.MIGRATE_FROM).isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
         && entries.stream()
             .noneMatch(
-                one -> one.call().is("stop") && !(arrives && one.call().node().equals(source)))
+                one -> one.call().is(Task.STOP) && !(arrives && one.call().node().equals(source)))
         && (arrives
             || (underWay.isReachable(source)
                 && change != Digests.Change.RESTART
@@ -94,7 +95,7 @@ public record Migration(
 
   /** After a new connection, a source only reports that it may hold the resource. */
   private boolean mayHaveStayed(UnderWay underWay) {
-    return entry("migrate_to").filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
+    return entry(Task.MIGRATE_TO).filter(to -> to.stage() == Intent.Stage.DONE).isPresent()
         && Sighting.of(
                 source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
             .flatMap(Sighting::role)
@@ -116,12 +117,11 @@ public record Migration(
         underWay.isReachable(source)
             ? subjects.last(resource, subjects.node(source))
             : Optional.empty();
-    if (entry("migrate_to").isPresent() && last.filter(this::isForeign).isPresent()) {
+    if (entry(Task.MIGRATE_TO).isPresent() && last.filter(this::isForeign).isPresent()) {
       return true;
     }
     boolean refreshed =
-        underWay.isReachable(source)
-            && last.filter(one -> one.task().equals("migrate_to")).isEmpty();
+        underWay.isReachable(source) && last.filter(one -> one.task() == Task.MIGRATE_TO).isEmpty();
     boolean managed =
         subjects.named(resource).stream()
             .allMatch(one -> one.status().managed() || one.status().isHeld());

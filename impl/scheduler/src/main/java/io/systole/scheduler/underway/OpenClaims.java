@@ -9,6 +9,7 @@ import io.systole.cib.resources.IgnoredFailures;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -104,7 +105,7 @@ public record OpenClaims(
                   : !migration.hasArrived())
           .forEach(node -> places.add(place(migration.resource(), node)));
     }
-    for (Doubt doubt : underWay.doubts()) {
+    for (PossiblyActive doubt : underWay.doubts()) {
       doubt.openNodes(underWay).forEach(node -> places.add(place(doubt.call().resource(), node)));
     }
     return places;
@@ -182,7 +183,7 @@ public record OpenClaims(
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
         && Sighting.last(history)
-            .filter(last -> last.operation().equals("migrate_to") && last.isAsExpected())
+            .filter(last -> last.task() == Task.MIGRATE_TO && last.isAsExpected())
             .isPresent();
   }
 
@@ -202,12 +203,12 @@ public record OpenClaims(
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
     // An expired failure of a migration leaves nothing to recover from.
-    if ((last.operation().startsWith("migrate_") && (last.isAsExpected() || active.isPresent()))
+    if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
     }
     boolean probeHasFailed =
-        last.operation().equals("monitor") && !last.isAsExpected() && !findsActive(last);
+        last.task() == Task.MONITOR && !last.isAsExpected() && !findsActive(last);
     boolean untouchable = active.filter(one -> !one.status().managed()).isPresent();
     (probeHasFailed || untouchable ? doubted : probed).add(open);
   }
@@ -231,9 +232,9 @@ public record OpenClaims(
   /** A probe would hide a failure or a migration, which the plan recovers from in its own way. */
   private static boolean asksForProbe(UnderWay underWay, Open open, Element history) {
     ClusterState present = underWay.present();
-    return switch (Sighting.last(history).map(OperationRecord::operation).orElse("")) {
-      case "migrate_to", "migrate_from" -> false;
-      case "monitor", "stop", "demote" ->
+    return switch (Sighting.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
+      case MIGRATE_TO, MIGRATE_FROM -> false;
+      case MONITOR, STOP, DEMOTE ->
           Sighting.of(
                   open.claim.node(),
                   history,

@@ -10,6 +10,7 @@ import io.systole.cib.history.Sighting;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -65,7 +66,7 @@ public final class Projection {
   }
 
   /** A planned change of a role. */
-  public record Step(Resource resource, String task, Node node) {}
+  public record Step(Resource resource, Task task, Node node) {}
 
   /** The CIB of a cluster after these steps. */
   public static Element after(ClusterState cluster, List<Step> steps) {
@@ -85,28 +86,27 @@ public final class Projection {
     if (!call.hasEffect()) {
       return;
     }
-    if (call.is("notify") || !underWay.isForeseen(intent)) {
+    if (call.is(Task.NOTIFY) || !underWay.isForeseen(intent)) {
       change(call, call.node(), history -> history);
       return;
     }
-    String operation =
-        call.changesRole() ? call.operation() : isPromoted(call) ? "promote" : "start";
-    String lock = call.is("stop") ? intent.meta(Intent.LOCK) : "";
+    Task task = call.changesRole() ? call.task() : isPromoted(call) ? Task.PROMOTE : Task.START;
+    String lock = call.is(Task.STOP) ? intent.meta(Intent.LOCK) : "";
     change(
         call,
         call.node(),
         history -> {
-          Element own = call.is("start") ? withAgent(history, call) : history;
+          Element own = call.is(Task.START) ? withAgent(history, call) : history;
           return after(
               lock.isEmpty() ? own.without(Intent.LOCK) : own.with(Intent.LOCK, lock),
-              operation,
+              task,
               call.node());
         });
     stamp(call, call.node(), HistoryEntry.AWAITED, intent.key().toString());
     String digest = intent.details().digest();
     if (parameters == Parameters.AS_ORDERED
         && !digest.isEmpty()
-        && (call.is("start") || call.is("promote"))) {
+        && (call.is(Task.START) || call.is(Task.PROMOTE))) {
       stamp(call, call.node(), "op-digest", digest);
     }
   }
@@ -131,18 +131,18 @@ public final class Projection {
   private void add(Migration migration) {
     Intent.Call call = migration.entries().getFirst().call();
     if (!underWay.isDown(migration.source())) {
-      change(call, migration.source(), history -> after(history, "stop", migration.source()));
+      change(call, migration.source(), history -> after(history, Task.STOP, migration.source()));
     }
-    if (migration.entry("migrate_from").filter(from -> !from.isOpen()).isEmpty()) {
-      change(call, migration.target(), history -> after(history, "start", migration.target()));
+    if (migration.entry(Task.MIGRATE_FROM).filter(from -> !from.isOpen()).isEmpty()) {
+      change(call, migration.target(), history -> after(history, Task.START, migration.target()));
       migration
-          .entry("migrate_from")
+          .entry(Task.MIGRATE_FROM)
           .ifPresent(
               from -> stamp(call, migration.target(), HistoryEntry.AWAITED, from.key().toString()));
     }
   }
 
-  private void add(Doubt doubt) {
+  private void add(PossiblyActive doubt) {
     for (NodeName node : doubt.openNodes(underWay)) {
       doubt(doubt.call(), node, doubt.mayBePromoted(underWay));
     }
@@ -168,7 +168,7 @@ public final class Projection {
             history
                 .withoutChildren(entry -> isMigrated(new OperationRecord(entry)))
                 .plus(
-                    entry(history, promoted ? "promote" : "start", node)
+                    entry(history, promoted ? Task.PROMOTE : Task.START, node)
                         .with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
   }
 
@@ -177,11 +177,12 @@ public final class Projection {
   }
 
   private static Intent.Call call(String name, Resource resource, NodeName node) {
-    return new Intent.Call(name, StatusHistories.agentOf(resource.xml()), "start", 0, node, node);
+    return new Intent.Call(
+        name, StatusHistories.agentOf(resource.xml()), Task.START.word(), 0, node, node);
   }
 
   private static boolean isMigrated(OperationRecord entry) {
-    return entry.operation().startsWith("migrate_") && entry.isAsExpected();
+    return entry.task().migrates() && entry.isAsExpected();
   }
 
   /** A reload is recorded as the start or promotion that has led to the present role. */
@@ -197,21 +198,21 @@ public final class Projection {
    * The monitors end with a change of the role. The entry before a demotion stays: it proves that
    * an older failure was recovered from.
    */
-  private Element after(Element history, String operation, NodeName node) {
+  private Element after(Element history, Task task, NodeName node) {
     return history
         .withoutChildren(entry ->
             !entry.id().endsWith("_last_failure_0")
-                && (!operation.equals("demote") || new OperationRecord(entry).intervalMillis() > 0))
-        .plus(entry(history, operation, node));
+                && (task != Task.DEMOTE || new OperationRecord(entry).intervalMillis() > 0))
+        .plus(entry(history, task, node));
   }
 
-  private Element entry(Element history, String operation, NodeName node) {
+  private Element entry(Element history, Task task, NodeName node) {
     int call =
         OperationRecord.in(history).stream().mapToInt(OperationRecord::callId).reduce(0, Math::max);
     return Element.builder(OperationRecord.TAG)
         .attribute("id", history.id() + "_projected_" + (call + 1))
-        .attribute("operation_key", history.id() + "_" + operation + "_0")
-        .attribute("operation", operation)
+        .attribute("operation_key", history.id() + "_" + task + "_0")
+        .attribute("operation", task.word())
         .attribute(
             "transition-key", new TransitionKey(0, -1, OcfResult.OK, "projection").toString())
         .attribute("on_node", node.value())

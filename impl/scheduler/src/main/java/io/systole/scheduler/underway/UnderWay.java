@@ -15,6 +15,7 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
@@ -37,7 +38,7 @@ public final class UnderWay {
   private final ImmutableList<Claim> claims;
   private final ImmutableListMultimap<String, Intent> byResource;
   private final List<Migration> migrations = new ArrayList<>();
-  private final List<Doubt> doubts = new ArrayList<>();
+  private final List<PossiblyActive> doubts = new ArrayList<>();
   private final Set<Intent> ofMigrations = new LinkedHashSet<>();
 
   private UnderWay(ClusterState present, ImmutableList<Intent> entries) {
@@ -80,7 +81,7 @@ public final class UnderWay {
                 .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
                 .filter(one ->
                     isInDoubt(one)
-                        || (one.kept() && (one.call().is("stop") || one.call().is("demote"))))
+                        || (one.kept() && (one.call().is(Task.STOP) || one.call().is(Task.DEMOTE))))
                 .collect(toImmutableList());
         taken.addAll(related);
         doubt(ImmutableList.of(intent.call().node()), related);
@@ -93,7 +94,7 @@ public final class UnderWay {
   private void doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
     AgentName agent = related.getFirst().call().agent();
     if (!agent.isFenceDevice() && !agent.isConnection()) {
-      doubts.add(new Doubt(nodes, related));
+      doubts.add(new PossiblyActive(nodes, related));
     }
   }
 
@@ -159,7 +160,7 @@ public final class UnderWay {
     return migrations;
   }
 
-  public List<Doubt> doubts() {
+  public List<PossiblyActive> doubts() {
     return doubts;
   }
 
@@ -251,11 +252,12 @@ public final class UnderWay {
     String inUse = claim.digest().isEmpty() ? digestOfSource(claim) : claim.digest();
     Digests digests = digests();
     return Sighting.last(history)
-        .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.OK)
+        .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.OK)
         .map(OperationRecord::element)
         .filter(probe -> !inUse.isEmpty() && !probe.attribute("op-digest", "").equals(inUse))
         .map(probe ->
-            HistoryEntry.of(probe.with("operation", "migrate_to").with("op-digest", inUse)))
+            HistoryEntry.of(
+                probe.with("operation", Task.MIGRATE_TO.word()).with("op-digest", inUse)))
         .filter(sent ->
             present.nodes().stream()
                 .noneMatch(
@@ -273,7 +275,7 @@ public final class UnderWay {
         .map(node -> StatusHistories.of(present.cib(), claim.resource(), new NodeName(node.name())))
         .filter(history -> history.has(Sighting.CLAIM))
         .flatMap(history -> Sighting.last(history).stream())
-        .filter(last -> last.operation().equals("monitor") && last.rc() == OcfResult.NOT_RUNNING)
+        .filter(last -> last.task() == Task.MONITOR && last.rc() == OcfResult.NOT_RUNNING)
         .map(last -> last.element().attribute("op-digest", ""))
         .findFirst()
         .orElse("");

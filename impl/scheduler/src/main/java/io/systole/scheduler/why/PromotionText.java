@@ -14,7 +14,7 @@ final class PromotionText {
 
   private PromotionText() {}
 
-  static String of(Plan plan, Resource instance, Promotion promotion, Evidence evidence) {
+  static String of(Plan plan, Resource instance, Promotion promotion, CitedElements evidence) {
     Resource clone = instance.top();
     String score = Score.text(promotion.score());
     String not = instance.id() + " is not promoted: ";

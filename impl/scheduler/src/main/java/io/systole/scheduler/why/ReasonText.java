@@ -1,5 +1,6 @@
 package io.systole.scheduler.why;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.ActionReason.Simple;
 import io.systole.scheduler.state.Resource;
@@ -32,13 +33,13 @@ final class ReasonText {
   private static String ordered(ActionReason.Ordered reason) {
     Resource resource = reason.resource();
     if (resource == null) {
-      String step = "it depends on " + stepOfCluster(reason.task());
+      String step = "it depends on " + stepOfCluster(reason.operation());
       return reason.consequence() == ActionReason.Consequence.UNRUNNABLE
           ? step + ", which is not possible"
           : step;
     }
     String about = resource.id();
-    String done = done(reason.task());
+    String done = done(reason.operation());
     return switch (reason.consequence()) {
       case REQUIRED -> about + " is " + done + ", and it depends on that";
       case UNRUNNABLE -> about + " cannot be " + done;
@@ -47,22 +48,22 @@ final class ReasonText {
   }
 
   /** An action that belongs to no resource. */
-  private static String stepOfCluster(String task) {
-    return switch (task) {
-      case "stonith" -> "the fencing or unfencing of a node";
-      case "do_shutdown" -> "the shutdown of a node";
-      default -> "an action of other resources (" + task + ")";
+  private static String stepOfCluster(String operation) {
+    return switch (Task.of(operation)) {
+      case FENCE -> "the fencing or unfencing of a node";
+      case SHUTDOWN -> "the shutdown of a node";
+      default -> "an action of other resources (" + operation + ")";
     };
   }
 
-  private static String done(String task) {
-    return switch (task) {
-      case "start", "running" -> "started";
-      case "stop", "stopped" -> "stopped";
-      case "promote", "promoted" -> "promoted";
-      case "demote", "demoted" -> "demoted";
-      case "monitor" -> "probed";
-      default -> "done (" + task + ")";
+  private static String done(String operation) {
+    return switch (Task.of(operation)) {
+      case START, STARTED -> "started";
+      case STOP, STOPPED -> "stopped";
+      case PROMOTE, PROMOTED -> "promoted";
+      case DEMOTE, DEMOTED -> "demoted";
+      case MONITOR -> "probed";
+      default -> "done (" + operation + ")";
     };
   }
 

@@ -1,6 +1,7 @@
 package io.systole.scheduler.why;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
@@ -16,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 /** Describes the plan for one primitive, and the reasons other than scores. */
 final class Verdict {
 
-  private static final List<String> TASKS =
-      List.of("stop", "start", "demote", "promote", "migrate_to", "reload-agent");
+  private static final List<Task> TASKS =
+      List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE, Task.MIGRATE_TO, Task.RELOAD_AGENT);
 
   private final Plan plan;
   private final OrderedActions ordered;
   private final Resource resource;
-  private final Evidence evidence;
+  private final CitedElements evidence;
   private final List<String> answer;
 
-  Verdict(Plan plan, Resource resource, Evidence evidence, List<String> answer) {
+  Verdict(Plan plan, Resource resource, CitedElements evidence, List<String> answer) {
     this.plan = plan;
     this.ordered = plan.ordered();
     this.resource = resource;
@@ -69,7 +70,7 @@ final class Verdict {
       if (next == null) {
         return id + " is stopped and stays so.";
       }
-      Action start = find("start", next);
+      Action start = find(Task.START, next);
       boolean possible = start != null && ordered.runnable(start);
       return possible
           ? id + " is stopped and will be started on " + next.name() + "."
@@ -79,7 +80,7 @@ final class Verdict {
       return id + " runs on " + where + " and has to be stopped.";
     }
     if (running.size() == 1 && running.getFirst() == next) {
-      Action start = find("start", next);
+      Action start = find(Task.START, next);
       boolean impossible = start != null && !ordered.optional(start) && !ordered.runnable(start);
       boolean restarts = start != null && !ordered.optional(start);
       if (impossible) {
@@ -90,7 +91,7 @@ final class Verdict {
     return id + " runs on " + where + " and moves to " + next.name() + ".";
   }
 
-  private @Nullable Action find(String task, @Nullable Node node) {
+  private @Nullable Action find(Task task, @Nullable Node node) {
     return ordered.actions().table().first(resource, task, 0, node);
   }
 
@@ -144,7 +145,7 @@ final class Verdict {
 
   /** Why something is done, or cannot be. */
   private void actions() {
-    for (String task : TASKS) {
+    for (Task task : TASKS) {
       for (Action action : ordered.actions().table().of(resource, task, 0)) {
         ActionReason reason = ordered.reason(action);
         if (ordered.optional(action) || reason == Simple.NONE || reason == Simple.NO_NODE) {
@@ -163,11 +164,11 @@ final class Verdict {
     }
   }
 
-  private static String verb(String task) {
+  private static String verb(Task task) {
     return switch (task) {
-      case "migrate_to" -> "migrate";
-      case "reload-agent" -> "reload";
-      default -> task;
+      case MIGRATE_TO -> "migrate";
+      case RELOAD_AGENT -> "reload";
+      default -> task.word();
     };
   }
 }

@@ -7,6 +7,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.secrets.Shown;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.state.Node;
@@ -27,14 +28,14 @@ public final class Why {
   private static final int MAX_NAMED = 3;
 
   private final Plan plan;
-  private final Evidence evidence;
+  private final CitedElements evidence;
   private final ScoreTables tables;
   private final List<String> answer = new ArrayList<>();
   private final List<Explanation.Table> shown = new ArrayList<>();
 
   private Why(Plan plan) {
     this.plan = plan;
-    this.evidence = new Evidence(plan);
+    this.evidence = new CitedElements(plan);
     this.tables = new ScoreTables(plan);
   }
 
@@ -91,7 +92,7 @@ public final class Why {
             : node.name() + " " + condition + ".");
     boolean fenced =
         plan.ordered().all().stream()
-            .anyMatch(a -> a.is("stonith") && a.node() == node && !plan.ordered().optional(a));
+            .anyMatch(a -> a.is(Task.FENCE) && a.node() == node && !plan.ordered().optional(a));
     if (fenced) {
       answer.add(
           "Its fencing is part of the present transition; what may have run there is started"

@@ -16,7 +16,7 @@ class ClonePointsTest {
   private static List<String> needed(CibBuilder cib) {
     return cib.to(Plans::explained).ordered().actions().table().all().stream()
         .filter(action -> action.key().startsWith("c_") && !action.optional())
-        .map(Action::task)
+        .map(Action::operation)
         .toList();
   }
 

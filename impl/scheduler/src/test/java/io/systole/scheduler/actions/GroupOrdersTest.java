@@ -27,7 +27,8 @@ class GroupOrdersTest {
   private static List<String> following(CibBuilder cib, String task, Relation relation) {
     return cib.to(Plans::explained).ordered().actions().orders().stream()
         .filter(order -> Order.has(order.flags(), relation))
-        .filter(order -> order.first().task().equals(task) && order.then().task().equals(task))
+        .filter(order ->
+            order.first().operation().equals(task) && order.then().operation().equals(task))
         .filter(order -> name(order.first()).equals("g"))
         .map(order -> name(order.then()))
         .toList();

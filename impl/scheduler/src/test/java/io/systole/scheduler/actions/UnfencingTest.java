@@ -102,7 +102,7 @@ class UnfencingTest {
     assertEquals(
         List.of("a_stop_0 n"),
         actions.orders().stream()
-            .filter(order -> order.then().task().equals("stonith"))
+            .filter(order -> order.then().operation().equals("stonith"))
             .filter(order -> Order.has(order.flags(), Relation.THEN_IMPLIES_FIRST))
             .map(order -> String.valueOf(order.first().action()))
             .toList());

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.kernel.Task;
 import io.systole.scheduler.Plans;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
@@ -199,7 +200,7 @@ class SingleStepsTest {
         List.of(),
         plan.graph().all().stream()
             .filter(
-                action -> action.is("notify") && !plan.graph().flags.has(action, Flags.OPTIONAL))
+                action -> action.is(Task.NOTIFY) && !plan.graph().flags.has(action, Flags.OPTIONAL))
             .toList());
   }
 }

@@ -117,7 +117,9 @@ class ConstraintReaderTest {
 
   private static String end(OrderConstraint.End end) {
     Resource resource = end.resource();
-    return resource == null ? end.task() + "(" + end.needed() + ")" : resource + "." + end.task();
+    return resource == null
+        ? end.operation() + "(" + end.needed() + ")"
+        : resource + "." + end.operation();
   }
 
   @ParameterizedTest

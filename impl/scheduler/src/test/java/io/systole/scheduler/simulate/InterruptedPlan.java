@@ -15,6 +15,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -64,7 +65,7 @@ public final class InterruptedPlan {
         Intent intent = intent(one);
         Intent.Call call = intent.call();
         String task =
-            call.is("notify")
+            call.is(Task.NOTIFY)
                 ? intent.meta("notify_type") + "-" + intent.meta("notify_operation")
                 : call.operation();
         calls.put(call.resource() + " " + task + " " + call.node(), one);

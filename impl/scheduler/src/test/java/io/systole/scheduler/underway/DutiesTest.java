@@ -16,6 +16,7 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plans;
 import io.systole.scheduler.state.ClusterState;
@@ -89,7 +90,7 @@ class DutiesTest {
     assertEquals(
         List.of("db pre-stop n1 [n2]", "db post-stop n1 [n2]"),
         ended(cluster.replanned()).stream()
-            .filter(one -> one.intent().call().is("notify"))
+            .filter(one -> one.intent().call().is(Task.NOTIFY))
             .map(one -> one.text().replaceFirst(" \\w+$", ""))
             .toList());
   }

@@ -9,6 +9,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +85,9 @@ record Ordered(Intent intent, ImmutableSortedMap<String, String> parameters) {
   String name() {
     Intent.Call call = intent.call();
     String task =
-        call.is("notify") ? meta("notify_type") + "-" + meta("notify_operation") : call.operation();
+        call.is(Task.NOTIFY)
+            ? meta("notify_type") + "-" + meta("notify_operation")
+            : call.operation();
     return call.resource() + " " + task + " " + call.node();
   }
 
@@ -94,7 +97,7 @@ record Ordered(Intent intent, ImmutableSortedMap<String, String> parameters) {
         Splitter.on(' ')
             .omitEmptyStrings()
             .splitToStream(
-                intent.call().is("notify")
+                intent.call().is(Task.NOTIFY)
                     ? meta("notify_" + meta("notify_operation") + "_uname")
                     : meta("migrate_target"))
             .sorted()

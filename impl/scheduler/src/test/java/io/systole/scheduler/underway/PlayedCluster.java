@@ -9,6 +9,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.StatusHistories;
+import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -137,7 +138,7 @@ final class PlayedCluster {
   /** An executor runs one call of a resource at a time, so no monitor ends after its stop. */
   private boolean isBehindMonitor(Ordered order) {
     Intent.Call call = order.intent().call();
-    return call.is("stop")
+    return call.is(Task.STOP)
         && running.values().stream()
             .takeWhile(one -> !one.equals(order))
             .map(one -> one.intent().call())
@@ -267,7 +268,9 @@ final class PlayedCluster {
     calls.add(order.intent().call());
     Synapse synapse = awaited.remove(key);
     Intent.Call call = order.intent().call();
-    if (synapse == null || call.is("delete") || (call.agent().isConnection() && call.is("start"))) {
+    if (synapse == null
+        || call.is(Task.DELETE)
+        || (call.agent().isConnection() && call.is(Task.START))) {
       plan();
     } else {
       confirm(synapse);

@@ -11,6 +11,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ final class Recorder {
   }
 
   private void connection(Intent.Call call) {
-    if (call.is("start") || call.is("migrate_from")) {
+    if (call.is(Task.START) || call.is(Task.MIGRATE_FROM)) {
       state(
           call.resource(),
           state ->
@@ -83,7 +84,7 @@ final class Recorder {
                   .with("in_ccm", "true")
                   .with("node_fenced", "0")
                   .with("connection_host", call.node().value()));
-    } else if (call.is("stop")) {
+    } else if (call.is(Task.STOP)) {
       state(
           call.resource(),
           state ->
@@ -198,12 +199,12 @@ final class Recorder {
     }
     boolean endsMonitors =
         ENDING_MONITORS.contains(call.operation())
-            || (call.is("migrate_to") && !call.agent().isConnection());
+            || (call.is(Task.MIGRATE_TO) && !call.agent().isConnection());
     Element kept =
         history.withoutChildren(one ->
             !isFailure(one) && (endsMonitors || new OperationRecord(one).intervalMillis() == 0));
     Element agent = StatusHistories.empty(call);
-    return (call.is("start")
+    return (call.is(Task.START)
             ? kept.without("provider").toBuilder().attributes(agent.attributes()).build()
             : kept)
         .plus(entry);

@@ -10,6 +10,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class RestLaws {
     for (Intent.Call call : cluster.calls()) {
       if (call.recurs()) {
         missing.getOrDefault(place(call), new TreeSet<>()).remove(call.intervalMillis());
-      } else if (call.is("start") || call.is("migrate_from") || call.is("promote")) {
+      } else if (call.is(Task.START) || call.is(Task.MIGRATE_FROM) || call.is(Task.PROMOTE)) {
         missing.put(place(call), intervals(cluster.cib(), call));
       } else if (call.changesRole()) {
         missing.remove(place(call));
@@ -56,7 +57,7 @@ final class RestLaws {
         .forEach(one ->
             monitors.put(
                 1000 * Long.parseLong(one.attribute("interval", "").replace("s", "")), one));
-    String roles = activation.is("promote") ? "Promoted|Master" : "";
+    String roles = activation.is(Task.PROMOTE) ? "Promoted|Master" : "";
     Set<Long> intervals = new TreeSet<>();
     monitors
         .asMap()
@@ -149,7 +150,7 @@ final class RestLaws {
 
   private static Set<String> takenDown(List<Intent.Call> calls) {
     return calls.stream()
-        .filter(one -> one.is("stop") || one.is("demote"))
+        .filter(one -> one.is(Task.STOP) || one.is(Task.DEMOTE))
         .map(RestLaws::place)
         .collect(toImmutableSet());
   }
@@ -169,7 +170,7 @@ final class RestLaws {
           for (Ordered rival : rivals) {
             cluster.running().stream()
                 .map(one -> one.intent().call())
-                .filter(one -> one.is("promote") && isRival(one, rival.intent().call()))
+                .filter(one -> one.is(Task.PROMOTE) && isRival(one, rival.intent().call()))
                 .forEach(one -> breaches.add("HASTE: " + place(one) + " before " + rival.name()));
           }
           for (Intent.Call call : List.copyOf(cluster.calls())) {
@@ -186,7 +187,7 @@ final class RestLaws {
   private static void addRivals(PlayedCluster cluster, Intent.Call scoring, List<Ordered> rivals) {
     List<Ordered> others =
         cluster.running().stream().filter(one -> isRival(one.intent().call(), scoring)).toList();
-    if (cluster.running().stream().noneMatch(one -> one.intent().call().is("promote"))) {
+    if (cluster.running().stream().noneMatch(one -> one.intent().call().is(Task.PROMOTE))) {
       others.stream().filter(one -> one.intent().call().recurs()).forEach(rivals::add);
     }
   }

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ResourceListing;
 import io.systole.scheduler.display.ResultWords;
@@ -124,7 +125,7 @@ record ResourceQueries(ResourceRequest request) {
     return all
         ? entries
         : entries.reversed().stream()
-            .takeWhile(entry -> !entry.task().equals("stop") || entry.rc() != 0)
+            .takeWhile(entry -> entry.task() != Task.STOP || entry.rc() != 0)
             .toList()
             .reversed();
   }

@@ -3,6 +3,7 @@ package io.systole.scheduler.underway;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import java.util.List;
 
 /**
@@ -12,14 +13,16 @@ import java.util.List;
  * @param entries the operations whose effect is not known, and the demotions and stops that were
  *     ordered since
  */
-public record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
+public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
   public Intent.Call call() {
     return entries.getFirst().call();
   }
 
   boolean mayBePromoted(UnderWay underWay) {
-    return entries.stream().anyMatch(one -> one.call().is("promote") || one.call().is("demote"))
-        && entries.stream().noneMatch(one -> one.call().is("demote") && !underWay.isInDoubt(one));
+    return entries.stream()
+            .anyMatch(one -> one.call().is(Task.PROMOTE) || one.call().is(Task.DEMOTE))
+        && entries.stream()
+            .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.isInDoubt(one));
   }
 
   /** The nodes that are not down, and where no stop has a result or is sure to get one. */
@@ -29,7 +32,7 @@ public record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries
         .filter(node ->
             entries.stream()
                 .noneMatch(one ->
-                    one.call().is("stop")
+                    one.call().is(Task.STOP)
                         && one.call().node().equals(node)
                         && !underWay.isInDoubt(one)))
         .toList();

@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Gathers the elements of the configuration that decided something. */
-final class Evidence {
+final class CitedElements {
 
   private final Map<String, Element> byId = new LinkedHashMap<>();
   private final Element configuration;
   private final Set<Element> found = new LinkedHashSet<>();
 
-  Evidence(Plan plan) {
+  CitedElements(Plan plan) {
     this.configuration =
         plan.cluster().cib().child("configuration").orElse(Element.of("configuration"));
     configuration
