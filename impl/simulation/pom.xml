@@ -73,4 +73,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The simulator's engine has to pass the same contract test as the real engines. -->
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../cluster/src/test/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>io/systole/simulation/**/*.java</include>
+                <include>io/systole/cluster/EngineContract.java</include>
+                <include>io/systole/cluster/EngineHarness.java</include>
+                <include>io/systole/cluster/Recorder.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,5 +1,7 @@
 package io.systole.refinement;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -157,11 +159,6 @@ class ArchitectureTest {
         || Rules.isIn(type, HOUSE + ".scheduler.simulate");
   }
 
-  /** The XML parser reads from a stream that it is given; that it opens none, its own rule says. */
-  private static boolean readsStreams(JavaClass type) {
-    return isShell(type) || Rules.isIn(type, HOUSE + ".xml");
-  }
-
   static Stream<Arguments> directions() {
     return KNOWN.entrySet().stream()
         .map(entry ->
@@ -287,8 +284,10 @@ class ArchitectureTest {
   }
 
   static Stream<Arguments> coreRules() {
-    DescribedPredicate<JavaClass> cores = Rules.in(CORES, ArchitectureTest::isShell);
-    DescribedPredicate<JavaClass> quiet = Rules.in(CORES, ArchitectureTest::readsStreams);
+    DescribedPredicate<JavaClass> cores =
+        Rules.in(CORES, ArchitectureTest::isShell).or(Rules.usedByMachines(HOUSE_CLASSES));
+    // The XML parser reads from a stream that it is given. Another rule checks that it opens none.
+    DescribedPredicate<JavaClass> quiet = cores.and(not(resideInAPackage(HOUSE + ".xml")));
     DescribedPredicate<JavaClass> all = Rules.in(ImmutableList.of(HOUSE), c -> false);
     return rules(cores, quiet, all).entrySet().stream()
         .map(entry -> Arguments.of(entry.getKey(), entry.getValue()));

@@ -8,9 +8,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.graph.Traverser;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaParameterizedType;
@@ -226,6 +228,21 @@ final class Rules {
   static DescribedPredicate<JavaClass> in(ImmutableList<String> roots, Predicate<JavaClass> but) {
     return describe(
         "are in " + roots, c -> roots.stream().anyMatch(root -> isIn(c, root)) && !but.test(c));
+  }
+
+  /** All machines, in whatever package, and the classes that they use directly or indirectly. */
+  static DescribedPredicate<JavaClass> usedByMachines(JavaClasses house) {
+    Traverser<JavaClass> uses =
+        Traverser.forGraph(user ->
+            user.getDirectDependenciesFromSelf().stream()
+                .map(use -> use.getTargetClass().getBaseComponentType())
+                .filter(target -> house.contain(target.getName()))
+                .toList());
+    ImmutableSet<JavaClass> used =
+        ImmutableSet.copyOf(
+            uses.breadthFirst(
+                house.stream().filter(type -> type.isAssignableTo(Machine.class)).toList()));
+    return describe("are used by a machine", used::contains);
   }
 
   static boolean isIn(JavaClass type, String root) {

@@ -3,6 +3,7 @@ package io.systole.agents;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.Hashing;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Task;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
@@ -52,5 +53,10 @@ public record AgentCall(
 
   boolean isPreview() {
     return parameters.containsKey(PREVIEW);
+  }
+
+  /** The kind of the action. */
+  public Task task() {
+    return Task.of(action);
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import io.systole.kernel.Task;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -83,7 +84,7 @@ public final class AgentLogFile {
       return result;
     }
     boolean active =
-        !action.equals("stop")
+        Task.of(action) != Task.STOP
             && !action.equals("meta-data")
             && !file.toString().endsWith(PREVIEW + ".log")
             && result.exitCode() != OcfExitCode.NOT_RUNNING.code();

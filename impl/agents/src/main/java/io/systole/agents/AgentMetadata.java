@@ -2,6 +2,7 @@ package io.systole.agents;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -116,8 +117,10 @@ public record AgentMetadata(
         .map(action ->
             ImmutableSortedSet.copyOf(
                 parameters.stream()
-                    .filter(
-                        p -> action.equals("reload") ? !p.uniqueGroup().isEmpty() : !p.reloadable())
+                    .filter(p ->
+                        Task.of(action) == Task.RELOAD
+                            ? !p.uniqueGroup().isEmpty()
+                            : !p.reloadable())
                     .map(Parameter::name)
                     .toList()));
   }

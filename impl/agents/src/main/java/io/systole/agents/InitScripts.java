@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.CommandResult.Ending;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ final class InitScripts {
               OcfExitCode.INSUFFICIENT_PRIVILEGES,
               script + " may not be executed; give it mode 755"));
     }
-    String action = call.action().equals("monitor") ? "status" : call.action();
+    String action = call.task() == Task.MONITOR ? "status" : call.action();
     CommandRun run =
         commands.start(
             new Command(
@@ -160,7 +161,7 @@ final class InitScripts {
   private static AgentResult changed(CommandResult command, String action) {
     int code = command.exitCode();
     if (code == OcfExitCode.OK.code()
-        || (action.equals("stop") && code == OcfExitCode.NOT_RUNNING.code())) {
+        || (Task.of(action) == Task.STOP && code == OcfExitCode.NOT_RUNNING.code())) {
       return with(command, OcfExitCode.OK, "");
     }
     OcfExitCode meaning =

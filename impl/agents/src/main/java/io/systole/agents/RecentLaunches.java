@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import io.systole.kernel.Task;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ final class RecentLaunches {
   /** The launch that was made for an equal call of the same program, or else a new one. */
   synchronized CommandRunner.Launch of(
       AgentCall call, Path program, Supplier<CommandRunner.Launch> make) {
-    if (!call.action().equals("monitor")) {
+    if (call.task() != Task.MONITOR) {
       return make.get();
     }
     Recent recent = byMark.get(call.mark());

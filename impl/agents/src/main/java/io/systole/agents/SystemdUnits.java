@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.systemd.Systemd;
 import io.systole.agents.systemd.SystemdException;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class SystemdUnits {
     }
     if (!Files.isDirectory(settings.units())) {
       // Without systemd no unit runs, so a stop succeeds. A failed stop would get the node fenced.
-      return action.equals("stop")
+      return Task.of(action) == Task.STOP
           ? AgentRun.ended(result(OcfExitCode.OK, ""))
           : AgentRunner.notInstalled(
               String.format(
@@ -247,7 +248,7 @@ final class SystemdUnits {
       Element.Builder one =
           Element.builder("action").attribute("name", action).attribute("timeout", "100s");
       actions.child(
-          action.equals("monitor") ? one.attribute("interval", "60s").build() : one.build());
+          Task.of(action) == Task.MONITOR ? one.attribute("interval", "60s").build() : one.build());
     }
     return Element.builder("resource-agent")
         .attribute("name", unit)

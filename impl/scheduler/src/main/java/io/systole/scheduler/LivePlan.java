@@ -104,7 +104,7 @@ public final class LivePlan {
       plan = beside(claims);
     }
     List<OpenClaims.Open> unsettled = plan.ordered().unsettledClaims();
-    return unsettled.isEmpty() ? plan : beside(claims.doubting(unsettled));
+    return unsettled.isEmpty() ? plan : beside(claims.assumingActive(unsettled));
   }
 
   private Plan beside(OpenClaims claims) {

@@ -1,8 +1,8 @@
 package io.systole.simulation;
 
-import io.systole.cluster.inprocess.InProcessNetwork;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
+import io.systole.simulation.engine.InProcessNetwork;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,7 +2,7 @@ package io.systole.simulation;
 
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
-import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.simulation.engine.InProcessEngine;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcException;
+import io.systole.simulation.engine.InProcessEngine;
 import io.systole.xml.Element;
 import java.time.Duration;
 

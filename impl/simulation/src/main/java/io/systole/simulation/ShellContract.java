@@ -1,6 +1,5 @@
 package io.systole.simulation;
 
-import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.kernel.Durable;
 import io.systole.kernel.Trace;
 import io.systole.protocol.cib.CibEffect;
@@ -12,6 +11,7 @@ import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.fencing.FencingEffect;
 import io.systole.protocol.fencing.FencingEvent;
+import io.systole.simulation.engine.VirtualTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
-import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Datagrams;
+import io.systole.simulation.engine.InProcessEngine;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

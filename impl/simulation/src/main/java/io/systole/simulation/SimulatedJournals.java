@@ -1,11 +1,11 @@
 package io.systole.simulation;
 
-import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
 import io.systole.node.journal.JournalCodec;
 import io.systole.node.journal.JournalEntry;
 import io.systole.node.journal.RunMark;
+import io.systole.simulation.engine.VirtualTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

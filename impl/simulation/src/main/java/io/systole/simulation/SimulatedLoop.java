@@ -1,8 +1,8 @@
 package io.systole.simulation;
 
 import com.google.common.collect.Comparators;
-import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.EventLoop;
+import io.systole.simulation.engine.InProcessEngine;
 import java.time.Duration;
 
 /** Gives the event loop of a simulated process its turns, under virtual time. */

@@ -1,7 +1,6 @@
 package io.systole.simulation;
 
 import com.google.common.base.Preconditions;
-import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.Conversation;
 import io.systole.ipc.Credentials;
@@ -9,6 +8,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
+import io.systole.simulation.engine.InProcessEngine;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
-import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.daemons.supervisor.NodeHost;
+import io.systole.simulation.engine.VirtualTime;
 import java.time.Duration;
 
 /**

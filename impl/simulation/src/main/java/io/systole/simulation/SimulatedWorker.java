@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
-import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Platform;
+import io.systole.simulation.engine.InProcessEngine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package io.systole.simulation;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.kernel.Refusal;
+import io.systole.simulation.engine.VirtualTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cluster.inprocess.Fault;
 import io.systole.protocol.fencing.FencingAction;
+import io.systole.simulation.engine.Fault;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;

@@ -171,7 +171,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
             .toList();
     boolean last = gone.containsAll(tail) && tail.size() < group.children().size();
     return last
-            && Preferences.of(cluster).orders().stream()
+            && Preferences.of(cluster).orderings().stream()
                 .anyMatch(order -> group.top().equals(order.first().resource()))
         ? tail
         : List.of();

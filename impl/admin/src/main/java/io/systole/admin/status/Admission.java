@@ -7,10 +7,10 @@ import io.systole.admin.status.WaitingAction.Cause;
 import io.systole.admin.status.WaitingAction.Kind;
 import io.systole.admin.status.WaitingAction.Limit;
 import io.systole.cib.graph.LedgerMarks;
-import io.systole.cib.history.Intent;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.operations.ActionLimits;
 import io.systole.protocol.status.NodePlaces;
 import io.systole.scheduler.state.ClusterState;
@@ -70,7 +70,7 @@ final class Admission {
         .map(limit -> Cause.ofLimit(limit, node))
         .or(() ->
             withoutController.stream()
-                .filter(_ -> Intent.Call.ACTIVATING.contains(operation))
+                .filter(_ -> Task.of(operation).activates())
                 .findFirst()
                 .map(name -> Cause.ofNode(Kind.CONTROLLER, name)));
   }

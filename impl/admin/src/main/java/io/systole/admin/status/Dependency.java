@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
-import io.systole.scheduler.preferences.OrderConstraint;
+import io.systole.scheduler.preferences.OrderingConstraint;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.ClusterState;
@@ -61,7 +61,7 @@ public record Dependency(
             .collect(Collectors.toSet());
     Map<Set<String>, Dependency> all = new LinkedHashMap<>();
     Stream.concat(
-            orders(preferences.orders()),
+            orders(preferences.orderings()),
             cluster.resources().stream()
                 .flatMap(resource -> preferences.dependsOn(resource).stream())
                 .map(Dependency::of))
@@ -72,8 +72,8 @@ public record Dependency(
   }
 
   /** An order for "some of these" leads through a point in time, which is no resource. */
-  private static Stream<Dependency> orders(List<OrderConstraint> orders) {
-    ListMultimap<String, OrderConstraint.End> beforePoint = ArrayListMultimap.create();
+  private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
+    ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();
     orders.stream()
         .filter(order -> order.then().resource() == null)
         .forEach(order -> beforePoint.put(order.then().operation(), order.first()));
@@ -86,7 +86,7 @@ public record Dependency(
                 .stream().flatMap(first -> of(order, first).stream()));
   }
 
-  private static Optional<Dependency> of(OrderConstraint order, OrderConstraint.End first) {
+  private static Optional<Dependency> of(OrderingConstraint order, OrderingConstraint.End first) {
     Resource primary = first.resource();
     Resource dependent = order.then().resource();
     if (primary == null || dependent == null) {

@@ -9,7 +9,7 @@ import com.google.common.graph.MutableGraph;
 import io.systole.admin.access.SavedCib;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ResourceOption;
-import io.systole.scheduler.preferences.OrderConstraint;
+import io.systole.scheduler.preferences.OrderingConstraint;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -61,12 +61,12 @@ public final class OrderLoops {
   }
 
   private Set<String> looping(ClusterState cluster) {
-    List<OrderConstraint> orders =
-        Preferences.of(cluster).orders().stream()
+    List<OrderingConstraint> orders =
+        Preferences.of(cluster).orderings().stream()
             .filter(order -> !point(order.first(), true).equals(point(order.then(), true)))
             .toList();
     cluster.resources().forEach(this::addBuiltIn);
-    for (OrderConstraint order : orders) {
+    for (OrderingConstraint order : orders) {
       waits.putEdge(point(order.first(), false), point(order.first(), true));
       waits.putEdge(point(order.first(), true), point(order.then(), false));
     }
@@ -76,7 +76,7 @@ public final class OrderLoops {
             waits.nodes().contains(point(order.then(), false))
                 && Graphs.reachableNodes(waits, point(order.then(), false))
                     .contains(point(order.first(), true)))
-        .map(OrderConstraint::id)
+        .map(OrderingConstraint::id)
         .collect(toImmutableSet());
   }
 
@@ -111,7 +111,7 @@ public final class OrderLoops {
     }
   }
 
-  private static Point point(OrderConstraint.End side, boolean end) {
+  private static Point point(OrderingConstraint.End side, boolean end) {
     Resource resource = side.resource();
     return new Point(resource == null ? "" : resource.configId(), side.operation(), end);
   }

@@ -11,6 +11,7 @@ import com.google.common.collect.Range;
 import com.google.common.primitives.Longs;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentRun;
+import io.systole.kernel.Task;
 import io.systole.posix.ProcessStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +33,9 @@ import java.util.stream.Collectors;
  * and the last clock tick of an operation. Other lines are ignored.
  */
 public final class StartTimes {
-  private static final ImmutableSet<String> STARTING =
-      ImmutableSet.of("start", "promote", "demote", "reload", "reload-agent", "migrate_from");
+  private static final ImmutableSet<Task> STARTING =
+      ImmutableSet.of(
+          Task.START, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT, Task.MIGRATE_FROM);
 
   /** The start, and the latest operations after it. */
   static final int MAX_SPANS = 8;
@@ -50,9 +52,9 @@ public final class StartTimes {
   /** Runs a call. Its result comes after its time was noted. */
   public AgentRun around(AgentCall call, Supplier<AgentRun> start) {
     try {
-      if (call.action().equals("stop")) {
+      if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
-      } else if (STARTING.contains(call.action())) {
+      } else if (STARTING.contains(call.task())) {
         // The file is made now, since the call may end after the node has stopped.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
@@ -88,7 +90,7 @@ public final class StartTimes {
   private void add(AgentCall call, long from) {
     try {
       List<Range<Long>> spans = new ArrayList<>();
-      if (!call.action().equals("start")) {
+      if (call.task() != Task.START) {
         spans.addAll(of(call.resource()));
       }
       if (spans.size() >= MAX_SPANS) {

@@ -21,6 +21,7 @@ import io.systole.cib.resources.OperationOptions;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,7 +83,7 @@ final class FailureOptions {
                     lenientFormat(
                         "fail-escalation=%s contradicts on-fail=%s", value, options.text(ON_FAIL)),
                     "remove on-fail")));
-    if (task.equals("monitor")
+    if (Task.of(task) == Task.MONITOR
         && options.number(MAX_FAIL_IGNORE) > 0
         && onFail.matches("ignore|nothing")) {
       findings.add(
@@ -103,14 +104,14 @@ final class FailureOptions {
         .map(one -> one.attribute("name", ""))
         .distinct()
         .map(task ->
-            new FailurePolicy(task, task.equals("monitor") ? 1 : 0, OptionValues.of(values)))
+            new FailurePolicy(task, Task.of(task) == Task.MONITOR ? 1 : 0, OptionValues.of(values)))
         .forEach(policy -> possible(place, policy));
   }
 
   private void possible(Place place, FailurePolicy policy) {
     OptionValues options = policy.options();
-    String task = policy.task();
-    if (!task.equals("monitor") && options.number(MAX_FAIL_IGNORE) > 0) {
+    String task = policy.operation();
+    if (Task.of(task) != Task.MONITOR && options.number(MAX_FAIL_IGNORE) > 0) {
       findings.add(
           place.error(
               "max-fail-ignore is for a monitor only: after an ignored failure of "
@@ -136,7 +137,7 @@ final class FailureOptions {
               lenientFormat(
                   "fail-escalation=%s is not possible after this %s",
                   options.text(FAIL_ESCALATION), task),
-              task.equals("stop")
+              Task.of(task) == Task.STOP
                   ? "write fence or block, since the resource may still run"
                   : "demote is for a promotion, and for the monitor of the promoted role"));
     }
@@ -186,7 +187,7 @@ final class FailureOptions {
         && !cluster.flag(ClusterOption.FENCING_ENABLED)) {
       return Optional.of("fail-escalation=fence cannot fence, because fencing is disabled");
     }
-    if (policy.task().equals("start")
+    if (policy.task() == Task.START
         && policy.isLimited()
         && policy.onFail(1).equals("migrate")
         && !cluster.flag(ClusterOption.START_FAILURE_IS_FATAL)) {

@@ -50,7 +50,7 @@ public record GraphAction(
 
   /** Whether it is part of a live migration, of which only so many may run on a node. */
   public boolean migrates() {
-    return operation.equals("migrate_to") || operation.equals("migrate_from");
+    return task().migrates();
   }
 
   /** Whether there is anything to wait for once it is begun. */
@@ -60,7 +60,7 @@ public record GraphAction(
 
   /** Whether it cuts a node off. An unfencing does not. */
   public boolean fences() {
-    return operation.equals("stonith")
+    return task() == Task.FENCE
         && attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();
   }
 }

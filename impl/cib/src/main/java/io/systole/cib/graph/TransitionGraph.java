@@ -2,6 +2,7 @@ package io.systole.cib.graph;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Task;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -56,7 +57,7 @@ public record TransitionGraph(
 
   /** The longest that is waited for an action's end. */
   public Duration patience(GraphAction action) {
-    Duration own = action.operation().equals("stonith") ? FENCING_PATIENCE : action.timeout();
+    Duration own = action.task() == Task.FENCE ? FENCING_PATIENCE : action.timeout();
     return own.plus(clusterDelay);
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public record DurationSection(
       Element meta = order.child("attributes").orElse(order);
       return new Key(
           id.replaceFirst(":\\d+$", ""),
-          operation.equals("notify")
+          Task.of(operation) == Task.NOTIFY
               ? meta.attribute("CRM_meta_notify_type", "")
                   + "-"
                   + meta.attribute("CRM_meta_notify_operation", "")

@@ -49,9 +49,6 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
       long intervalMillis,
       NodeName node,
       NodeName performer) {
-    /** The operations after which a node holds more of a resource. */
-    public static final ImmutableSet<String> ACTIVATING =
-        ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
 
     public boolean is(String name) {
       return operation.equals(name);
@@ -66,20 +63,20 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
     }
 
     public boolean recurs() {
-      return intervalMillis > 0 && !is("cancel");
+      return intervalMillis > 0 && !is(Task.CANCEL);
     }
 
     public boolean isProbe() {
-      return is("monitor") && intervalMillis == 0;
+      return is(Task.MONITOR) && intervalMillis == 0;
     }
 
     public boolean migrates() {
-      return is("migrate_to") || is("migrate_from");
+      return task().migrates();
     }
 
     /** Whether a node holds more of the resource afterwards. A fence device may be active twice. */
     public boolean activates() {
-      return ACTIVATING.contains(operation) && !agent.isFenceDevice();
+      return task().activates() && !agent.isFenceDevice();
     }
 
     /** Whether the ledger keeps claims for it. A remote node accepts only one connection. */
@@ -89,12 +86,12 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
 
     /** Whether it changes the role or the place of the resource. */
     public boolean changesRole() {
-      return ACTIVATING.contains(operation) || is("stop") || is("demote");
+      return task().activates() || task().takesDown();
     }
 
     /** Whether the service notices it. Only such an operation is recorded before it is ordered. */
     public boolean hasEffect() {
-      return intervalMillis == 0 && !is("monitor") && !is("delete") && !is("cancel");
+      return intervalMillis == 0 && !is(Task.MONITOR) && !is(Task.DELETE) && !is(Task.CANCEL);
     }
 
     /** Whether both concern one resource on one node. */
@@ -125,7 +122,7 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
   /** The node on which it has its effect: the target of a {@code migrate_to}, else its own. */
   public NodeName target() {
     String target = meta("migrate_target");
-    return call.is("migrate_to") && NodeName.isValid(target) ? new NodeName(target) : call.node;
+    return call.is(Task.MIGRATE_TO) && NodeName.isValid(target) ? new NodeName(target) : call.node;
   }
 
   /** One of {@link Details#meta}, or the empty string. */

@@ -142,7 +142,7 @@ public record OperationRecord(Element element) {
   public boolean isAbsence() {
     return element.attribute(RC, "").equals("7")
         && element.attribute(STATUS, "").equals("0")
-        && operation().equals("monitor")
+        && task() == Task.MONITOR
         && element.attribute("interval", "").equals("0");
   }
 
@@ -158,6 +158,6 @@ public record OperationRecord(Element element) {
 
   /** The name under which an entry of this operation has its {@link #replacedCallId}. */
   public static String replacedCallAttribute(String operation) {
-    return operation.equals("demote") ? "promotion-call-id" : "start-call-id";
+    return Task.of(operation) == Task.DEMOTE ? "promotion-call-id" : "start-call-id";
   }
 }

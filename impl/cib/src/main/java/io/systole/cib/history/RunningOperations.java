@@ -9,6 +9,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Collection;
@@ -53,7 +54,8 @@ public final class RunningOperations {
     return withPending(
         cib,
         one ->
-            !one.call().is("notify") && Values.strictFlag(one.meta("record_pending")).orElse(true));
+            !one.call().is(Task.NOTIFY)
+                && Values.strictFlag(one.meta("record_pending")).orElse(true));
   }
 
   /** The CIB with results only: without pending entries, and with an empty ledger. */

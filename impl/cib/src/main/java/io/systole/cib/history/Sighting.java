@@ -3,6 +3,7 @@ package io.systole.cib.history;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public record Sighting(
   public static Optional<OperationRecord> last(Element history) {
     return OperationRecord.in(history).stream()
         .filter(entry -> entry.intervalMillis() == 0 && hasEnded(entry))
-        .filter(entry -> !entry.operation().equals("notify"))
+        .filter(entry -> entry.task() != Task.NOTIFY)
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
@@ -86,14 +87,13 @@ public record Sighting(
     String operation = last.operation();
     int rc = OcfResult.withoutDegradation(last.rc());
     boolean succeeded = last.isDone() && rc == OcfResult.OK;
-    return switch (operation) {
-      case "monitor" -> probed(last, ignored);
-      case "stop" ->
+    return switch (Task.of(operation)) {
+      case MONITOR -> probed(last, ignored);
+      case STOP ->
           succeeded || ignored.test(operation) ? exactly(Optional.empty()) : atLeast(started());
-      case "demote" ->
-          succeeded || ignored.test(operation) ? exactly(started()) : atLeast(started());
-      case "migrate_to" -> succeeded ? exactly(Optional.of(Claim.Role.LEFT)) : atLeast(started());
-      case "promote" -> atLeast(Optional.of(Claim.Role.PROMOTED));
+      case DEMOTE -> succeeded || ignored.test(operation) ? exactly(started()) : atLeast(started());
+      case MIGRATE_TO -> succeeded ? exactly(Optional.of(Claim.Role.LEFT)) : atLeast(started());
+      case PROMOTE -> atLeast(Optional.of(Claim.Role.PROMOTED));
       default -> atLeast(started());
     };
   }
@@ -112,7 +112,7 @@ public record Sighting(
     }
     boolean expectsNothing =
         probe.key().filter(key -> key.expects(OcfResult.NOT_RUNNING)).isPresent();
-    return expectsNothing && ignored.test("monitor")
+    return expectsNothing && ignored.test(Task.MONITOR.word())
         ? exactly(Optional.empty())
         : atLeast(found(probe));
   }

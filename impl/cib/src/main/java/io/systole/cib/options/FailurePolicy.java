@@ -7,8 +7,8 @@ import static io.systole.cib.options.OperationOption.ON_FAIL;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import io.systole.cib.values.Score;
+import io.systole.kernel.Task;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,10 +18,10 @@ import java.util.Optional;
  * The response to the failures of one operation, by {@code max-fail-ignore}, {@code
  * max-fail-restart}, {@code fail-escalation} and {@code on-fail} (ADR 69).
  *
- * @param task such as {@code monitor}
+ * @param operation such as {@code monitor}
  * @param options those of the operation, with its defaults
  */
-public record FailurePolicy(String task, long intervalMillis, OptionValues options) {
+public record FailurePolicy(String operation, long intervalMillis, OptionValues options) {
 
   /** The time between a tolerated failure and the next try. */
   public static final Duration PAUSE = Duration.ofSeconds(2);
@@ -33,17 +33,15 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
   public static final ImmutableList<OperationOption> OPTIONS =
       ImmutableList.of(MAX_FAIL_IGNORE, MAX_FAIL_RESTART, FAIL_ESCALATION);
 
-  private static final ImmutableSet<String> REPEATED =
-      ImmutableSet.of("start", "stop", "promote", "demote");
-
   /** The policy in the parameters of an order. */
-  public static FailurePolicy ofOrder(String task, long millis, Map<String, String> parameters) {
+  public static FailurePolicy ofOrder(
+      String operation, long millis, Map<String, String> parameters) {
     Map<String, String> options = new LinkedHashMap<>();
     for (OperationOption option : OPTIONS) {
       Optional.ofNullable(parameters.get("CRM_meta_" + option.word().replace('-', '_')))
           .ifPresent(value -> options.put(option.word(), value));
     }
-    return new FailurePolicy(task, millis, OptionValues.of(options));
+    return new FailurePolicy(operation, millis, OptionValues.of(options));
   }
 
   /**
@@ -52,7 +50,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
    *
    * @param defaults adds to the map what it lacks
    */
-  public static void addDefaults(String task, Map<String, String> own, Runnable defaults) {
+  public static void addDefaults(String operation, Map<String, String> own, Runnable defaults) {
     boolean decided = !isRestart(Ascii.toLowerCase(own.getOrDefault(ON_FAIL.word(), "")));
     boolean escalates = own.containsKey(FAIL_ESCALATION.word());
     boolean restarts = own.containsKey(MAX_FAIL_RESTART.word());
@@ -60,9 +58,13 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
     if (decided && !escalates) {
       own.remove(FAIL_ESCALATION.word());
     }
-    if (decided && !restarts && task.equals("monitor")) {
+    if (decided && !restarts && Task.of(operation) == Task.MONITOR) {
       own.remove(MAX_FAIL_RESTART.word());
     }
+  }
+
+  public Task task() {
+    return Task.of(operation);
   }
 
   /** How many failures in a row an executor meets by running the same call again. */
@@ -71,7 +73,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
       return count(MAX_FAIL_IGNORE);
     }
     int wanted =
-        task.equals("monitor")
+        task() == Task.MONITOR
             ? count(MAX_FAIL_IGNORE)
             : isRepeated() ? count(MAX_FAIL_RESTART) : 0;
     return Math.min(wanted, MAX_TRIES);
@@ -130,7 +132,7 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
   /** The value of {@code fail-escalation}, if it is possible for this operation. */
   public Optional<String> escalation() {
     boolean promoted =
-        task.equals("promote")
+        task() == Task.PROMOTE
             || (isRecurringMonitor()
                 && options.choice(OperationOption.ROLE).matches("promoted|master"));
     return Optional.of(options.choice(FAIL_ESCALATION))
@@ -140,15 +142,15 @@ public record FailurePolicy(String task, long intervalMillis, OptionValues optio
   }
 
   private boolean isRecurringMonitor() {
-    return task.equals("monitor") && intervalMillis > 0;
+    return task() == Task.MONITOR && intervalMillis > 0;
   }
 
   private boolean isRepeated() {
-    return intervalMillis == 0 && REPEATED.contains(task);
+    return intervalMillis == 0 && (task().bringsUp() || task().takesDown());
   }
 
   private boolean isStop() {
-    return task.equals("stop");
+    return task() == Task.STOP;
   }
 
   private int count(OperationOption option) {

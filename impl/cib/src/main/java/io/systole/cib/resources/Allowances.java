@@ -11,6 +11,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.options.ResourceOption;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
@@ -106,8 +107,8 @@ public record Allowances(
     return first != null
         && !first.contains(configuredId(resource))
         && allowed.needsFencing
-        && (operation.equals("promote")
-            || (operation.equals("start") && allowed.instances != UNLIMITED));
+        && (Task.of(operation) == Task.PROMOTE
+            || (Task.of(operation) == Task.START && allowed.instances != UNLIMITED));
   }
 
   /** Whether a resource may migrate to a node. */

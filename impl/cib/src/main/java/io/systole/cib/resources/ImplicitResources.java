@@ -2,6 +2,7 @@ package io.systole.cib.resources;
 
 import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Map;
 
@@ -18,9 +19,9 @@ final class ImplicitResources {
   static Element connection(
       String name, String startTimeout, Map<String, String> meta, Map<String, String> parameters) {
     Element.Builder operations =
-        Element.builder("operations").child(op(name, "monitor", "30s", "30s"));
+        Element.builder("operations").child(op(name, Task.MONITOR.word(), "30s", "30s"));
     if (!startTimeout.isEmpty()) {
-      operations.child(op(name, "start", "0s", startTimeout));
+      operations.child(op(name, Task.START.word(), "0s", startTimeout));
     }
     Element.Builder primitive =
         Element.builder("primitive")

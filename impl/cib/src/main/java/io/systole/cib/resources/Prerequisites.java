@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
 import io.systole.cib.options.References;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Collection;
 import java.util.List;
@@ -62,7 +63,7 @@ final class Prerequisites {
             || Stream.concat(
                     Stream.of(order.attribute("first-action", "")),
                     sets.stream().map(set -> set.attribute("action", "")))
-                .anyMatch(action -> action.equals("stop") || action.equals("demote"));
+                .anyMatch(action -> Task.of(action).takesDown());
     chain(named);
     if (bothWays) {
       chain(named.reversed());

@@ -18,6 +18,7 @@ import io.systole.cib.resources.GuestConnections;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.node.FencingMeans;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
@@ -137,7 +138,7 @@ final class DurationKeeper implements AutoCloseable {
 
   /** The histories have the durations of monitors. */
   private void begin(Object key, Key task, Duration delay) {
-    if (!task.action().equals("monitor")) {
+    if (Task.of(task.action()) != Task.MONITOR) {
       open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));
     }
     if (open.size() > MAX_OPEN) {

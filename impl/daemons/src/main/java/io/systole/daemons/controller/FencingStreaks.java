@@ -5,6 +5,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.Task;
 import io.systole.protocol.streaks.Streaks;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -86,10 +87,10 @@ final class FencingStreaks {
   }
 
   private static boolean showsActive(OperationRecord result) {
-    return result.isDone() && result.rc() == 0 && !result.operation().equals("stop");
+    return result.isDone() && result.rc() == 0 && result.task() != Task.STOP;
   }
 
   private static boolean isFailedStop(OperationRecord result) {
-    return result.operation().equals("stop") && !result.isPending() && !result.isAsExpected();
+    return result.task() == Task.STOP && !result.isPending() && !result.isAsExpected();
   }
 }

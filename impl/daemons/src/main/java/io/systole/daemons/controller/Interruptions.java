@@ -7,6 +7,7 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.scheduler.health.ClusterHealth;
@@ -108,7 +109,8 @@ final class Interruptions {
             (one, node) -> one.configId().equals(id) && node.name().equals(outcome.node()));
     List<Resource> instances =
         cluster.resources().stream().filter(one -> one.configId().equals(id)).toList();
-    return outcome.operation().equals("promote") || outcome.operation().equals("demote")
+    return Task.of(outcome.operation()) == Task.PROMOTE
+            || Task.of(outcome.operation()) == Task.DEMOTE
         ? effect.withoutService(instances.stream().filter(effect.health::needsPromotion))
         : effect.of(
             instances.stream()

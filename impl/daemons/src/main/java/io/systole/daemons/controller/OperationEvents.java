@@ -8,6 +8,7 @@ import io.systole.cib.alerts.AlertEvent;
 import io.systole.cib.alerts.AlertEvents;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
 import io.systole.node.journal.ClusterEvent.OperationEnded;
@@ -55,12 +56,12 @@ final class OperationEvents {
           .map(ended -> new Report((AlertEvent.OperationEnded) ended, xml));
     }
 
-    boolean is(String task) {
-      return ended.operation().equals(task);
+    boolean is(Task task) {
+      return Task.of(ended.operation()) == task;
     }
 
     boolean isProbe() {
-      return is("monitor") && ended.intervalMillis() == 0;
+      return is(Task.MONITOR) && ended.intervalMillis() == 0;
     }
 
     int code() {
@@ -192,13 +193,13 @@ final class OperationEvents {
     if (report.failed()) {
       return List.of();
     }
-    if (report.is("promote") || report.code() == OcfResult.PROMOTED) {
+    if (report.is(Task.PROMOTE) || report.code() == OcfResult.PROMOTED) {
       return List.of(new Missing(id, true));
     }
     boolean runs =
-        report.is("start")
-            || report.is("migrate_from")
-            || (report.is("monitor") && report.code() == OcfResult.OK);
+        report.is(Task.START)
+            || report.is(Task.MIGRATE_FROM)
+            || (report.is(Task.MONITOR) && report.code() == OcfResult.OK);
     return runs ? List.of(new Missing(id, false)) : List.of();
   }
 
@@ -207,8 +208,8 @@ final class OperationEvents {
     boolean failed = report.failed();
     boolean interrupts =
         failed
-            ? !report.isProbe() && !report.is("notify")
-            : report.is("stop") || report.is("demote");
+            ? !report.isProbe() && !report.is(Task.NOTIFY)
+            : report.is(Task.STOP) || report.is(Task.DEMOTE);
     Interruptions.OperationOutcome outcome =
         new Interruptions.OperationOutcome(
             ended.resource(), ended.node(), ended.operation(), failed);

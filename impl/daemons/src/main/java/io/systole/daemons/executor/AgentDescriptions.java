@@ -6,6 +6,7 @@ import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class AgentDescriptions {
   /** Those that matter for the result of an order. Never completes exceptionally. */
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
-    if (operation.name().equals("stop")) {
+    if (Task.of(operation.name()) == Task.STOP) {
       // A resource is restarted after an update of its agent.
       known.remove(order.agent());
     }

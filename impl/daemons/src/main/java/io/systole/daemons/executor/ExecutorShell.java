@@ -15,6 +15,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
+import io.systole.kernel.Task;
 import io.systole.kernel.Trace;
 import io.systole.node.validation.ValidationCall;
 import io.systole.protocol.executor.Call;
@@ -178,7 +179,7 @@ final class ExecutorShell implements NodeExecutor {
   private boolean isChanging(String resource) {
     return Stream.ofNullable(state().resources().get(resource))
         .flatMap(known -> Stream.concat(known.running().stream(), known.waiting().stream()))
-        .anyMatch(call -> !call.operation().name().equals("monitor"));
+        .anyMatch(call -> Task.of(call.operation().name()) != Task.MONITOR);
   }
 
   private void hinted(String resource, String evidence) {
@@ -221,8 +222,8 @@ final class ExecutorShell implements NodeExecutor {
 
     Element accepted = Element.of("accepted");
     String key = order.key().toString();
-    switch (order.operation().name()) {
-      case "cancel" -> {
+    switch (Task.of(order.operation().name())) {
+      case CANCEL -> {
         ExecutorEvent event =
             new ExecutorEvent.CancelOrdered(
                 epoch, order.resource(), ExecutorMessages.cancelled(order, body));
@@ -230,7 +231,7 @@ final class ExecutorShell implements NodeExecutor {
           listener.publish(ExecutorMessages.done(order.resource(), "cancel", key));
         }
       }
-      case "delete", "lrm_delete" ->
+      case DELETE, DELETE_HISTORY ->
           answer(
               request,
               new ExecutorEvent.ForgetOrdered(epoch, order.key(), order.resource()),

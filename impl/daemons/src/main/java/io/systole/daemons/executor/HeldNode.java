@@ -3,6 +3,7 @@ package io.systole.daemons.executor;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorInvariants;
@@ -55,7 +56,7 @@ final class HeldNode {
 
   /** Makes a new connection, which joins the node if its daemon has an executor. */
   void connect(OperationOrder order, Runnable lost) {
-    boolean starts = order.operation().name().equals("start");
+    boolean starts = Task.of(order.operation().name()) == Task.START;
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
   }
 

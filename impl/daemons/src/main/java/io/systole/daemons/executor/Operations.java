@@ -15,6 +15,7 @@ import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.AgentSecrets;
 import io.systole.node.secrets.SecretSource;
@@ -134,7 +135,7 @@ final class Operations {
     }
     CompletableFuture<Optional<AgentMetadata>> described = site.descriptions().of(call.order());
     CompletableFuture<AgentResult> result;
-    if (call.operation().name().equals("reload-agent")) {
+    if (Task.of(call.operation().name()) == Task.RELOAD_AGENT) {
       result =
           described.thenCompose(
               known -> site.start().apply(call.order(), reload(agentCall, known)).result());

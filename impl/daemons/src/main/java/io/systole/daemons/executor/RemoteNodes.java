@@ -11,6 +11,7 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationKey;
@@ -136,12 +137,12 @@ final class RemoteNodes {
 
   private CompletableFuture<AgentResult> begin(OperationOrder order) {
     String name = order.resource();
-    return switch (order.operation().name()) {
-      case "start", "migrate_from" -> connect(order);
-      case "monitor" -> monitor(order);
-      case "migrate_to" -> handOver(name);
-      case "stop" -> disconnect(name);
-      case "reload", "reload-agent" -> done(OcfExitCode.OK, "");
+    return switch (Task.of(order.operation().name())) {
+      case START, MIGRATE_FROM -> connect(order);
+      case MONITOR -> monitor(order);
+      case MIGRATE_TO -> handOver(name);
+      case STOP -> disconnect(name);
+      case RELOAD, RELOAD_AGENT -> done(OcfExitCode.OK, "");
       default -> done(OcfExitCode.UNIMPLEMENTED, "a connection has no such operation");
     };
   }

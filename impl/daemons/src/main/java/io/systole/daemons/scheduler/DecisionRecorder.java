@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import io.systole.cib.history.Duty;
+import io.systole.kernel.Task;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Decided;
 import io.systole.node.journal.ClusterEvent.News;
@@ -154,7 +155,8 @@ final class DecisionRecorder {
     for (var synapse : plan.graph().synapses()) {
       Element action = synapse.action();
       String task = action.attribute("operation", "");
-      if (action.is("rsc_op") && !List.of("monitor", "notify", "cancel").contains(task)) {
+      if (action.is("rsc_op")
+          && !List.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL).contains(Task.of(task))) {
         for (Element primitive : action.children("primitive")) {
           all.put(
               List.of(ClusterEvent.primitive(primitive.id()), action.attribute("on_node", "")),

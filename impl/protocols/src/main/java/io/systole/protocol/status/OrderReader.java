@@ -12,6 +12,7 @@ import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.nodes.Office;
 import io.systole.protocol.nodes.ParticipationEvent;
@@ -98,7 +99,7 @@ public record OrderReader(StatusView view) {
   /** Whether a node holds more of a resource after an order. Fence devices do not count. */
   public static boolean activates(Order order) {
     Element operation = order.operation();
-    return Intent.Call.ACTIVATING.contains(operation.attribute("operation", ""))
+    return Task.of(operation.attribute("operation", "")).activates()
         && operation.children("primitive").stream()
             .noneMatch(primitive -> StatusHistories.agentOf(primitive).isFenceDevice());
   }

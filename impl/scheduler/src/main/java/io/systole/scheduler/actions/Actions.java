@@ -20,7 +20,7 @@ public final class Actions {
   private final Preferences preferences;
   private final Assignment assignment;
   private final ActionTable table;
-  private final ImmutableList<Order> orders;
+  private final ImmutableList<Ordering> orderings;
   private final Role[] nextRoles;
   private final ImmutableMap<Resource, List<Resource>> byNumber;
   private final ImmutableSetMultimap<Resource, Node> neverOn;
@@ -31,7 +31,7 @@ public final class Actions {
     this.preferences = actions.preferences;
     this.assignment = actions.assignment;
     this.table = actions.table;
-    this.orders = ImmutableList.copyOf(actions.orders);
+    this.orderings = ImmutableList.copyOf(actions.orderings);
     this.nextRoles = actions.nextRoles.clone();
     this.byNumber = ImmutableMap.copyOf(actions.byNumber);
     this.neverOn = ImmutableSetMultimap.copyOf(actions.neverOn);
@@ -56,8 +56,8 @@ public final class Actions {
 
   private static Actions of(ActionsBuilder actions) {
     ClusterState cluster = actions.cluster;
-    new StatedOrders(actions).add();
-    new BuiltInOrders(actions).add();
+    new StatedOrderings(actions).add();
+    new BuiltInOrderings(actions).add();
     HistoryChecks histories = new HistoryChecks(actions);
     histories.add();
     ResourceActions resources = new ResourceActions(actions);
@@ -66,13 +66,13 @@ public final class Actions {
     owed.addUnshown();
     cluster.topLevel().forEach(resources::add);
     // Resources on an unreachable remote node can require more fencing, so these orders come first.
-    new RemoteOrders(actions).add();
+    new RemoteOrderings(actions).add();
     new FencingActions(actions).add();
-    new MigrationOrders(actions).add();
+    new MigrationOrderings(actions).add();
     if (cluster.isForLivePlan()) {
       histories.markOutdatedDemotions();
       histories.orderReloads();
-      RoleOrders.addForDemotions(actions);
+      RoleOrderings.addForDemotions(actions);
       owed.blockWithheld();
       owed.cancelUnmanaged();
       owed.addFenced();
@@ -101,8 +101,8 @@ public final class Actions {
     return table;
   }
 
-  public ImmutableList<Order> orders() {
-    return orders;
+  public ImmutableList<Ordering> orderings() {
+    return orderings;
   }
 
   /** The parts of a resource in the order in which their actions were thought of. */

@@ -28,7 +28,7 @@ final class ActionsBuilder {
   final Preferences preferences;
   final Assignment assignment;
   final ActionTable table;
-  final List<Order> orders = new ArrayList<>();
+  final List<Ordering> orderings = new ArrayList<>();
   final Role[] nextRoles;
   final boolean[] startPending;
 
@@ -106,12 +106,13 @@ final class ActionsBuilder {
 
   // Orderings
 
-  void order(Order.End first, Order.End then, Relation... relations) {
-    orders.add(new Order(first, then, Order.bits(relations)));
+  void order(Ordering.End first, Ordering.End then, Relation... relations) {
+    orderings.add(new Ordering(first, then, Ordering.bits(relations)));
   }
 
   void order(Resource first, Task firstTask, Resource then, Task thenTask, int flags) {
-    orders.add(new Order(Order.End.of(first, firstTask), Order.End.of(then, thenTask), flags));
+    orderings.add(
+        new Ordering(Ordering.End.of(first, firstTask), Ordering.End.of(then, thenTask), flags));
   }
 
   // Actions

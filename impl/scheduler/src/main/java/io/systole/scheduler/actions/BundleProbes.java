@@ -42,8 +42,8 @@ final class BundleProbes {
       if (probe != null) {
         // The container's location is known only after its start.
         actions.order(
-            Order.End.of(replica.container(), Task.START),
-            Order.End.of(probe),
+            Ordering.End.of(replica.container(), Task.START),
+            Ordering.End.of(probe),
             NESTED_REMOTE_PROBE);
       }
     }
@@ -58,7 +58,7 @@ final class BundleProbes {
             Task.MONITOR,
             other.container(),
             Task.START,
-            Order.bits(ORDERED, IF_ON_SAME_NODE));
+            Ordering.bits(ORDERED, IF_ON_SAME_NODE));
       }
     }
   }

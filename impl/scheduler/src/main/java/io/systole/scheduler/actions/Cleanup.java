@@ -17,7 +17,7 @@ final class Cleanup {
       return;
     }
     actions.action(resource, Task.DELETE, node, optional);
-    int flags = Order.bits(optional ? FIRST_IMPLIES_THEN : ORDERED);
+    int flags = Ordering.bits(optional ? FIRST_IMPLIES_THEN : ORDERED);
     actions.order(resource, Task.STOP, resource, Task.DELETE, flags);
     actions.order(resource, Task.DELETE, resource, Task.START, flags);
   }

@@ -17,14 +17,14 @@ final class FencingActions {
 
   private final ActionsBuilder actions;
   private final Unfencing unfencing;
-  private final FencingOrders orders;
+  private final FencingOrderings orderings;
   private final GuestFencing guests;
 
   FencingActions(ActionsBuilder actions) {
     this.actions = actions;
     this.unfencing = new Unfencing(actions);
-    this.orders = new FencingOrders(actions);
-    this.guests = new GuestFencing(actions, orders);
+    this.orderings = new FencingOrderings(actions);
+    this.guests = new GuestFencing(actions, orderings);
   }
 
   void add() {
@@ -86,7 +86,7 @@ final class FencingActions {
   }
 
   private void order(Action first, Action then) {
-    actions.order(Order.End.only(first), Order.End.only(then), ORDERED);
+    actions.order(Ordering.End.only(first), Ordering.End.only(then), ORDERED);
   }
 
   // Fencing
@@ -104,7 +104,7 @@ final class FencingActions {
     }
     fencing.reason = new ActionReason.Described(reason == null ? "node is unclean" : reason.text());
     addDelay(node, fencing);
-    orders.add(node, fencing);
+    orderings.add(node, fencing);
     return fencing;
   }
 
@@ -147,7 +147,7 @@ final class FencingActions {
       }
       stop.optional = false;
       actions.order(
-          Order.End.only(stop), Order.End.only(shutdown), ORDERED, UNRUNNABLE_FIRST_BLOCKS);
+          Ordering.End.only(stop), Ordering.End.only(shutdown), ORDERED, UNRUNNABLE_FIRST_BLOCKS);
     }
     shutdown.addMeta("op_no_wait", "true");
     return shutdown;

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class GuestFencing {
 
   private final ActionsBuilder actions;
-  private final FencingOrders orders;
+  private final FencingOrderings orderings;
 
-  GuestFencing(ActionsBuilder actions, FencingOrders orders) {
+  GuestFencing(ActionsBuilder actions, FencingOrderings orderings) {
     this.actions = actions;
-    this.orders = orders;
+    this.orderings = orderings;
   }
 
   void add(Node guest) {
@@ -47,16 +47,16 @@ final class GuestFencing {
       Action close =
           connection == null ? null : actions.table.first(connection, Task.STOP, 0, null);
       if (close != null) {
-        actions.order(Order.End.only(close), Order.End.only(fencing), ORDERED);
+        actions.order(Ordering.End.only(close), Ordering.End.only(fencing), ORDERED);
       }
     }
     if (container != null && stop == null && actions.cluster.isForLivePlan()) {
       // After a refresh, the machine only seems to be stopped.
       for (Action probe : actions.table.of(container, Task.MONITOR, 0)) {
-        actions.order(Order.End.only(probe), Order.End.only(fencing), ORDERED);
+        actions.order(Ordering.End.only(probe), Ordering.End.only(fencing), ORDERED);
       }
     }
-    orders.add(guest, fencing);
+    orderings.add(guest, fencing);
   }
 
   /**
@@ -76,8 +76,8 @@ final class GuestFencing {
 
   private void follow(Action first, Action fencing) {
     actions.order(
-        Order.End.only(first),
-        Order.End.only(fencing),
+        Ordering.End.only(first),
+        Ordering.End.only(fencing),
         UNRUNNABLE_FIRST_BLOCKS,
         FIRST_IMPLIES_THEN);
   }

@@ -33,7 +33,7 @@ final class GuestProbes {
     if (stops(container, node)) {
       // A deleted guest has lost its bans, and its claims show what it holds.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
-        actions.order(container, Task.STOP, resource.top(), Task.START, Order.bits(ORDERED));
+        actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }
 
       return false;
@@ -45,7 +45,7 @@ final class GuestProbes {
   private void awaitProbe(Resource container, Resource resource) {
     Node host = actions.assignment.node(container);
     if (host != null && !container.status().knownOn(host)) {
-      actions.order(container, Task.MONITOR, resource.top(), Task.START, Order.bits(ORDERED));
+      actions.order(container, Task.MONITOR, resource.top(), Task.START, Ordering.bits(ORDERED));
     }
   }
 

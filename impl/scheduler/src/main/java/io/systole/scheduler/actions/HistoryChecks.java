@@ -98,10 +98,10 @@ final class HistoryChecks {
       for (Action demote : actions.table.of(resource, Task.DEMOTE, 0)) {
         if (demote.node == reload.node) {
           demote.addMeta(LedgerMarks.AS_STARTED, "true");
-          actions.order(Order.End.only(demote), Order.End.only(reload), ORDERED);
+          actions.order(Ordering.End.only(demote), Ordering.End.only(reload), ORDERED);
         }
       }
-      actions.order(Order.End.only(reload), Order.End.of(resource, Task.PROMOTE), ORDERED);
+      actions.order(Ordering.End.only(reload), Ordering.End.of(resource, Task.PROMOTE), ORDERED);
     }
   }
 
@@ -182,7 +182,7 @@ final class HistoryChecks {
     for (Node node : actions.cluster.nodes()) {
       if (actions.cluster.failCounts().effective(removed, node) > 0) {
         clearFailCount(removed, node, "it is orphaned");
-        actions.order(removed, Task.CLEAR_FAIL_COUNT, removed, Task.STOP, Order.bits(ORDERED));
+        actions.order(removed, Task.CLEAR_FAIL_COUNT, removed, Task.STOP, Ordering.bits(ORDERED));
       }
     }
   }
@@ -291,12 +291,12 @@ final class HistoryChecks {
     // Its stop ends the monitors of what has no node.
     cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.addMeta("call_id", Integer.toString(entry.callId()));
-    actions.order(Order.End.of(resource, Task.STOP), Order.End.of(cancel), ORDERED);
+    actions.order(Ordering.End.of(resource, Task.STOP), Ordering.End.of(cancel), ORDERED);
     if (actions.cluster.isForLivePlan()) {
       // That would erase the entries from which a new plan knows of the monitor.
       actions.order(
-          Order.End.only(cancel),
-          Order.End.of(resource, Task.CLEAR_FAIL_COUNT),
+          Ordering.End.only(cancel),
+          Ordering.End.of(resource, Task.CLEAR_FAIL_COUNT),
           ORDERED,
           IF_ON_SAME_NODE);
     }
@@ -367,20 +367,20 @@ final class HistoryChecks {
     }
     Action reload = actions.action(resource, Task.RELOAD_AGENT, node, false);
     reload.reason = ActionReason.Simple.DEFINITION_CHANGED;
-    Order.End first = Order.End.only(reload);
+    Ordering.End first = Ordering.End.only(reload);
     if (actions.cluster.isForLivePlan()
         && node != actions.assignment.node(resource)
         && new MigrationActions(actions).possible(resource, node)) {
       // A migration takes the old parameters along.
-      actions.order(first, Order.End.of(resource, Task.MIGRATE_TO), ORDERED);
-      actions.order(first, Order.End.of(resource, Task.STOP), ORDERED);
+      actions.order(first, Ordering.End.of(resource, Task.MIGRATE_TO), ORDERED);
+      actions.order(first, Ordering.End.of(resource, Task.STOP), ORDERED);
     } else {
-      actions.order(first, Order.End.of(resource, Task.STOP), ORDERED, THEN_CANCELS_FIRST);
+      actions.order(first, Ordering.End.of(resource, Task.STOP), ORDERED, THEN_CANCELS_FIRST);
     }
     if (actions.cluster.isForLivePlan()) {
       reloads.add(reload);
     } else {
-      actions.order(first, Order.End.of(resource, Task.DEMOTE), ORDERED, THEN_CANCELS_FIRST);
+      actions.order(first, Ordering.End.of(resource, Task.DEMOTE), ORDERED, THEN_CANCELS_FIRST);
     }
   }
 }

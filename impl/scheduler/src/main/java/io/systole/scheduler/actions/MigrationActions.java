@@ -135,6 +135,6 @@ final class MigrationActions {
   }
 
   private void order(Resource resource, Task first, Task then, Relation... relations) {
-    actions.order(resource, first, resource, then, Order.bits(relations));
+    actions.order(resource, first, resource, then, Ordering.bits(relations));
   }
 }

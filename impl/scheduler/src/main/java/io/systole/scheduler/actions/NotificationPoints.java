@@ -104,7 +104,7 @@ final class NotificationPoints {
 
   private void order(@Nullable Action first, @Nullable Action then, Relation relation) {
     if (first != null && then != null) {
-      actions.order(Order.End.only(first), Order.End.of(then), relation);
+      actions.order(Ordering.End.only(first), Ordering.End.of(then), relation);
     }
   }
 }

@@ -31,7 +31,7 @@ record OwedActions(ActionsBuilder actions) {
       if (actions.assignment.managed(resource)) {
         actions.action(resource, Task.of(step.task().word()), step.node(), false).reason =
             ActionReason.Simple.OWED;
-        actions.order(resource, Task.DEMOTE, resource, Task.STOP, Order.bits(Relation.ORDERED));
+        actions.order(resource, Task.DEMOTE, resource, Task.STOP, Ordering.bits(Relation.ORDERED));
       }
     }
   }
@@ -103,10 +103,10 @@ record OwedActions(ActionsBuilder actions) {
     List<Resource> members = parent != null && parent.isGroup() ? parent.children() : List.of(base);
     return Stream.concat(
         members.stream().skip(members.indexOf(base) + 1L),
-        actions.preferences.orders().stream()
-            .filter(order -> order.first().task().bringsUp())
-            .filter(order ->
-                order.first().resource() != null && base.isWithin(order.first().resource()))
-            .flatMap(order -> Stream.ofNullable(order.then().resource())));
+        actions.preferences.orderings().stream()
+            .filter(ordering -> ordering.first().task().bringsUp())
+            .filter(ordering ->
+                ordering.first().resource() != null && base.isWithin(ordering.first().resource()))
+            .flatMap(ordering -> Stream.ofNullable(ordering.then().resource())));
   }
 }

@@ -30,7 +30,7 @@ final class Probes {
   private final Unfencing unfencing;
   private final GuestProbes guests;
   private final BundleProbes bundles;
-  private final Order.@Nullable End[] starts;
+  private final Ordering.@Nullable End[] starts;
   private final boolean enabled;
 
   Probes(ActionsBuilder actions) {
@@ -39,7 +39,7 @@ final class Probes {
     this.unfencing = new Unfencing(actions);
     this.guests = new GuestProbes(actions);
     this.bundles = new BundleProbes(actions, this);
-    this.starts = new Order.End[actions.cluster.resources().size()];
+    this.starts = new Ordering.End[actions.cluster.resources().size()];
     this.enabled = actions.cluster.options().is(ClusterOption.ENABLE_STARTUP_PROBES);
   }
 
@@ -154,22 +154,22 @@ final class Probes {
     }
     Resource outermost = resource.top();
     Resource top = outermost.isClone() ? outermost : resource;
-    int flags = Order.bits(ORDERED);
+    int flags = Ordering.bits(ORDERED);
     if (!probe.runnable && top.status().running().isEmpty()) {
-      flags |= Order.bits(UNRUNNABLE_FIRST_BLOCKS);
+      flags |= Ordering.bits(UNRUNNABLE_FIRST_BLOCKS);
     }
-    actions.orders.add(new Order(Order.End.of(probe), start(top), flags));
+    actions.orderings.add(new Ordering(Ordering.End.of(probe), start(top), flags));
     for (Action reload : actions.table.of(resource, Task.RELOAD_AGENT, 0)) {
-      actions.order(Order.End.of(probe), Order.End.of(reload), ORDERED);
+      actions.order(Ordering.End.of(probe), Ordering.End.of(reload), ORDERED);
     }
     return true;
   }
 
   /** The probes on all nodes share it. */
-  private Order.End start(Resource resource) {
-    Order.End known = starts[resource.index()];
+  private Ordering.End start(Resource resource) {
+    Ordering.End known = starts[resource.index()];
     if (known == null) {
-      known = Order.End.of(resource, Task.START);
+      known = Ordering.End.of(resource, Task.START);
       starts[resource.index()] = known;
     }
     return known;

@@ -31,8 +31,9 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // A doubt hides the monitors that run. Without a stop, each plan would order them again.
-    if (resource.status().doubted() && !resource.status().managed()) {
+    // The history of a possibly active resource lacks the monitors that run. Without a stop,
+    // each plan would order those monitors again.
+    if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
     Node node = actions.assignment.node(resource);
@@ -154,7 +155,7 @@ final class RecurringActions {
   }
 
   private void order(Resource resource, Task task, Action monitor, Relation... relations) {
-    actions.order(Order.End.of(resource, task), Order.End.of(monitor), relations);
+    actions.order(Ordering.End.of(resource, task), Ordering.End.of(monitor), relations);
   }
 
   private void cancelForRole(Resource resource, Operation operation, @Nullable Node node) {
@@ -169,7 +170,8 @@ final class RecurringActions {
           case UNKNOWN, STOPPED -> null;
         };
     if (after != null) {
-      actions.order(Order.End.of(cancel), Order.End.of(resource, after), UNRUNNABLE_FIRST_BLOCKS);
+      actions.order(
+          Ordering.End.of(cancel), Ordering.End.of(resource, after), UNRUNNABLE_FIRST_BLOCKS);
     }
   }
 
@@ -186,7 +188,9 @@ final class RecurringActions {
       if (actions.nextRole(resource) == Role.STARTED
           || actions.nextRole(resource) == Role.UNPROMOTED) {
         actions.order(
-            Order.End.of(cancel), Order.End.of(resource, Task.START), UNRUNNABLE_FIRST_BLOCKS);
+            Ordering.End.of(cancel),
+            Ordering.End.of(resource, Task.START),
+            UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     for (Node node : actions.cluster.nodes()) {
@@ -207,8 +211,8 @@ final class RecurringActions {
             monitor.runnable = false;
           }
           actions.order(
-              Order.End.of(probe),
-              Order.End.of(monitor),
+              Ordering.End.of(probe),
+              Ordering.End.of(monitor),
               FIRST_IMPLIES_THEN,
               UNRUNNABLE_FIRST_BLOCKS);
         }
@@ -223,7 +227,10 @@ final class RecurringActions {
       }
       if (actions.assignment.managed(resource)) {
         actions.order(
-            Order.End.of(stop), Order.End.of(monitor), FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+            Ordering.End.of(stop),
+            Ordering.End.of(monitor),
+            FIRST_IMPLIES_THEN,
+            UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     if (!actions.conditions.clean(node)) {

@@ -161,7 +161,7 @@ final class Unfencing {
       return;
     }
     Action unfence = action(node);
-    actions.order(Order.End.only(unfence), Order.End.of(action), relation, ORDERED);
+    actions.order(Ordering.End.only(unfence), Ordering.End.of(action), relation, ORDERED);
     if (!unfenced(node)) {
       trigger(node, "required by " + resource.id() + " " + action.operation());
     }
@@ -170,7 +170,7 @@ final class Unfencing {
   /** While a node is unfenced nothing may use what it is given access to. */
   void orderStop(Resource resource, Node node, Action stop) {
     if (counts() && resource.requires() == Resource.Requires.UNFENCING) {
-      actions.order(Order.End.of(stop), Order.End.only(action(node)), THEN_IMPLIES_FIRST);
+      actions.order(Ordering.End.of(stop), Ordering.End.only(action(node)), THEN_IMPLIES_FIRST);
     }
   }
 }

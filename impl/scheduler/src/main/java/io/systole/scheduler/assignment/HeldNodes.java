@@ -6,7 +6,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.preferences.Colocation;
-import io.systole.scheduler.preferences.OrderConstraint;
+import io.systole.scheduler.preferences.OrderingConstraint;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -81,9 +81,9 @@ final class HeldNodes {
         }
       }
     }
-    for (OrderConstraint order : preferences.orders()) {
-      Resource first = order.first().resource();
-      Resource then = order.then().resource();
+    for (OrderingConstraint ordering : preferences.orderings()) {
+      Resource first = ordering.first().resource();
+      Resource then = ordering.then().resource();
       if (first != null && then != null && needsLocalInstance(then, first)) {
         tie(first, then);
       }
@@ -142,10 +142,10 @@ final class HeldNodes {
 
   /** An assignment does not show what orderings prevent. */
   private boolean precedesIncomplete(Resource clone) {
-    return preferences.orders().stream()
-        .anyMatch(order -> {
-          Resource first = order.first().resource();
-          Resource then = order.then().resource();
+    return preferences.orderings().stream()
+        .anyMatch(ordering -> {
+          Resource first = ordering.first().resource();
+          Resource then = ordering.then().resource();
           return first != null
               && then != null
               && first.outermost() == clone

@@ -21,12 +21,12 @@ final class LedgerWriter {
       case LedgerStep.Begun(Intent entry) ->
           event(action, entry.call().node()).with(LedgerMarks.INTENT, entry.key().toString());
       case LedgerStep.Replan(NodeName node) -> event(action, node);
-      case LedgerStep.Release(List<Intent> entries, List<Action> orders) ->
+      case LedgerStep.Release(List<Intent> entries, List<Action> orderings) ->
           element("pseudo_event", action)
               .withChildren(
                   Stream.concat(
                           entries.stream().map(one -> entry(LedgerMarks.INTENT, one.key())),
-                          orders.stream()
+                          orderings.stream()
                               .map(one -> entry(LedgerMarks.ACTION, GraphBuilder.number(one))))
                       .toList());
       case LedgerStep.OfDuties(List<Duty> duties) ->

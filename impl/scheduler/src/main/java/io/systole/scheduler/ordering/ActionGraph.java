@@ -7,7 +7,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -29,7 +29,7 @@ final class ActionGraph {
   private static final int FEW = 8;
 
   final Actions actions;
-  final List<Order> orders;
+  final List<Ordering> orderings;
   final Flags flags = new Flags();
   final ActionReasons reasons = new ActionReasons(flags);
   final Set<Resource> withdrawn = new LinkedHashSet<>();
@@ -55,9 +55,9 @@ final class ActionGraph {
   /** By the resource's index: actions that were made so that there is something to order. */
   private final List<List<Action>> placeholders;
 
-  ActionGraph(Actions actions, List<Order> orders, Optional<UnderWay> underWay) {
+  ActionGraph(Actions actions, List<Ordering> orderings, Optional<UnderWay> underWay) {
     this.actions = actions;
-    this.orders = orders;
+    this.orderings = orderings;
     this.table = actions.table();
     this.placeholders =
         new ArrayList<>(Collections.nCopies(actions.cluster().resources().size(), List.of()));

@@ -13,7 +13,7 @@ import io.systole.cib.history.Intent;
 import io.systole.cib.values.Score;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Relation;
@@ -80,8 +80,8 @@ final class Agenda {
     return graph.actions.preferences().dutiesOfPrimaries();
   }
 
-  List<Order> orders() {
-    return graph.actions.orders();
+  List<Ordering> orderings() {
+    return graph.actions.orderings();
   }
 
   /** Whether resources have to give up their roles for lack of quorum. */

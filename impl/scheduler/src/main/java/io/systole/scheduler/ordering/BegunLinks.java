@@ -10,7 +10,7 @@ import com.google.common.graph.Traverser;
 import io.systole.cib.options.ResourceOption;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -32,7 +32,7 @@ final class BegunLinks {
   private final Agenda agenda;
 
   /** By the resource or the point that comes first. */
-  private final Supplier<ListMultimap<Object, Order>> orders = Suppliers.memoize(this::index);
+  private final Supplier<ListMultimap<Object, Ordering>> orderings = Suppliers.memoize(this::index);
 
   private final ListMultimap<Node, Begun> stops =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
@@ -67,12 +67,12 @@ final class BegunLinks {
   void keepBases(Begun begun) {
     for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
-      byOrders(exit, order -> takesBaseAway(begun.resource, order.then()));
+      byOrders(exit, ordering -> takesBaseAway(begun.resource, ordering.then()));
       inGroup(exit);
     }
   }
 
-  private static boolean takesBaseAway(Resource dependent, Order.End then) {
+  private static boolean takesBaseAway(Resource dependent, Ordering.End then) {
     Resource base = then.resource();
     return base != null && base.top() != dependent.top() && LEAVING.contains(then.task());
   }
@@ -89,9 +89,9 @@ final class BegunLinks {
       Begun its = new Begun(first, begun.task, begun.node, begun.end);
       byOrders(
           its,
-          order ->
-              !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE)
-                  && !isOfOwnGroup(its, order));
+          ordering ->
+              !Ordering.has(ordering.flags(), Relation.IF_FIRST_UNMIGRATABLE)
+                  && !isOfOwnGroup(its, ordering));
     }
     besideOrders(begun);
   }
@@ -99,19 +99,19 @@ final class BegunLinks {
   /** A dependent that has migrated along has no start that could pass the wait on. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
-        .filter(order -> order.first().task() == Task.START)
-        .filter(order -> order.then().task() == Task.START)
-        .flatMap(order -> Stream.ofNullable(order.then().resource()))
+        .filter(ordering -> ordering.first().task() == Task.START)
+        .filter(ordering -> ordering.then().task() == Task.START)
+        .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
         .filter(then -> then.isPrimitive() && then.allowsMigration())
         .filter(then -> !agenda.ordered.isPlanned(then, Task.START))
         .toList();
   }
 
-  private static boolean isOfOwnGroup(Begun begun, Order order) {
-    Resource then = order.then().resource();
+  private static boolean isOfOwnGroup(Begun begun, Ordering ordering) {
+    Resource then = ordering.then().resource();
     return then != null
         && then.isGroup()
-        && then == order.first().resource()
+        && then == ordering.first().resource()
         && begun.resource.isWithin(then);
   }
 
@@ -166,27 +166,27 @@ final class BegunLinks {
   }
 
   /** Follows the orderings of the resource and of the collectives that contain it. */
-  void byOrders(Begun begun, Predicate<Order> counts) {
+  void byOrders(Begun begun, Predicate<Ordering> counts) {
     for (Resource first = begun.resource; first != null; first = first.parent()) {
-      for (Order order : orders.get().get(first)) {
-        if (comesAfter(begun, first, order) && counts.test(order)) {
-          follow(begun, order);
+      for (Ordering ordering : orderings.get().get(first)) {
+        if (comesAfter(begun, first, ordering) && counts.test(ordering)) {
+          follow(begun, ordering);
         }
       }
     }
   }
 
   /** The start of a collective stands for its end, unless it is ordered before its own parts. */
-  private static boolean comesAfter(Begun begun, Resource first, Order order) {
-    Task task = order.first().task();
-    Resource then = order.then().resource();
+  private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
+    Task task = ordering.first().task();
+    Resource then = ordering.then().resource();
     return task == begun.task
         ? then == null || !then.isWithin(first)
         : task == CollectiveActions.completion(begun.task);
   }
 
-  private void follow(Begun begun, Order order) {
-    Order.End then = order.then();
+  private void follow(Begun begun, Ordering ordering) {
+    Ordering.End then = ordering.then();
     Action known = then.action();
     Stream<Action> found =
         known != null
@@ -196,10 +196,10 @@ final class BegunLinks {
                 .filter(one ->
                     one.operation().equals(then.operation())
                         && (one.resource() == then.resource() || changesRole(then.task())));
-    boolean local = holdsOnOneNode(order);
+    boolean local = holdsOnOneNode(ordering);
     agenda.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
     if (known != null && known.pseudo() && known.resource() == null) {
-      orders.get().get(known).forEach(next -> follow(begun, next));
+      orderings.get().get(known).forEach(next -> follow(begun, next));
     }
   }
 
@@ -207,21 +207,21 @@ final class BegunLinks {
     return task.bringsUp() || task.takesDown();
   }
 
-  private static boolean holdsOnOneNode(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
+  private static boolean holdsOnOneNode(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
     if (first != null
         && then != null
-        && order.first().operation().equals(order.then().operation())
-        && Interleaving.standsAlone(first, then, order.then().task())
-        && !Order.has(order.flags(), Relation.SERIALIZE)) {
+        && ordering.first().operation().equals(ordering.then().operation())
+        && Interleaving.standsAlone(first, then, ordering.then().task())
+        && !Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
       return true;
     }
     // The points of a collective have no node, so a negative colocation orders it as a whole.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
-    return Order.has(order.flags(), Relation.IF_ON_SAME_NODE)
-        || (ofPrimitives && Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
+    return Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE)
+        || (ofPrimitives && Ordering.has(ordering.flags(), Relation.IF_REQUIRED_ON_SAME_NODE));
   }
 
   /** The actions of the other resources that cannot start before a primitive. */
@@ -229,33 +229,36 @@ final class BegunLinks {
     return Stream.iterate(primitive, Objects::nonNull, Resource::parent)
         .flatMap(first -> after(first).stream())
         .filter(OwedRestarts::restarts)
-        .flatMap(order -> Stream.ofNullable(order.then().resource()))
+        .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
         .filter(then -> then.outermost() != primitive.outermost())
         .flatMap(agenda::within);
   }
 
   /** The orderings that come after a resource. */
-  List<Order> after(Resource first) {
-    return orders.get().get(first);
+  List<Ordering> after(Resource first) {
+    return orderings.get().get(first);
   }
 
   /** Capacity has a rule of its own. Of two serialized actions either may have begun first. */
-  private ListMultimap<Object, Order> index() {
-    ListMultimap<Object, Order> index = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-    for (Order order : agenda.orders()) {
-      Action point = order.first().action();
-      if (Order.has(order.flags(), Relation.IF_ON_SAME_NODE_OR_TARGET)) {
+  private ListMultimap<Object, Ordering> index() {
+    ListMultimap<Object, Ordering> index =
+        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    for (Ordering ordering : agenda.orderings()) {
+      Action point = ordering.first().action();
+      if (Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE_OR_TARGET)) {
         continue;
       }
       if (point == null) {
-        index.put(requireNonNull(order.first().resource()), order);
+        index.put(requireNonNull(ordering.first().resource()), ordering);
       } else if (point.pseudo() && point.resource() == null) {
-        index.put(point, order);
+        index.put(point, ordering);
       }
-      Resource then = order.then().resource();
-      if (then != null && Order.has(order.flags(), Relation.SERIALIZE)) {
+      Resource then = ordering.then().resource();
+      if (then != null && Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
         index.put(
-            then, new Order(/* first= */ order.then(), /* then= */ order.first(), order.flags()));
+            then,
+            new Ordering(
+                /* first= */ ordering.then(), /* then= */ ordering.first(), ordering.flags()));
       }
     }
     return index;

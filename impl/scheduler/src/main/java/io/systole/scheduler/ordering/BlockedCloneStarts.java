@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import java.util.BitSet;
@@ -40,14 +40,15 @@ final class BlockedCloneStarts {
     stuck.andNot(changing);
   }
 
-  boolean restartBy(List<Order> orders) {
-    return !stuck.isEmpty() && orders.stream().anyMatch(this::restarts);
+  boolean restartBy(List<Ordering> orderings) {
+    return !stuck.isEmpty() && orderings.stream().anyMatch(this::restarts);
   }
 
   /** The orderings, of which those that restart in vain now only order and block. */
-  List<Order> weaken(List<Order> orders) {
-    return orders.stream()
-        .map(order -> restarts(order) ? order.without(Relation.FIRST_IMPLIES_THEN) : order)
+  List<Ordering> weaken(List<Ordering> orderings) {
+    return orderings.stream()
+        .map(ordering ->
+            restarts(ordering) ? ordering.without(Relation.FIRST_IMPLIES_THEN) : ordering)
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -70,22 +71,22 @@ final class BlockedCloneStarts {
     }
   }
 
-  private boolean restarts(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
+  private boolean restarts(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
     return first != null
         && then != null
         && first.isClone()
         && stuck.get(first.index())
         && stopping.get(then.top().index())
-        && Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)
-        && canStart(first, order.first())
-        && canStart(then, order.then())
+        && Ordering.has(ordering.flags(), Relation.FIRST_IMPLIES_THEN)
+        && canStart(first, ordering.first())
+        && canStart(then, ordering.then())
         && !Interleaving.pairsStarts(first, then);
   }
 
   /** Where a start is impossible, the ordering is what stops the resource that waits for it. */
-  private boolean canStart(Resource resource, Order.End end) {
+  private boolean canStart(Resource resource, Ordering.End end) {
     Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);
   }

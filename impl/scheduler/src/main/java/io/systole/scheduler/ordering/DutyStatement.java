@@ -48,8 +48,8 @@ final class DutyStatement {
   }
 
   /** These duties are owed until those actions are done. The ledger then shows the rest. */
-  Action oweUntil(List<Duty> duties, List<Action> orders) {
-    Action point = agenda.ledger.discharge(duties, orders);
+  Action oweUntil(List<Duty> duties, List<Action> orderings) {
+    Action point = agenda.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
     discharges.add(point);
     storeBefore(point);

@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 public final class Inputs {
 
   private static final int HARMLESS =
-      Order.bits(
+      Ordering.bits(
           Relation.ORDERED,
           Relation.FIRST_IMPLIES_THEN_GRAPHED,
           Relation.THEN_IMPLIES_FIRST_GRAPHED);
-  private static final int MERELY_ORDERED = Order.bits(Relation.ORDERED);
-  private static final int REQUIRED_HERE = Order.bits(Relation.IF_REQUIRED_ON_SAME_NODE);
-  private static final int HERE_OR_TARGET = Order.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
+  private static final int MERELY_ORDERED = Ordering.bits(Relation.ORDERED);
+  private static final int REQUIRED_HERE = Ordering.bits(Relation.IF_REQUIRED_ON_SAME_NODE);
+  private static final int HERE_OR_TARGET = Ordering.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
 
   private final OrderedActions ordered;
 

@@ -16,7 +16,7 @@ public sealed interface LedgerStep {
   record Replan(NodeName node) implements LedgerStep {}
 
   /** The ledger forgets these entries, and those of these orders. */
-  record Release(List<Intent> entries, List<Action> orders) implements LedgerStep {}
+  record Release(List<Intent> entries, List<Action> orderings) implements LedgerStep {}
 
   /** The DC stores or removes these duties. The action's task says which. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}

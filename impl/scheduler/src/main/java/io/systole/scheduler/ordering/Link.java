@@ -1,7 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 
 /** That one action comes before another. What has proved not to apply has no flags any more. */
@@ -39,7 +39,7 @@ public final class Link {
   }
 
   public boolean has(Relation relation) {
-    return Order.has(flags, relation);
+    return Ordering.has(flags, relation);
   }
 
   @Override

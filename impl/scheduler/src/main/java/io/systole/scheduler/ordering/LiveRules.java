@@ -64,7 +64,7 @@ final class LiveRules {
     }
     underWay.single().forEach(this::adopt);
     migrations.add();
-    underWay.doubts().forEach(this::resolve);
+    underWay.possiblyActive().forEach(this::resolve);
     migrations.orderStops();
     begun.conclude();
     guests.awaitConnections(begun);
@@ -163,13 +163,16 @@ final class LiveRules {
     return same.isPresent();
   }
 
-  /** A stop ends a doubt only if it comes after the operation that is in doubt. */
-  private void resolve(PossiblyActive doubt) {
-    String name = doubt.call().resource();
-    List<Intent> open = doubt.entries().stream().filter(Intent::isOpen).toList();
+  /**
+   * A resource is known to be inactive only if its stop follows the operation whose outcome is
+   * unknown.
+   */
+  private void resolve(PossiblyActive candidate) {
+    String name = candidate.call().resource();
+    List<Intent> open = candidate.entries().stream().filter(Intent::isOpen).toList();
     List<Action> stops = new ArrayList<>();
     boolean ends = open.stream().allMatch(this::ends);
-    for (Node node : Lists.transform(doubt.openNodes(underWay), agenda.subjects::node)) {
+    for (Node node : Lists.transform(candidate.openNodes(underWay), agenda.subjects::node)) {
       ends &=
           agenda.of(name, node).anyMatch(one -> one.is(Task.STOP))
               || !agenda.subjects.runs(name, node);
@@ -182,9 +185,10 @@ final class LiveRules {
               .map(this::endOf),
           stop);
     }
-    ledger.keep(doubt.entries(), stops);
+    ledger.keep(candidate.entries(), stops);
     if (ends) {
-      agenda.order(open.stream().map(this::endOf), ledger.release(name, doubt.entries(), stops));
+      agenda.order(
+          open.stream().map(this::endOf), ledger.release(name, candidate.entries(), stops));
     }
   }
 

@@ -74,9 +74,9 @@ final class MigrationRests {
       }
       Stream<Resource> later =
           begun.after(first).stream()
-              .filter(
-                  order -> order.first().task() == Task.STOP && order.then().task() == Task.STOP)
-              .flatMap(order -> Stream.ofNullable(order.then().resource()));
+              .filter(ordering ->
+                  ordering.first().task() == Task.STOP && ordering.then().task() == Task.STOP)
+              .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()));
       agenda.hold(
           List.of(before),
           later.flatMap(one -> Stream.ofNullable(stops.get(one))).filter(agenda.ordered::isOwed));

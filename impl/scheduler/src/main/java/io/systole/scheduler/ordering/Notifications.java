@@ -6,7 +6,7 @@ import com.google.common.collect.Tables;
 import io.systole.cib.values.Score;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.OperationMeta;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Adds the notifications of clones, after the actions are decided. */
 final class Notifications {
 
-  private static final int ORDERED = Order.bits(Relation.ORDERED);
+  private static final int ORDERED = Ordering.bits(Relation.ORDERED);
 
   private final ActionGraph graph;
   private final Flags flags;

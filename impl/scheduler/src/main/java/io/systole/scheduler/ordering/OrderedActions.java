@@ -7,7 +7,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.actions.Actions;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.scheduler.underway.OpenClaims;
@@ -29,16 +29,16 @@ public final class OrderedActions {
   private List<OpenClaims.Open> unsettled = List.of();
 
   private OrderedActions(
-      Actions actions, List<Order> asked, Optional<UnderWay> underWay, List<Action> cancelled) {
-    List<Order> orders = asked;
-    ActionGraph last = propagate(new ActionGraph(actions, orders, underWay), cancelled);
+      Actions actions, List<Ordering> asked, Optional<UnderWay> underWay, List<Action> cancelled) {
+    List<Ordering> orderings = asked;
+    ActionGraph last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
     for (int pass = 1; pass < MAX_PASSES; pass++) {
       BlockedCloneStarts vain = new BlockedCloneStarts(last);
-      if (!vain.restartBy(orders)) {
+      if (!vain.restartBy(orderings)) {
         break;
       }
-      orders = vain.weaken(orders);
-      last = propagate(new ActionGraph(actions, orders, underWay), cancelled);
+      orderings = vain.weaken(orderings);
+      last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
     }
     new Notifications(last).add();
     this.graph = last;
@@ -53,7 +53,7 @@ public final class OrderedActions {
 
   /** The same actions and flags, with the links that have no effect, too. */
   public static OrderedActions withAllLinks(Actions actions) {
-    return new OrderedActions(actions, actions.orders(), Optional.empty(), List.of());
+    return new OrderedActions(actions, actions.orderings(), Optional.empty(), List.of());
   }
 
   /** The actions of a live plan, with the operations that have begun and those that are owed. */
@@ -72,14 +72,14 @@ public final class OrderedActions {
   }
 
   private static OrderedActions live(OpenClaims claims, Actions actions) {
-    List<Order> orders = UnchangedResources.ordersThatMatter(actions);
+    List<Ordering> orderings = UnchangedResources.ordersThatMatter(actions);
     Optional<UnderWay> underWay = Optional.of(claims.underWay());
     List<Action> restarts = RepeatedRestarts.of(actions);
-    OrderedActions ordered = new OrderedActions(actions, orders, underWay, restarts);
+    OrderedActions ordered = new OrderedActions(actions, orderings, underWay, restarts);
     List<Action> needless = RepeatedRestarts.withoutCause(restarts, ordered);
     return needless.size() == restarts.size()
         ? ordered
-        : new OrderedActions(actions, orders, underWay, needless);
+        : new OrderedActions(actions, orderings, underWay, needless);
   }
 
   private static ActionGraph propagate(ActionGraph graph, List<Action> cancelled) {

@@ -4,7 +4,7 @@ import com.google.common.base.Suppliers;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -21,26 +21,26 @@ import org.jspecify.annotations.Nullable;
 record OwedRestarts(Agenda agenda) {
 
   void order() {
-    for (Order order : agenda.orders()) {
-      Resource first = order.first().resource();
-      Resource then = order.then().resource();
+    for (Ordering ordering : agenda.orderings()) {
+      Resource first = ordering.first().resource();
+      Resource then = ordering.then().resource();
       if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
         continue;
       }
-      if (order.first().task() == Task.START) {
-        followStopsOfClone(first, then, order.then().task());
+      if (ordering.first().task() == Task.START) {
+        followStopsOfClone(first, then, ordering.then().task());
       }
-      if (restarts(order)) {
-        Task task = order.first().task();
+      if (restarts(ordering)) {
+        Task task = ordering.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
         if (local || !hasRole(first, task) || (first.isClone() && agenda.duties().stops(then))) {
           hold(
               first,
               task,
-              ends(then, order.then().task() == Task.START ? Task.STOP : Task.DEMOTE),
+              ends(then, ordering.then().task() == Task.START ? Task.STOP : Task.DEMOTE),
               local);
         }
-      } else if (order.first().task() == Task.STOP && order.then().task() == Task.STOP) {
+      } else if (ordering.first().task() == Task.STOP && ordering.then().task() == Task.STOP) {
         keepOrderOfStops(first, then);
       }
     }
@@ -71,11 +71,11 @@ record OwedRestarts(Agenda agenda) {
     }
   }
 
-  static boolean restarts(Order order) {
-    return Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)
-        && !Order.has(order.flags(), Relation.ASYMMETRIC)
-        && activates(order.first().task())
-        && activates(order.then().task());
+  static boolean restarts(Ordering ordering) {
+    return Ordering.has(ordering.flags(), Relation.FIRST_IMPLIES_THEN)
+        && !Ordering.has(ordering.flags(), Relation.ASYMMETRIC)
+        && activates(ordering.first().task())
+        && activates(ordering.then().task());
   }
 
   private static boolean activates(Task task) {

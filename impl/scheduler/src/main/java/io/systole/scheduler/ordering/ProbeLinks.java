@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** Has probes come before what depends on their outcome. */
 final class ProbeLinks {
 
-  private static final int ORDERED = Order.bits(Relation.ORDERED);
+  private static final int ORDERED = Ordering.bits(Relation.ORDERED);
   private static final int CONDITIONS =
-      Order.bits(Relation.IF_FIRST_UNMIGRATABLE, Relation.IF_ON_SAME_NODE);
+      Ordering.bits(Relation.IF_FIRST_UNMIGRATABLE, Relation.IF_ON_SAME_NODE);
 
-  private static final int REQUIRED_HERE = Order.bits(Relation.IF_REQUIRED_ON_SAME_NODE);
-  private static final int HERE_OR_TARGET = Order.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
+  private static final int REQUIRED_HERE = Ordering.bits(Relation.IF_REQUIRED_ON_SAME_NODE);
+  private static final int HERE_OR_TARGET = Ordering.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
 
   private final ActionGraph graph;
   private final RestartsAfterProbes restarts;
@@ -30,8 +30,8 @@ final class ProbeLinks {
     for (Resource resource : graph.actions.cluster().topLevel()) {
       addForStarts(resource);
     }
-    for (Order order : graph.orders) {
-      addForStops(order);
+    for (Ordering ordering : graph.orderings) {
+      addForStops(ordering);
     }
   }
 
@@ -76,7 +76,7 @@ final class ProbeLinks {
               && inner.then.is(Task.START);
       if (idle) {
         graph.link(
-            probe, inner.then, Order.bits(Relation.ORDERED, Relation.UNRUNNABLE_FIRST_BLOCKS));
+            probe, inner.then, Ordering.bits(Relation.ORDERED, Relation.UNRUNNABLE_FIRST_BLOCKS));
       }
     }
   }
@@ -89,33 +89,34 @@ final class ProbeLinks {
   // Actions that wait for a stop
 
   /** A container that stops need not wait for a look at what is in it, which may come later. */
-  private static boolean endsWithContainer(Order order, Resource first, @Nullable Resource then) {
-    return then != null && first.container() == then && order.then().task() == Task.STOP;
+  private static boolean endsWithContainer(
+      Ordering ordering, Resource first, @Nullable Resource then) {
+    return then != null && first.container() == then && ordering.then().task() == Task.STOP;
   }
 
-  private void addForStops(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
-    if (order.flags() == 0
+  private void addForStops(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
+    if (ordering.flags() == 0
         || first == null
         || first == then
-        || endsWithContainer(order, first, then)
-        || (order.first().task() != Task.STOP && order.first().task() != Task.STOPPED)) {
+        || endsWithContainer(ordering, first, then)
+        || (ordering.first().task() != Task.STOP && ordering.first().task() != Task.STOPPED)) {
       return;
     }
     List<Action> probes = probes(first);
     if (probes.isEmpty()) {
       return;
     }
-    Action known = order.then().action();
+    Action known = ordering.then().action();
     List<Action> thens =
         known != null
             ? List.of(known)
             : then == null
                 ? List.of()
-                : graph.find(then, order.then().operation(), order.then().interval());
-    boolean special = order.flags() == REQUIRED_HERE || order.flags() == HERE_OR_TARGET;
-    int flags = special ? order.flags() : ORDERED | (order.flags() & CONDITIONS);
+                : graph.find(then, ordering.then().operation(), ordering.then().interval());
+    boolean special = ordering.flags() == REQUIRED_HERE || ordering.flags() == HERE_OR_TARGET;
+    int flags = special ? ordering.flags() : ORDERED | (ordering.flags() & CONDITIONS);
     for (Action probe : probes) {
       for (Action action : thens) {
         if (action.is(Task.FENCE)) {

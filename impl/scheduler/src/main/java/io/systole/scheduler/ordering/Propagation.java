@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -34,7 +34,7 @@ final class Propagation {
     Relation.ASYMMETRIC
   };
 
-  private static final int ALL_ON_RESOURCES = Order.bits(ON_RESOURCES);
+  private static final int ALL_ON_RESOURCES = Ordering.bits(ON_RESOURCES);
 
   /** Deeper than that a change is put off: a long chain shall not use up the stack. */
   private static final int DEEPEST = 250;
@@ -247,8 +247,8 @@ final class Propagation {
     Action then = link.then;
     Node node = then.node();
     if (link.has(Relation.FIRST_IMPLIES_SAME_NODE_THEN)) {
-      link.flags &= ~Order.bits(Relation.FIRST_IMPLIES_SAME_NODE_THEN);
-      link.flags |= Order.bits(Relation.FIRST_IMPLIES_THEN);
+      link.flags &= ~Ordering.bits(Relation.FIRST_IMPLIES_SAME_NODE_THEN);
+      link.flags |= Ordering.bits(Relation.FIRST_IMPLIES_THEN);
       node = first.node();
     }
     for (Relation relation : ON_RESOURCES) {

@@ -69,11 +69,12 @@ final class RepeatedRestarts {
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();
-    return actions.orders().stream()
-        .filter(order -> OwedRestarts.restarts(order) && order.first().task() == Task.START)
-        .anyMatch(order -> {
-          Resource first = order.first().resource();
-          Resource then = order.then().resource();
+    return actions.orderings().stream()
+        .filter(
+            ordering -> OwedRestarts.restarts(ordering) && ordering.first().task() == Task.START)
+        .anyMatch(ordering -> {
+          Resource first = ordering.first().resource();
+          Resource then = ordering.then().resource();
           return first != null
               && then != null
               && base.isWithin(first)

@@ -3,7 +3,7 @@ package io.systole.scheduler.ordering;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -21,42 +21,44 @@ final class Resolver {
   }
 
   void resolve() {
-    for (Order order : graph.orders) {
-      if (known(order)) {
-        resolve(order);
+    for (Ordering ordering : graph.orderings) {
+      if (known(ordering)) {
+        resolve(ordering);
       }
     }
-    for (Order order : graph.orders) {
-      if (!known(order)) {
-        resolve(order);
+    for (Ordering ordering : graph.orderings) {
+      if (!known(ordering)) {
+        resolve(ordering);
       }
     }
   }
 
-  private static boolean known(Order order) {
-    return order.first().action() != null && order.then().action() != null;
+  private static boolean known(Ordering ordering) {
+    return ordering.first().action() != null && ordering.then().action() != null;
   }
 
-  private void resolve(Order order) {
-    Resource firstResource = order.first().resource();
+  private void resolve(Ordering ordering) {
+    Resource firstResource = ordering.first().resource();
     if (firstResource == null) {
-      linkAll(Objects.requireNonNull(order.first().action()), order, order.then().resource());
+      linkAll(
+          Objects.requireNonNull(ordering.first().action()), ordering, ordering.then().resource());
       return;
     }
-    Resource thenResource = order.then().resource();
-    for (Action each : firsts(order, firstResource, thenResource)) {
-      linkAll(each, order, thenResource);
+    Resource thenResource = ordering.then().resource();
+    for (Action each : firsts(ordering, firstResource, thenResource)) {
+      linkAll(each, ordering, thenResource);
     }
   }
 
-  private List<Action> firsts(Order order, Resource resource, @Nullable Resource thenResource) {
-    Action known = order.first().action();
+  private List<Action> firsts(
+      Ordering ordering, Resource resource, @Nullable Resource thenResource) {
+    Action known = ordering.first().action();
     if (known != null) {
       return ImmutableList.of(known);
     }
-    Task task = order.first().task();
-    long interval = order.first().interval();
-    List<Action> found = graph.find(resource, order.first().operation(), interval);
+    Task task = ordering.first().task();
+    long interval = ordering.first().interval();
+    List<Action> found = graph.find(resource, ordering.first().operation(), interval);
     if (!found.isEmpty() || resource == thenResource) {
       return found;
     }
@@ -68,23 +70,23 @@ final class Resolver {
     if (moot) {
       return ImmutableList.of();
     }
-    return ImmutableList.of(graph.addPlaceholder(resource, order.first().operation(), interval));
+    return ImmutableList.of(graph.addPlaceholder(resource, ordering.first().operation(), interval));
   }
 
-  private void linkAll(Action first, Order order, @Nullable Resource thenResource) {
-    Action known = order.then().action();
+  private void linkAll(Action first, Ordering ordering, @Nullable Resource thenResource) {
+    Action known = ordering.then().action();
     List<Action> thens;
     if (known != null) {
       thens = ImmutableList.of(known);
     } else if (thenResource != null) {
-      thens = graph.find(thenResource, order.then().operation(), order.then().interval());
+      thens = graph.find(thenResource, ordering.then().operation(), ordering.then().interval());
     } else {
       return;
     }
     boolean clearsAway = first.abortsMigration() && first.resource() == thenResource;
-    int implied = clearsAway ? Order.bits(Relation.FIRST_IMPLIES_THEN) : 0;
+    int implied = clearsAway ? Ordering.bits(Relation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
-      graph.link(first, then, order.flags() & ~implied);
+      graph.link(first, then, ordering.flags() & ~implied);
     }
   }
 }

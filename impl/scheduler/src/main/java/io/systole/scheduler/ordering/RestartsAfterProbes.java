@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * afterwards, and only towards stops that will happen. So a long chain without stops costs nothing.
  */
 final class RestartsAfterProbes {
-  private static final int ORDERED = Order.bits(Relation.ORDERED);
+  private static final int ORDERED = Ordering.bits(Relation.ORDERED);
 
   private final ActionGraph graph;
   private final Map<Action, Waypoint> waypoints = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Actions;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.state.Resource;
 import java.util.Arrays;
@@ -37,20 +37,20 @@ final class UnchangedResources {
   }
 
   /** The orderings that may have an effect, in their order. */
-  static List<Order> ordersThatMatter(Actions actions) {
+  static List<Ordering> ordersThatMatter(Actions actions) {
     return new UnchangedResources(actions).select();
   }
 
-  private List<Order> select() {
+  private List<Ordering> select() {
     actions.cluster().resources().forEach(this::look);
     actions.table().all().forEach(this::look);
-    List<Order> orders = actions.orders();
-    int[] concerned = new int[orders.size()];
-    Arrays.setAll(concerned, i -> look(orders.get(i)));
-    ImmutableList.Builder<Order> found = ImmutableList.builder();
+    List<Ordering> orderings = actions.orderings();
+    int[] concerned = new int[orderings.size()];
+    Arrays.setAll(concerned, i -> look(orderings.get(i)));
+    ImmutableList.Builder<Ordering> found = ImmutableList.builder();
     for (int i = 0; i < concerned.length; i++) {
       if (root(concerned[i]) == unrest) {
-        found.add(orders.get(i));
+        found.add(orderings.get(i));
       }
     }
     return found.build();
@@ -90,29 +90,29 @@ final class UnchangedResources {
   }
 
   /** Ties the ends of an ordering together, and returns the index of one. */
-  private int look(Order order) {
-    int first = index(order.first());
-    tie(first, index(order.then()));
-    if (actsByItself(order)) {
+  private int look(Ordering ordering) {
+    int first = index(ordering.first());
+    tie(first, index(ordering.then()));
+    if (actsByItself(ordering)) {
       tie(first, unrest);
     }
     return first;
   }
 
   /** Whether an ordering may change something although nothing is needed or impossible. */
-  private static boolean actsByItself(Order order) {
-    Resource first = order.first().resource();
-    Resource then = order.then().resource();
+  private static boolean actsByItself(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
     if (first == null || first == then) {
       return false;
     }
     // An instance without a partner is withdrawn.
     boolean pairs = then != null && Interleaving.mayPair(first, then);
-    return pairs || !isThere(order.first(), first);
+    return pairs || !isThere(ordering.first(), first);
   }
 
   /** An action that is waited for and not there is an impossible one. */
-  private static boolean isThere(Order.End end, Resource resource) {
+  private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;
       case STARTED, STOPPED -> !resource.isPrimitive();
@@ -120,7 +120,7 @@ final class UnchangedResources {
     };
   }
 
-  private int index(Order.End end) {
+  private int index(Ordering.End end) {
     Action action = end.action();
     return index(action == null ? end.resource() : action.resource());
   }

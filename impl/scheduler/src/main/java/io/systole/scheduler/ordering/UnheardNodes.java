@@ -42,7 +42,7 @@ final class UnheardNodes {
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
         .filter(node -> !isSettled(node))
-        .flatMap(node -> waiting(node).stream().map(one -> doubt(one, node)));
+        .flatMap(node -> waiting(node).stream().map(one -> openClaim(one, node)));
   }
 
   void order() {
@@ -105,7 +105,7 @@ final class UnheardNodes {
         .toList();
   }
 
-  private static OpenClaims.Open doubt(Action activation, Node node) {
+  private static OpenClaims.Open openClaim(Action activation, Node node) {
     Resource resource = requireNonNull(activation.resource());
     Claim claim =
         Claim.of(resource.nameOnNodes(), new NodeName(node.name()), Claim.Role.STARTED, "");

@@ -19,14 +19,14 @@ final class ConstraintReader {
     }
     LocationReader locations = new LocationReader(builder);
     ColocationReader colocations = new ColocationReader(builder);
-    OrderReader orders = new OrderReader(builder);
+    OrderingReader orderings = new OrderingReader(builder);
     for (Element constraint : section.get().children()) {
       if (constraint.is("rsc_location")) {
         locations.read(constraint);
       } else if (constraint.is("rsc_colocation")) {
         colocations.read(constraint);
       } else if (constraint.is("rsc_order")) {
-        orders.read(constraint);
+        orderings.read(constraint);
       }
     }
   }

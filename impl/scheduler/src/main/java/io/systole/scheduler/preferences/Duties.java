@@ -381,7 +381,7 @@ public final class Duties {
               && since.stream().allMatch(Task.DEMOTE::equals);
       case DEMOTE ->
           since.isEmpty()
-              && there.filter(one -> isPromoted(one) || !one.status().doubted()).isPresent();
+              && there.filter(one -> isPromoted(one) || !one.status().possiblyActive()).isPresent();
       case START -> there.isEmpty();
       case PROMOTE -> there.filter(Duties::isPromoted).isEmpty() || since.isEmpty();
       case MIGRATE, NOTIFY_DEMOTE, NOTIFY_STOP, FENCE, CLEAR, RESIGN, HOLD, REVIEW -> false;

@@ -69,12 +69,12 @@ public final class Families {
       }
     }
     Map<String, Resource> atPoint = new LinkedHashMap<>();
-    for (OrderConstraint order : preferences.orders()) {
-      Resource first = order.first().resource();
-      Resource then = order.then().resource();
+    for (OrderingConstraint ordering : preferences.orderings()) {
+      Resource first = ordering.first().resource();
+      Resource then = ordering.then().resource();
       Resource known = first == null ? then : first;
       if (known != null) {
-        String point = first == null ? order.first().operation() : order.then().operation();
+        String point = first == null ? ordering.first().operation() : ordering.then().operation();
         tie(known, first != null && then != null ? then : atPoint.putIfAbsent(point, known));
       }
     }

@@ -31,7 +31,7 @@ final class Grounds {
   private final String ofCluster;
   private final SetMultimap<String, Node> cleared = LinkedHashMultimap.create();
   private final ImmutableListMultimap<Resource, Contribution> scores;
-  private final ImmutableListMultimap<Resource, OrderConstraint> orders;
+  private final ImmutableListMultimap<Resource, OrderingConstraint> orderings;
 
   Grounds(ClusterState cluster, Preferences preferences) {
     this.preferences = preferences;
@@ -54,9 +54,11 @@ final class Grounds {
                 .filter(one -> isUsable(one.node()))
                 .iterator(),
             Contribution::resource);
-    this.orders =
+    this.orderings =
         Multimaps.index(
-            preferences.orders().stream().filter(one -> one.then().resource() != null).iterator(),
+            preferences.orderings().stream()
+                .filter(one -> one.then().resource() != null)
+                .iterator(),
             one -> requireNonNull(one.then().resource()));
   }
 
@@ -107,7 +109,7 @@ final class Grounds {
         fact.accept(List.of(one.id(), node.name(), node.attribute(one.attribute())));
       }
     }
-    orders.get(member).forEach(one -> fact.accept(List.of(one.id(), one.relations())));
+    orderings.get(member).forEach(one -> fact.accept(List.of(one.id(), one.relations())));
   }
 
   private void scores(Resource member, Consumer<Object> fact) {

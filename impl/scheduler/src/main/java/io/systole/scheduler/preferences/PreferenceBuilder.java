@@ -26,7 +26,7 @@ final class PreferenceBuilder {
   final ListMultimap<Resource, Scores> groupLocations = multimap();
   final ListMultimap<Resource, Colocation> dependsOn = multimap();
   final ListMultimap<Resource, Colocation> dependents = multimap();
-  final List<OrderConstraint> orders = new ArrayList<>();
+  final List<OrderingConstraint> orderings = new ArrayList<>();
   final DiscoveryTable discovery = new DiscoveryTable();
 
   /** The places of the contributions that the steps of a plan may change. */

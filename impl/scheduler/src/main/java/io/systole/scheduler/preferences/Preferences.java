@@ -32,7 +32,7 @@ public final class Preferences {
   private final ImmutableListMultimap<Resource, Scores> groupLocations;
   private final ImmutableListMultimap<Resource, Colocation> dependsOn;
   private final ImmutableListMultimap<Resource, Colocation> dependents;
-  private final ImmutableList<OrderConstraint> orders;
+  private final ImmutableList<OrderingConstraint> orderings;
   private final ImmutableList<Contribution> contributions;
   private final DiscoveryTable discovery;
   private final long recheckBy;
@@ -49,7 +49,7 @@ public final class Preferences {
     this.groupLocations = ImmutableListMultimap.copyOf(b.groupLocations);
     this.dependsOn = ImmutableListMultimap.copyOf(b.dependsOn);
     this.dependents = ImmutableListMultimap.copyOf(b.dependents);
-    this.orders = ImmutableList.copyOf(b.orders);
+    this.orderings = ImmutableList.copyOf(b.orderings);
     this.contributions = ImmutableList.copyOf(b.contributions);
     this.discovery = b.discovery;
     this.recheckBy = b.recheck.epochSeconds();
@@ -114,8 +114,8 @@ public final class Preferences {
     return dependents.get(resource);
   }
 
-  public ImmutableList<OrderConstraint> orders() {
-    return orders;
+  public ImmutableList<OrderingConstraint> orderings() {
+    return orderings;
   }
 
   public ImmutableList<Contribution> contributions() {

@@ -30,7 +30,7 @@ public record HistoryEntry(
   public static final String PROJECTED = "projected";
 
   /** The value of {@link #PROJECTED} if the resource may be in any state. */
-  public static final String DOUBT = "doubt";
+  public static final String POSSIBLY_ACTIVE = "doubt";
 
   /** An attribute of a projected entry: the transition key that the real one will have. */
   public static final String AWAITED = "awaited";

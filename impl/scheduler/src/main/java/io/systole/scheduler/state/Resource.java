@@ -351,7 +351,7 @@ public final class Resource {
   }
 
   public MultipleActive multipleActive() {
-    if (status.doubted) {
+    if (status.possiblyActive) {
       return MultipleActive.STOP_START;
     }
     return switch (options.choice(ResourceOption.MULTIPLE_ACTIVE)) {

@@ -28,7 +28,7 @@ public final class ResourceStatus {
   boolean stopFirst;
   boolean startPending;
   boolean expiresAfterRecovery;
-  boolean doubted;
+  boolean possiblyActive;
   boolean lacksTicket;
   boolean ignoresFailure;
   boolean unmigratable;
@@ -172,8 +172,8 @@ public final class ResourceStatus {
   }
 
   /** Whether the plan has to stop the resource, because the result of an operation is lost. */
-  public boolean doubted() {
-    return doubted;
+  public boolean possiblyActive() {
+    return possiblyActive;
   }
 
   /** Whether a failure that may not be touched keeps the cluster's hands off. */
@@ -209,7 +209,7 @@ public final class ResourceStatus {
    * there has failed or lost its result, or its remote node is to be fenced.
    */
   public boolean mayLack(Role goal) {
-    if (doubted || running.stream().anyMatch(Node::remoteRequiresReset)) {
+    if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
       return true;
     }
     return failed

@@ -61,8 +61,8 @@ final class ResultReader {
     if (!isInformative(raw)) {
       return;
     }
-    if (raw.xml().attribute(HistoryEntry.PROJECTED, "").equals(HistoryEntry.DOUBT)) {
-      doubted(outcome, raw);
+    if (raw.xml().attribute(HistoryEntry.PROJECTED, "").equals(HistoryEntry.POSSIBLY_ACTIVE)) {
+      assumeActive(outcome, raw);
       return;
     }
     HistoryEntry entry = withoutDegradation(raw);
@@ -136,13 +136,13 @@ final class ResultReader {
   }
 
   /** The resource has to be stopped, but no failure is counted. It is not multiply active. */
-  private static void doubted(Outcome outcome, HistoryEntry entry) {
+  private static void assumeActive(Outcome outcome, HistoryEntry entry) {
     if (entry.task() == Task.PROMOTE) {
       outcome.role(Role.PROMOTED);
     }
     activateIfLess(outcome);
     worsen(outcome, OnFail.RESTART);
-    outcome.resource.status.doubted = true;
+    outcome.resource.status.possiblyActive = true;
   }
 
   private static boolean isInformative(HistoryEntry entry) {

@@ -29,11 +29,12 @@ import java.util.stream.Stream;
  * activate the resource beside them, so a plan has to end or confirm each one first.
  *
  * @param probed those for which a probe is planned
- * @param doubted those that count as active, so that they are stopped or their node is fenced
+ * @param possiblyActive the claims that count as active, so that they are stopped or their node is
+ *     fenced
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
 public record OpenClaims(
-    UnderWay underWay, List<Open> probed, List<Open> doubted, List<Node> unheard) {
+    UnderWay underWay, List<Open> probed, List<Open> possiblyActive, List<Node> unheard) {
 
   /**
    * A claim with its subjects.
@@ -75,11 +76,11 @@ public record OpenClaims(
   }
 
   /** The same claims, where these count as active. */
-  public OpenClaims doubting(List<Open> more) {
+  public OpenClaims assumingActive(List<Open> more) {
     return new OpenClaims(
         underWay,
         probed.stream().filter(one -> !more.contains(one)).toList(),
-        Stream.concat(doubted.stream(), more.stream()).toList(),
+        Stream.concat(possiblyActive.stream(), more.stream()).toList(),
         unheard);
   }
 
@@ -90,7 +91,10 @@ public record OpenClaims(
         .map(probe -> Claim.of(probe.call().resource(), probe.call().node(), Claim.Role.LEFT, ""));
   }
 
-  /** The places that the rest of a migration, a doubt or a running operation takes care of. */
+  /**
+   * The places that the rest of a migration, the stop of a possibly active resource or a running
+   * operation takes care of.
+   */
   private static Set<List<String>> planned(UnderWay underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
     underWay.single().stream()
@@ -105,8 +109,10 @@ public record OpenClaims(
                   : !migration.hasArrived())
           .forEach(node -> places.add(place(migration.resource(), node)));
     }
-    for (PossiblyActive doubt : underWay.doubts()) {
-      doubt.openNodes(underWay).forEach(node -> places.add(place(doubt.call().resource(), node)));
+    for (PossiblyActive candidate : underWay.possiblyActive()) {
+      candidate
+          .openNodes(underWay)
+          .forEach(node -> places.add(place(candidate.call().resource(), node)));
     }
     return places;
   }
@@ -132,7 +138,7 @@ public record OpenClaims(
     }
     Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
     if (underWay.hasArrivedOutdated(claim, resource.get(), history)) {
-      doubted.add(new Open(claim, resource.get(), node, true));
+      possiblyActive.add(new Open(claim, resource.get(), node, true));
       return;
     }
     boolean sends = isSender || hasSentUnseen(claim, history);
@@ -145,16 +151,16 @@ public record OpenClaims(
     if (underWay.isDown(claim.node())) {
       // A fencing ends no claim that a migration may still reach.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
-        doubted.add(open);
+        possiblyActive.add(open);
       }
     } else if (node.isMember() && node.unclean()) {
       // The fencing ends the claim. Only an instance that counts as active is announced then.
       if (resource.get().top().notifies()) {
-        doubted.add(open);
+        possiblyActive.add(open);
       }
     } else if (hasFailedProbe(
         claim.resource(), sends ? Optional.of(claim.node()) : claim.sender())) {
-      doubted.add(open);
+      possiblyActive.add(open);
     } else if (sends || asksForProbe(underWay, open, history)) {
       probed.add(open);
     } else {
@@ -210,7 +216,7 @@ public record OpenClaims(
     boolean probeHasFailed =
         last.task() == Task.MONITOR && !last.isAsExpected() && !findsActive(last);
     boolean untouchable = active.filter(one -> !one.status().managed()).isPresent();
-    (probeHasFailed || untouchable ? doubted : probed).add(open);
+    (probeHasFailed || untouchable ? possiblyActive : probed).add(open);
   }
 
   private static boolean findsActive(OperationRecord probe) {

@@ -22,7 +22,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
     return entries.stream()
             .anyMatch(one -> one.call().is(Task.PROMOTE) || one.call().is(Task.DEMOTE))
         && entries.stream()
-            .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.isInDoubt(one));
+            .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.hasUnknownOutcome(one));
   }
 
   /** The nodes that are not down, and where no stop has a result or is sure to get one. */
@@ -34,7 +34,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
                 .noneMatch(one ->
                     one.call().is(Task.STOP)
                         && one.call().node().equals(node)
-                        && !underWay.isInDoubt(one)))
+                        && !underWay.hasUnknownOutcome(one)))
         .toList();
   }
 

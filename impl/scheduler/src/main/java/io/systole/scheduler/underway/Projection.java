@@ -59,9 +59,9 @@ public final class Projection {
     Projection projection = new Projection(underWay, parameters);
     underWay.single().forEach(projection::add);
     underWay.migrations().forEach(projection::add);
-    underWay.doubts().forEach(projection::add);
+    underWay.possiblyActive().forEach(projection::add);
     claims.probed().forEach(projection::forget);
-    claims.doubted().forEach(projection::doubt);
+    claims.possiblyActive().forEach(projection::assumeActive);
     return projection.changes.isEmpty() ? Optional.empty() : Optional.of(projection.cib());
   }
 
@@ -142,9 +142,9 @@ public final class Projection {
     }
   }
 
-  private void add(PossiblyActive doubt) {
-    for (NodeName node : doubt.openNodes(underWay)) {
-      doubt(doubt.call(), node, doubt.mayBePromoted(underWay));
+  private void add(PossiblyActive candidate) {
+    for (NodeName node : candidate.openNodes(underWay)) {
+      assumeActive(candidate.call(), node, candidate.mayBePromoted(underWay));
     }
   }
 
@@ -155,12 +155,12 @@ public final class Projection {
         history -> history.withChildren(List.of()).with(Sighting.CLAIM, "started"));
   }
 
-  private void doubt(OpenClaims.Open open) {
-    doubt(call(open), open.claim().node(), open.claim().role() == Claim.Role.PROMOTED);
+  private void assumeActive(OpenClaims.Open open) {
+    assumeActive(call(open), open.claim().node(), open.claim().role() == Claim.Role.PROMOTED);
     unfenced.add(open.node().name());
   }
 
-  private void doubt(Intent.Call call, NodeName node, boolean promoted) {
+  private void assumeActive(Intent.Call call, NodeName node, boolean promoted) {
     change(
         call,
         node,
@@ -169,7 +169,7 @@ public final class Projection {
                 .withoutChildren(entry -> isMigrated(new OperationRecord(entry)))
                 .plus(
                     entry(history, promoted ? Task.PROMOTE : Task.START, node)
-                        .with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
+                        .with(HistoryEntry.PROJECTED, HistoryEntry.POSSIBLY_ACTIVE)));
   }
 
   private static Intent.Call call(OpenClaims.Open open) {

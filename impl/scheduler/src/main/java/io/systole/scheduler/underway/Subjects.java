@@ -79,7 +79,7 @@ public final class Subjects {
             || !status.mustStopOn().isEmpty()
             || resource.contents().stream()
                 .anyMatch(one -> one.isConnection() && one.status().failed())
-            || status.doubted()
+            || status.possiblyActive()
             || status.lacksTicket()
             || status.running().stream()
                 .anyMatch(node -> node.isMember() && (node.shutdown() || !isReachable(node))));

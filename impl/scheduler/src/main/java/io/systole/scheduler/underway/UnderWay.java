@@ -38,7 +38,7 @@ public final class UnderWay {
   private final ImmutableList<Claim> claims;
   private final ImmutableListMultimap<String, Intent> byResource;
   private final List<Migration> migrations = new ArrayList<>();
-  private final List<PossiblyActive> doubts = new ArrayList<>();
+  private final List<PossiblyActive> possiblyActive = new ArrayList<>();
   private final Set<Intent> ofMigrations = new LinkedHashSet<>();
 
   private UnderWay(ClusterState present, ImmutableList<Intent> entries) {
@@ -71,30 +71,30 @@ public final class UnderWay {
         migrations.add(migration);
         ofMigrations.addAll(migration.entries());
       } else {
-        doubt(ImmutableList.of(migration.source(), migration.target()), migration.entries());
+        assumeActive(ImmutableList.of(migration.source(), migration.target()), migration.entries());
       }
     }
     for (Intent intent : entries) {
-      if (isInDoubt(intent) && intent.call().changesRole() && !taken.contains(intent)) {
+      if (hasUnknownOutcome(intent) && intent.call().changesRole() && !taken.contains(intent)) {
         ImmutableList<Intent> related =
             entriesOf(intent.call().resource()).stream()
                 .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
                 .filter(one ->
-                    isInDoubt(one)
+                    hasUnknownOutcome(one)
                         || (one.kept() && (one.call().is(Task.STOP) || one.call().is(Task.DEMOTE))))
                 .collect(toImmutableList());
         taken.addAll(related);
-        doubt(ImmutableList.of(intent.call().node()), related);
+        assumeActive(ImmutableList.of(intent.call().node()), related);
       }
     }
     return this;
   }
 
   /** A fence device may be active twice, and a remote node accepts only one connection. */
-  private void doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
+  private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
     AgentName agent = related.getFirst().call().agent();
     if (!agent.isFenceDevice() && !agent.isConnection()) {
-      doubts.add(new PossiblyActive(nodes, related));
+      possiblyActive.add(new PossiblyActive(nodes, related));
     }
   }
 
@@ -160,8 +160,8 @@ public final class UnderWay {
     return migrations;
   }
 
-  public List<PossiblyActive> doubts() {
-    return doubts;
+  public List<PossiblyActive> possiblyActive() {
+    return possiblyActive;
   }
 
   /** The running operations that are not part of {@link #migrations}. */
@@ -187,7 +187,7 @@ public final class UnderWay {
     return intent.stage() == Intent.Stage.DONE || runs(intent);
   }
 
-  boolean isInDoubt(Intent intent) {
+  boolean hasUnknownOutcome(Intent intent) {
     return intent.stage() == Intent.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 

@@ -54,7 +54,7 @@ final class Verdict {
     return resource.status().histories().values().stream()
         .flatMap(history -> history.entries().stream())
         .flatMap(entry -> entry.xml().attribute(HistoryEntry.PROJECTED).stream())
-        .anyMatch(value -> !value.equals(HistoryEntry.DOUBT));
+        .anyMatch(value -> !value.equals(HistoryEntry.POSSIBLY_ACTIVE));
   }
 
   private String outcome(@Nullable Node next) {

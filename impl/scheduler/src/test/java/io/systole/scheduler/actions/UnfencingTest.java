@@ -101,10 +101,10 @@ class UnfencingTest {
 
     assertEquals(
         List.of("a_stop_0 n"),
-        actions.orders().stream()
-            .filter(order -> order.then().operation().equals("stonith"))
-            .filter(order -> Order.has(order.flags(), Relation.THEN_IMPLIES_FIRST))
-            .map(order -> String.valueOf(order.first().action()))
+        actions.orderings().stream()
+            .filter(ordering -> ordering.then().operation().equals("stonith"))
+            .filter(ordering -> Ordering.has(ordering.flags(), Relation.THEN_IMPLIES_FIRST))
+            .map(ordering -> String.valueOf(ordering.first().action()))
             .toList());
   }
 }

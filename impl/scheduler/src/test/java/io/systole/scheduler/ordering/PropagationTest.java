@@ -43,7 +43,7 @@ class PropagationTest {
     ClusterState cluster = ClusterState.read(cib, 0);
     Preferences preferences = Preferences.of(cluster);
     Actions actions = Actions.of(cluster, preferences, Assignment.of(cluster, preferences));
-    ActionGraph graph = new ActionGraph(actions, actions.orders(), Optional.empty());
+    ActionGraph graph = new ActionGraph(actions, actions.orderings(), Optional.empty());
     new Resolver(graph).resolve();
     return graph;
   }

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plans;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Role;
@@ -48,7 +48,7 @@ class SingleStepsTest {
     Action before = plan.action(first);
     Node node = Objects.requireNonNull(before.node());
     Action point = plan.graph().add(Action.Name.point("p", "p"), node, Map.of(), 0);
-    plan.graph().link(before, point, Order.bits(Relation.FIRST_IMPLIES_THEN));
+    plan.graph().link(before, point, Ordering.bits(Relation.FIRST_IMPLIES_THEN));
 
     new Propagation(plan.graph()).run();
 
@@ -60,13 +60,13 @@ class SingleStepsTest {
   void aLinkThatImpliesOnOneNodeKeepsItsOtherRelations() {
     Unlinked plan = Unlinked.of(nodes("n").resources(primitive("a"), primitive("b")));
     Action then = plan.action("b_start_0 n");
-    int asked = Order.bits(Relation.FIRST_IMPLIES_SAME_NODE_THEN, Relation.IF_ON_SAME_NODE);
+    int asked = Ordering.bits(Relation.FIRST_IMPLIES_SAME_NODE_THEN, Relation.IF_ON_SAME_NODE);
     plan.graph().link(plan.action("a_start_0 n"), then, asked);
 
     new Propagation(plan.graph()).run();
 
     assertEquals(
-        Order.bits(Relation.FIRST_IMPLIES_THEN, Relation.IF_ON_SAME_NODE),
+        Ordering.bits(Relation.FIRST_IMPLIES_THEN, Relation.IF_ON_SAME_NODE),
         plan.graph().before(then).getFirst().flags());
   }
 

@@ -39,7 +39,7 @@ class UnchangedResourcesTest {
   private static List<String> ordered(CibBuilder cib) {
     return UnchangedResources.ordersThatMatter(cib.to(Plans::explained).ordered().actions())
         .stream()
-        .map(order -> order.first().resource())
+        .map(ordering -> ordering.first().resource())
         .filter(Objects::nonNull)
         .map(resource -> resource.top().id())
         .distinct()

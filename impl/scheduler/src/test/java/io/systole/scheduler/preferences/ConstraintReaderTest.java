@@ -108,14 +108,14 @@ class ConstraintReaderTest {
                 .formatted(set(first, "a", "b"), set(second, "c", "d"))));
   }
 
-  private static String orders(String constraint) {
-    return read(four().constraints(constraint)).orders().stream()
+  private static String orderings(String constraint) {
+    return read(four().constraints(constraint)).orderings().stream()
         .map(o -> end(o.first()) + "<" + end(o.then()) + o.relations())
         .collect(Collectors.joining(" "))
         .replace("ORDERED, ", "");
   }
 
-  private static String end(OrderConstraint.End end) {
+  private static String end(OrderingConstraint.End end) {
     Resource resource = end.resource();
     return resource == null
         ? end.operation() + "(" + end.needed() + ")"
@@ -136,8 +136,8 @@ class ConstraintReaderTest {
             + " a.promote<b.start[FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS]"
             + " b.stop<a.demote[THEN_IMPLIES_FIRST]",
       })
-  void twoResourcesAreOrdered(String attributes, String orders) {
-    assertEquals(orders, orders("<rsc_order id='x' " + attributes + "/>"));
+  void twoResourcesAreOrdered(String attributes, String orderings) {
+    assertEquals(orderings, orderings("<rsc_order id='x' " + attributes + "/>"));
   }
 
   @Test
@@ -147,7 +147,7 @@ class ConstraintReaderTest {
             + " b.start<one-or-more:s-a(1)[FIRST_IMPLIES_THEN_GRAPHED, MIN_RUNNABLE]"
             + " one-or-more:s-a(1)<c.start[FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS]"
             + " c.stop<a.stop[THEN_IMPLIES_FIRST] c.stop<b.stop[THEN_IMPLIES_FIRST]",
-        orders(
+        orderings(
             "<rsc_order id='x'>%s%s</rsc_order>"
                 .formatted(set("sequential='false' require-all='false'", "a", "b"), set("", "c"))));
   }

@@ -84,7 +84,8 @@ class ClaimSortingTest {
   void aDoubtedClaimIsNotProbed() {
     ledger.claim("vm", "n1", Claim.Role.STARTED).claim("vm", "n2", Claim.Role.STARTED);
     OpenClaims claims = OpenClaims.of(ledger.read());
-    assertEquals("probes n2, doubts n1", words(claims.doubting(claims.probed().subList(0, 1))));
+    assertEquals(
+        "probes n2, doubts n1", words(claims.assumingActive(claims.probed().subList(0, 1))));
   }
 
   /** A claim of the promoted role is one that no history of a plain primitive shows. */
@@ -94,7 +95,7 @@ class ClaimSortingTest {
       textBlock =
           """
           true  | start=0 demote=1! | ''
-          false | start=0 demote=1! | doubts n1
+          false | start=0 demote=1! | possiblyActive n1
           """)
   void aFailureThatLeavesAClaimIsRecoveredFromOrCounts(
       boolean managed, String history, String wanted) {

@@ -89,7 +89,7 @@ final class LedgerCib {
   static String words(OpenClaims claims) {
     return Stream.concat(
             claims.probed().stream().map(one -> "probes " + one.node().name()),
-            claims.doubted().stream().map(one -> "doubts " + one.node().name()))
+            claims.possiblyActive().stream().map(one -> "doubts " + one.node().name()))
         .collect(joining(", "));
   }
 

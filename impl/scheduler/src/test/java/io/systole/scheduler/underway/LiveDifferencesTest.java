@@ -31,7 +31,7 @@ class LiveDifferencesTest {
     for (Path file : Suites.cibs()) {
       Element cib = EffectiveCib.of(Suites.read(file));
       GraphDocument live = LivePlan.of(cib, LiveDifferencesTest::read).graph();
-      if (!orders(live).equals(orders(Plan.of(read(cib)).graph()))) {
+      if (!orderings(live).equals(orderings(Plan.of(read(cib)).graph()))) {
         different.add(MoreFiles.getNameWithoutExtension(file));
       }
     }
@@ -47,7 +47,7 @@ class LiveDifferencesTest {
     return ClusterState.read(cib, PlayedCluster.NOW, Origin.SAVED);
   }
 
-  private static List<String> orders(GraphDocument graph) {
+  private static List<String> orderings(GraphDocument graph) {
     return graph.synapses().stream()
         .map(Synapse::action)
         .filter(one ->

@@ -20,6 +20,7 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Aim;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Families;
@@ -74,21 +75,25 @@ class StoredDutiesTest {
     Duties duties = duties();
     Resource db = resource("db:0");
     String state =
-        duties.isOpen(db, task, node("n1"))
+        duties.isOpen(db, Task.of(task), node("n1"))
             ? (duties.unshown().isEmpty() ? "open" : "unshown")
-            : (duties.hasDone(db, task, node("n1")) && !task.equals("start") ? "done" : "closed");
+            : (duties.hasDone(db, Task.of(task), node("n1")) && !task.equals("start")
+                ? "done"
+                : "closed");
     assertEquals(wanted, state);
-    assertFalse(duties.isOpen(db, task, node("n2")) || duties.hasDone(db, task, node("n2")));
-    assertFalse(duties.hasDone(db, task.equals("stop") ? "demote" : "stop", node("n1")));
+    assertFalse(
+        duties.isOpen(db, Task.of(task), node("n2"))
+            || duties.hasDone(db, Task.of(task), node("n2")));
+    assertFalse(duties.hasDone(db, task.equals("stop") ? Task.DEMOTE : Task.STOP, node("n1")));
   }
 
   @ParameterizedTest
   @CsvSource({"start=0, false", "promote=0, true"})
   void anInstanceInDoubtOwesADemotionOnlyIfItMayBePromoted(String last, boolean open) {
     promotable("clone-max=1")
-        .ran("n1", "db", last, HistoryEntry.PROJECTED + "=" + HistoryEntry.DOUBT);
+        .ran("n1", "db", last, HistoryEntry.PROJECTED + "=" + HistoryEntry.POSSIBLY_ACTIVE);
     owe("db demote n1");
-    assertEquals(open, duties().isOpen(resource("db:0"), "demote", node("n1")));
+    assertEquals(open, duties().isOpen(resource("db:0"), Task.DEMOTE, node("n1")));
   }
 
   @Test
@@ -288,7 +293,7 @@ class StoredDutiesTest {
     cib.resources(primitive("db")).constraints(order("db", "app"));
     cib.ran("n1", "db", "start=0").ran("n2", "db", "stop=0", LATER);
     owe("db stop n1");
-    assertFalse(duties().hasDone(resource("db"), "stop", node("n2")));
+    assertFalse(duties().hasDone(resource("db"), Task.STOP, node("n2")));
   }
 
   @Test

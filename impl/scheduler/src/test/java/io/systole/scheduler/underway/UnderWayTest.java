@@ -11,6 +11,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Origin;
@@ -34,18 +35,18 @@ class UnderWayTest {
           start n1 open                               | runs start
           start n1 done kept                          | ''
           notify n1 lost                              | ''
-          start n1 lost                               | doubt [start] on [n1]
-          start n1 lost; notify n1 lost               | doubt [start] on [n1]
-          start n1 lost; start n2 done kept           | doubt [start] on [n1]
-          start n1 lost; stop n1 lost                 | doubt [start, stop] on [n1]
-          start n1 lost; stop n1 done kept            | doubt [start, stop] on []
-          start n1 lost; stop n1 done                 | doubt [start] on [n1]
-          start n1 lost; stop n1 open kept            | doubt [start, stop] on [], runs stop
-          promote n1 lost                             | doubt [promote] on [n1] promoted
-          promote n1 lost; demote n1 lost             | doubt [promote, demote] on [n1] promoted
-          promote n1 lost; demote n1 done kept        | doubt [promote, demote] on [n1]
-          promote n1 lost; stop n1 done kept          | doubt [promote, stop] on [] promoted
-          promote n1 lost; start n1 done kept         | doubt [promote] on [n1] promoted
+          start n1 lost                               | candidate [start] on [n1]
+          start n1 lost; notify n1 lost               | candidate [start] on [n1]
+          start n1 lost; start n2 done kept           | candidate [start] on [n1]
+          start n1 lost; stop n1 lost                 | candidate [start, stop] on [n1]
+          start n1 lost; stop n1 done kept            | candidate [start, stop] on []
+          start n1 lost; stop n1 done                 | candidate [start] on [n1]
+          start n1 lost; stop n1 open kept            | candidate [start, stop] on [], runs stop
+          promote n1 lost                             | candidate [promote] on [n1] promoted
+          promote n1 lost; demote n1 lost             | candidate [promote, demote] on [n1] promoted
+          promote n1 lost; demote n1 done kept        | candidate [promote, demote] on [n1]
+          promote n1 lost; stop n1 done kept          | candidate [promote, stop] on [] promoted
+          promote n1 lost; start n1 done kept         | candidate [promote] on [n1] promoted
           """)
   void aLostOperationIsInDoubtUntilItsStop(String entries, String wanted) {
     assertEquals(wanted, sorted(entries));
@@ -59,15 +60,15 @@ class UnderWayTest {
           migrate_to n1 open                                       | migrates [migrate_to] SAME
           migrate_to n1 open; monitor n1 open                      | migrates [migrate_to] SAME, runs monitor
           migrate_to n1 open; stop n3 done kept                    | migrates [migrate_to] SAME
-          migrate_to n1 open digest=0                              | doubt [migrate_to] on [n1, n2], runs migrate_to
+          migrate_to n1 open digest=0                              | candidate [migrate_to] on [n1, n2], runs migrate_to
           migrate_from n2 open digest=0                            | migrates [migrate_from] SAME
           migrate_to n1 done digest=0; migrate_from n2 open        | migrates [migrate_to, migrate_from] RESTART
-          migrate_to n1 failed                                     | doubt [migrate_to] on [n1, n2]
-          migrate_to n1 lost                                       | doubt [migrate_to] on [n1, n2]
-          migrate_to n1 done; stop n1 done kept                    | doubt [migrate_to, stop] on [n2]
+          migrate_to n1 failed                                     | candidate [migrate_to] on [n1, n2]
+          migrate_to n1 lost                                       | candidate [migrate_to] on [n1, n2]
+          migrate_to n1 done; stop n1 done kept                    | candidate [migrate_to, stop] on [n2]
           migrate_from n2 done; stop n1 open kept                  | migrates [migrate_from, stop] SAME
           migrate_from n2 done; stop n1 done kept                  | migrates [migrate_from, stop] SAME
-          migrate_from n2 done; stop n2 done kept                  | doubt [migrate_from, stop] on [n1]
+          migrate_from n2 done; stop n2 done kept                  | candidate [migrate_from, stop] on [n1]
           migrate_from n2 done; stop n1 failed kept                | ''
           """)
   void aMigrationGoesOnWhileItCanArrive(String entries, String wanted) {
@@ -81,9 +82,9 @@ class UnderWayTest {
           """
           true  | start=0      | ''                  | ''
           true  | monitor=7    | ''                  | migrates [migrate_to] SAME
-          true  | monitor=0    | ''                  | doubt [migrate_to] on [n1, n2]
+          true  | monitor=0    | ''                  | candidate [migrate_to] on [n1, n2]
           true  | migrate_to=0 | ''                  | migrates [migrate_to] SAME
-          true  | stop=0       | ; stop n1 done kept | doubt [migrate_to, stop] on [n2]
+          true  | stop=0       | ; stop n1 done kept | candidate [migrate_to, stop] on [n2]
           true  | stop=0       | ; stop n2 done kept | ''
           false | migrate_to=0 | ''                  | migrates [migrate_to] SAME
           false | monitor=0    | ''                  | ''
@@ -100,7 +101,7 @@ class UnderWayTest {
       delimiter = '|',
       textBlock =
           """
-          migrate_to n1 done                       | doubt [migrate_to] on [n1, n2]
+          migrate_to n1 done                       | candidate [migrate_to] on [n1, n2]
           migrate_to n1 open                       | migrates [migrate_to] SAME
           migrate_to n1 done; migrate_from n2 open | migrates [migrate_to, migrate_from] SAME
           """)
@@ -114,8 +115,8 @@ class UnderWayTest {
       delimiter = '|',
       textBlock =
           """
-          migrate_to n1 failed        | doubt [migrate_to] on [n2]
-          migrate_to n1 open digest=0 | doubt [migrate_to] on [n1, n2], runs migrate_to
+          migrate_to n1 failed        | candidate [migrate_to] on [n2]
+          migrate_to n1 open digest=0 | candidate [migrate_to] on [n1, n2], runs migrate_to
           """)
   void aDoubtEndsWithTheClaimOfItsNode(String entries, String wanted) {
     ledger.claim("vm", "n2", Claim.Role.STARTED).complete();
@@ -127,7 +128,7 @@ class UnderWayTest {
   void aRepeatedStopTakesThePlaceOfALostOne(String stops) {
     UnderWay underWay = ledger.entries("migrate_from n2 done; " + stops).read();
     assertEquals(
-        Intent.Stage.OPEN, underWay.migrations().getFirst().entry("stop").orElseThrow().stage());
+        Intent.Stage.OPEN, underWay.migrations().getFirst().entry(Task.STOP).orElseThrow().stage());
   }
 
   @Test
@@ -253,7 +254,7 @@ class UnderWayTest {
     return Streams.concat(
             underWay.migrations().stream()
                 .map(one -> "migrates " + tasks(one.entries()) + " " + one.change()),
-            underWay.doubts().stream()
+            underWay.possiblyActive().stream()
                 .map(one ->
                     "doubt "
                         + tasks(one.entries())

@@ -1,10 +1,10 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cluster.inprocess.Fault.Kind;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
+import io.systole.simulation.engine.Fault.Kind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;

@@ -15,14 +15,14 @@ import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /** The orderings between a bundle, its containers, and what belongs to each of them. */
-final class BundleOrders {
+final class BundleOrderings {
 
-  private static final int SHOWS_FIRST = Order.bits(THEN_IMPLIES_FIRST_GRAPHED);
-  private static final int SHOWS_THEN = Order.bits(FIRST_IMPLIES_THEN_GRAPHED);
+  private static final int SHOWS_FIRST = Ordering.bits(THEN_IMPLIES_FIRST_GRAPHED);
+  private static final int SHOWS_THEN = Ordering.bits(FIRST_IMPLIES_THEN_GRAPHED);
 
   private final ActionsBuilder actions;
 
-  BundleOrders(ActionsBuilder actions) {
+  BundleOrderings(ActionsBuilder actions) {
     this.actions = actions;
   }
 
@@ -36,7 +36,7 @@ final class BundleOrders {
           Task.START,
           content,
           Task.START,
-          anyNew(content) ? SHOWS_FIRST : Order.bits(ORDERED));
+          anyNew(content) ? SHOWS_FIRST : Ordering.bits(ORDERED));
       actions.order(bundle, Task.STOP, content, Task.STOP, SHOWS_FIRST);
       actions.order(content, Task.STARTED, bundle, Task.STARTED, SHOWS_THEN);
       actions.order(content, Task.STOPPED, bundle, Task.STOPPED, SHOWS_THEN);
@@ -72,7 +72,7 @@ final class BundleOrders {
         Task.START,
         container,
         Task.START,
-        SHOWS_FIRST | Order.bits(UNRUNNABLE_FIRST_BLOCKS));
+        SHOWS_FIRST | Ordering.bits(UNRUNNABLE_FIRST_BLOCKS));
     if (instance != null) {
       actions.order(bundle, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
     }
@@ -87,14 +87,14 @@ final class BundleOrders {
         Task.START,
         container,
         Task.START,
-        Order.bits(UNRUNNABLE_FIRST_BLOCKS, GUEST_ALLOWED));
+        Ordering.bits(UNRUNNABLE_FIRST_BLOCKS, GUEST_ALLOWED));
     actions.order(
-        container, Task.STOP, address, Task.STOP, Order.bits(THEN_IMPLIES_FIRST, GUEST_ALLOWED));
+        container, Task.STOP, address, Task.STOP, Ordering.bits(THEN_IMPLIES_FIRST, GUEST_ALLOWED));
   }
 
   private void addRoles(Resource bundle, Resource content) {
-    actions.order(bundle, Task.STOPPED, bundle, Task.START, Order.bits(ORDERED));
-    RoleOrders.add(actions, bundle);
+    actions.order(bundle, Task.STOPPED, bundle, Task.START, Ordering.bits(ORDERED));
+    RoleOrderings.add(actions, bundle);
     actions.order(content, Task.DEMOTED, bundle, Task.DEMOTED, SHOWS_THEN);
     actions.order(bundle, Task.DEMOTE, content, Task.DEMOTE, SHOWS_FIRST);
     actions.order(content, Task.PROMOTED, bundle, Task.PROMOTED, SHOWS_THEN);

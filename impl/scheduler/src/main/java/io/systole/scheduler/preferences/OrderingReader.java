@@ -6,7 +6,7 @@ import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.OrderConstraint.End;
+import io.systole.scheduler.preferences.OrderingConstraint.End;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** Reads ordering constraints (Pacemaker Explained, "Ordering" and "Resource sets"). */
-final class OrderReader {
+final class OrderingReader {
 
   private final PreferenceBuilder builder;
 
-  OrderReader(PreferenceBuilder builder) {
+  OrderingReader(PreferenceBuilder builder) {
     this.builder = builder;
   }
 
@@ -162,7 +162,7 @@ final class OrderReader {
   }
 
   private void add(Element constraint, End first, End then, ImmutableSet<Relation> relations) {
-    builder.orders.add(new OrderConstraint(constraint.id(), first, then, relations));
+    builder.orderings.add(new OrderingConstraint(constraint.id(), first, then, relations));
   }
 
   // Sets

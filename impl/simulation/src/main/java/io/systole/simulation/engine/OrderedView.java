@@ -1,4 +1,4 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.group.NodeMessage;

@@ -1,4 +1,4 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineContract;

@@ -3,6 +3,6 @@
  * fault, and the same run for the same seed.
  */
 @NullMarked
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import com.google.common.base.Strings;
 import java.time.Duration;

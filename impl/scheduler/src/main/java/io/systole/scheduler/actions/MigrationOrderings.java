@@ -8,21 +8,21 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 
 /** Copies the orderings of starts and stops to the migrations that replace them. */
-final class MigrationOrders {
+final class MigrationOrderings {
 
   private final ActionsBuilder actions;
 
-  MigrationOrders(ActionsBuilder actions) {
+  MigrationOrderings(ActionsBuilder actions) {
     this.actions = actions;
   }
 
   void add() {
-    if (actions.cluster.resources().stream().noneMatch(MigrationOrders::migrates)) {
+    if (actions.cluster.resources().stream().noneMatch(MigrationOrderings::migrates)) {
       return;
     }
-    for (Order order : List.copyOf(actions.orders)) {
-      Resource first = order.first().resource();
-      Resource then = order.then().resource();
+    for (Ordering ordering : List.copyOf(actions.orderings)) {
+      Resource first = ordering.first().resource();
+      Resource then = ordering.then().resource();
       boolean unrelated =
           first != null
               && then != null
@@ -30,18 +30,18 @@ final class MigrationOrders {
               && !first.isWithin(then)
               && !then.isWithin(first);
       if (unrelated && first != null && then != null && migrates(then)) {
-        add(order, first, then);
+        add(ordering, first, then);
       }
       // In Pacemaker's graph the member of a group migrates before the base of that group starts.
       if (unrelated
           && first != null
           && then != null
           && then.isGroup()
-          && order.then().task() == Task.START
+          && ordering.then().task() == Task.START
           && actions.cluster.isForLivePlan()) {
         then.children().stream()
-            .filter(MigrationOrders::migrates)
-            .forEach(member -> add(order, first, member));
+            .filter(MigrationOrderings::migrates)
+            .forEach(member -> add(ordering, first, member));
       }
     }
   }
@@ -50,16 +50,16 @@ final class MigrationOrders {
     return resource.isPrimitive() && resource.allowsMigration();
   }
 
-  private void add(Order order, Resource first, Resource then) {
+  private void add(Ordering ordering, Resource first, Resource then) {
     int conditional =
-        migrates(first) ? Order.bits(ORDERED, IF_FIRST_UNMIGRATABLE) : Order.bits(ORDERED);
-    int plain = Order.bits(ORDERED);
+        migrates(first) ? Ordering.bits(ORDERED, IF_FIRST_UNMIGRATABLE) : Ordering.bits(ORDERED);
+    int plain = Ordering.bits(ORDERED);
     boolean resumes = then.status().partialMigrationTarget() != null;
-    if (order.first().interval() > 0 || order.then().interval() > 0) {
+    if (ordering.first().interval() > 0 || ordering.then().interval() > 0) {
       return;
     }
-    Task before = order.first().task();
-    Task after = order.then().task();
+    Task before = ordering.first().task();
+    Task after = ordering.then().task();
     if (before == Task.START && after == Task.START) {
       if (migrates(first)) {
         actions.order(first, Task.MIGRATE_FROM, then, Task.MIGRATE_TO, plain);

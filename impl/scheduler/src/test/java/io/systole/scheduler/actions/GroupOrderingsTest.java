@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An ordered group reaches its members by their chain; any other has to reach each by itself. */
-class GroupOrdersTest {
+class GroupOrderingsTest {
 
   private static CibBuilder promotableGroup(boolean ordered) {
     return nodes("n")
@@ -25,16 +25,16 @@ class GroupOrdersTest {
 
   /** The members whose task follows the same task of the group in that way. */
   private static List<String> following(CibBuilder cib, String task, Relation relation) {
-    return cib.to(Plans::explained).ordered().actions().orders().stream()
-        .filter(order -> Order.has(order.flags(), relation))
-        .filter(order ->
-            order.first().operation().equals(task) && order.then().operation().equals(task))
-        .filter(order -> name(order.first()).equals("g"))
-        .map(order -> name(order.then()))
+    return cib.to(Plans::explained).ordered().actions().orderings().stream()
+        .filter(ordering -> Ordering.has(ordering.flags(), relation))
+        .filter(ordering ->
+            ordering.first().operation().equals(task) && ordering.then().operation().equals(task))
+        .filter(ordering -> name(ordering.first()).equals("g"))
+        .map(ordering -> name(ordering.then()))
         .toList();
   }
 
-  private static String name(Order.End end) {
+  private static String name(Ordering.End end) {
     Resource resource = end.resource();
     return resource == null ? "" : resource.configId();
   }

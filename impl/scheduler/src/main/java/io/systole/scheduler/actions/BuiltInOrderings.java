@@ -32,26 +32,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The orderings that follow from what resources are and how they are nested. */
-final class BuiltInOrders {
+final class BuiltInOrderings {
 
-  private static final int ORDER = Order.bits(ORDERED);
-  private static final int BLOCKS = Order.bits(UNRUNNABLE_FIRST_BLOCKS);
-  private static final int SHOWS_FIRST = Order.bits(THEN_IMPLIES_FIRST_GRAPHED);
-  private static final int SHOWS_THEN = Order.bits(FIRST_IMPLIES_THEN_GRAPHED);
+  private static final int ORDER = Ordering.bits(ORDERED);
+  private static final int BLOCKS = Ordering.bits(UNRUNNABLE_FIRST_BLOCKS);
+  private static final int SHOWS_FIRST = Ordering.bits(THEN_IMPLIES_FIRST_GRAPHED);
+  private static final int SHOWS_THEN = Ordering.bits(FIRST_IMPLIES_THEN_GRAPHED);
   private static final int COMPLETES =
-      Order.bits(UNRUNNABLE_FIRST_BLOCKS, FIRST_IMPLIES_THEN, FIRST_IMPLIES_THEN_GRAPHED);
-  private static final int RAISES = Order.bits(FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
+      Ordering.bits(UNRUNNABLE_FIRST_BLOCKS, FIRST_IMPLIES_THEN, FIRST_IMPLIES_THEN_GRAPHED);
+  private static final int RAISES = Ordering.bits(FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
 
   private final ActionsBuilder actions;
   private final Unfencing unfencing;
-  private final ContainerOrders containers;
-  private final BundleOrders bundles;
+  private final ContainerOrderings containers;
+  private final BundleOrderings bundles;
 
-  BuiltInOrders(ActionsBuilder actions) {
+  BuiltInOrderings(ActionsBuilder actions) {
     this.actions = actions;
     this.unfencing = new Unfencing(actions);
-    this.containers = new ContainerOrders(actions);
-    this.bundles = new BundleOrders(actions);
+    this.containers = new ContainerOrderings(actions);
+    this.bundles = new BundleOrderings(actions);
   }
 
   void add() {
@@ -72,7 +72,7 @@ final class BuiltInOrders {
   private void apart(Resource leaving, Role left, Resource coming, Role gained) {
     for (Task down : losing(left)) {
       for (Task up : gaining(gained)) {
-        actions.order(leaving, down, coming, up, Order.bits(IF_REQUIRED_ON_SAME_NODE));
+        actions.order(leaving, down, coming, up, Ordering.bits(IF_REQUIRED_ON_SAME_NODE));
       }
     }
   }
@@ -116,11 +116,11 @@ final class BuiltInOrders {
         Task.STOP,
         resource,
         Task.START,
-        Order.bits(ORDERED, FIRST_IMPLIES_THEN, INTERMEDIATE_STOP));
+        Ordering.bits(ORDERED, FIRST_IMPLIES_THEN, INTERMEDIATE_STOP));
     boolean roles = resource.top().promotable();
     if (roles || actions.role(resource).compareTo(Role.UNPROMOTED) > 0) {
       actions.order(
-          resource, Task.DEMOTE, resource, Task.STOP, Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
+          resource, Task.DEMOTE, resource, Task.STOP, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
       // In Pacemaker's graph, a member of a group may stay unpromoted after an implied restart.
       boolean returns =
           actions.cluster.isForLivePlan() && actions.nextRole(resource) == Role.PROMOTED;
@@ -131,7 +131,7 @@ final class BuiltInOrders {
         Task.DELETE,
         resource,
         Task.MONITOR,
-        Order.bits(IF_ON_SAME_NODE, THEN_CANCELS_FIRST));
+        Ordering.bits(IF_ON_SAME_NODE, THEN_CANCELS_FIRST));
     if (!actions.cluster.unfencingDevices().isEmpty()
         && !resource.isFenceDevice()
         && resource.requires() == Resource.Requires.UNFENCING) {
@@ -148,7 +148,9 @@ final class BuiltInOrders {
     for (Node node : resource.status().running()) {
       Action freed = freed(node);
       actions.order(
-          Order.End.of(resource, Task.STOP), Order.End.only(freed), IF_ON_SAME_NODE_OR_TARGET);
+          Ordering.End.of(resource, Task.STOP),
+          Ordering.End.only(freed),
+          IF_ON_SAME_NODE_OR_TARGET);
     }
     for (Node node : actions.cluster.nodes()) {
       if (!actions.assignment.scores(resource).has(node.index())) {
@@ -156,7 +158,9 @@ final class BuiltInOrders {
       }
       for (Task task : List.of(Task.START, Task.MIGRATE_TO)) {
         actions.order(
-            Order.End.only(freed(node)), Order.End.of(resource, task), IF_ON_SAME_NODE_OR_TARGET);
+            Ordering.End.only(freed(node)),
+            Ordering.End.of(resource, task),
+            IF_ON_SAME_NODE_OR_TARGET);
       }
     }
   }
@@ -175,10 +179,13 @@ final class BuiltInOrders {
       }
       Action unfence = unfencing.action(node);
       actions.order(
-          Order.End.of(resource, Task.STOP), Order.End.only(unfence), ORDERED, IF_ON_SAME_NODE);
+          Ordering.End.of(resource, Task.STOP),
+          Ordering.End.only(unfence),
+          ORDERED,
+          IF_ON_SAME_NODE);
       actions.order(
-          Order.End.only(unfence),
-          Order.End.of(resource, Task.START),
+          Ordering.End.only(unfence),
+          Ordering.End.of(resource, Task.START),
           FIRST_IMPLIES_SAME_NODE_THEN,
           IF_ON_SAME_NODE);
     }
@@ -221,7 +228,7 @@ final class BuiltInOrders {
     int downDone = SHOWS_THEN;
     if (previous == null && traits.ordered) {
       down |= ORDER;
-      downDone |= Order.bits(FIRST_IMPLIES_THEN);
+      downDone |= Ordering.bits(FIRST_IMPLIES_THEN);
     }
     if (traits.promotable) {
       actions.order(group, Task.DEMOTE, member, Task.DEMOTE, down);
@@ -260,7 +267,7 @@ final class BuiltInOrders {
     for (Resource earlier : group.children().subList(0, group.children().indexOf(member))) {
       if (earlier.status().running().isEmpty()) {
         for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
-          actions.order(earlier, Task.MONITOR, member, task, Order.bits(IF_ON_SAME_NODE));
+          actions.order(earlier, Task.MONITOR, member, task, Ordering.bits(IF_ON_SAME_NODE));
         }
       }
     }
@@ -268,7 +275,8 @@ final class BuiltInOrders {
 
   private void follow(Resource previous, Resource member, boolean promotable) {
     actions.order(previous, Task.START, member, Task.START, RAISES);
-    actions.order(member, Task.STOP, previous, Task.STOP, Order.bits(ORDERED, INTERMEDIATE_STOP));
+    actions.order(
+        member, Task.STOP, previous, Task.STOP, Ordering.bits(ORDERED, INTERMEDIATE_STOP));
     if (!member.status().running().isEmpty() && previous.status().running().isEmpty()) {
       // A new member in the middle: what is after it has to stop before it can start.
       actions.order(
@@ -276,7 +284,7 @@ final class BuiltInOrders {
           Task.STOP,
           previous,
           Task.START,
-          Order.bits(THEN_IMPLIES_FIRST, UNRUNNABLE_FIRST_BLOCKS));
+          Ordering.bits(THEN_IMPLIES_FIRST, UNRUNNABLE_FIRST_BLOCKS));
     }
     if (promotable
         && actions.cluster.isForLivePlan()
@@ -284,13 +292,14 @@ final class BuiltInOrders {
         && previous.status().role() != Role.PROMOTED) {
       // The same for the promoted role. Otherwise the member would be promoted twice.
       actions.order(
-          member, Task.DEMOTE, member, Task.PROMOTE, Order.bits(PROMOTED_THEN_IMPLIES_FIRST));
-      actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Order.bits(ORDERED));
+          member, Task.DEMOTE, member, Task.PROMOTE, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
+      actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Ordering.bits(ORDERED));
     }
     if (promotable) {
       actions.order(previous, Task.PROMOTE, member, Task.PROMOTE, RAISES);
       // In Pacemaker's graph the member is promoted again without a demotion.
-      int implied = actions.cluster.isForLivePlan() ? Order.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
+      int implied =
+          actions.cluster.isForLivePlan() ? Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
       actions.order(member, Task.DEMOTE, previous, Task.DEMOTE, ORDER | implied);
     }
   }
@@ -352,7 +361,7 @@ final class BuiltInOrders {
   }
 
   private void addPromotable(Resource clone, List<Resource> instances) {
-    RoleOrders.add(actions, clone);
+    RoleOrderings.add(actions, clone);
     Resource previous = null;
     for (Resource instance : instances) {
       actions.order(clone, Task.PROMOTE, instance, Task.PROMOTE, SHOWS_FIRST);

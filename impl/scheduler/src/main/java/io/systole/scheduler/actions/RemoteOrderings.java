@@ -18,11 +18,11 @@ import java.util.List;
  * Orders the actions on a remote or guest node so that they run while its connection is up. The
  * node must be fenced if a resource there can be neither stopped nor monitored.
  */
-final class RemoteOrders {
+final class RemoteOrderings {
 
   private final ActionsBuilder actions;
 
-  RemoteOrders(ActionsBuilder actions) {
+  RemoteOrderings(ActionsBuilder actions) {
     this.actions = actions;
   }
 
@@ -36,7 +36,7 @@ final class RemoteOrders {
         continue;
       }
       if (resource.isConnection() && action.is(Task.CLEAR_FAIL_COUNT)) {
-        actions.order(Order.End.only(action), Order.End.of(resource, Task.START), ORDERED);
+        actions.order(Ordering.End.only(action), Ordering.End.of(resource, Task.START), ORDERED);
         continue;
       }
       Node node = action.node;
@@ -71,19 +71,21 @@ final class RemoteOrders {
     }
     for (Action stop : actions.table.of(resource, Task.STOP, 0)) {
       if (stop.node != node) {
-        actions.order(Order.End.of(connection, Task.START), Order.End.of(stop), ORDERED);
+        actions.order(Ordering.End.of(connection, Task.START), Ordering.End.of(stop), ORDERED);
       }
     }
   }
 
   private void after(Resource started, Action action, Relation... further) {
-    int flags = Order.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Order.bits(further);
-    actions.orders.add(new Order(Order.End.of(started, Task.START), Order.End.of(action), flags));
+    int flags = Ordering.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Ordering.bits(further);
+    actions.orderings.add(
+        new Ordering(Ordering.End.of(started, Task.START), Ordering.End.of(action), flags));
   }
 
   private void before(Action action, Resource connection, Relation... further) {
-    int flags = Order.bits(GUEST_ALLOWED) | Order.bits(further);
-    actions.orders.add(new Order(Order.End.of(action), Order.End.of(connection, Task.STOP), flags));
+    int flags = Ordering.bits(GUEST_ALLOWED) | Ordering.bits(further);
+    actions.orderings.add(
+        new Ordering(Ordering.End.of(action), Ordering.End.of(connection, Task.STOP), flags));
   }
 
   // Guest nodes

@@ -6,7 +6,7 @@ import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
 /** That one end's action comes before the other end's, and what that means for both. */
-public record OrderConstraint(String id, End first, End then, ImmutableSet<Relation> relations) {
+public record OrderingConstraint(String id, End first, End then, ImmutableSet<Relation> relations) {
 
   /**
    * One end of an ordering: a task of a resource, or a point in time that has only a name.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param flags the relations as a set of bits, see {@link #bits}
  */
-public record Order(End first, End then, int flags) {
+public record Ordering(End first, End then, int flags) {
 
   /** One end. Either the action is known, or the resource and the name of its operation. */
   public record End(
@@ -40,8 +40,8 @@ public record Order(End first, End then, int flags) {
   }
 
   /** The same ordering with one relation less. */
-  public Order without(Relation relation) {
-    return new Order(first, then, flags & ~relation.bit());
+  public Ordering without(Relation relation) {
+    return new Ordering(first, then, flags & ~relation.bit());
   }
 
   /** Packs relations into bits. */

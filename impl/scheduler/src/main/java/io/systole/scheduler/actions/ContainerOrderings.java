@@ -9,11 +9,11 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 
 /** Orders a contained resource: it starts after its container, and stops before it. */
-final class ContainerOrders {
+final class ContainerOrderings {
 
   private final ActionsBuilder actions;
 
-  ContainerOrders(ActionsBuilder actions) {
+  ContainerOrderings(ActionsBuilder actions) {
     this.actions = actions;
   }
 
@@ -24,7 +24,7 @@ final class ContainerOrders {
     }
     if (resource.isConnection()) {
       // If the container turns out to run after all, the connection need not be renewed.
-      actions.order(container, Task.MONITOR, resource, Task.STOP, Order.bits(ORDERED));
+      actions.order(container, Task.MONITOR, resource, Task.STOP, Ordering.bits(ORDERED));
     } else if (isNode(container)) {
       return;
     }
@@ -33,8 +33,8 @@ final class ContainerOrders {
         Task.START,
         resource,
         Task.START,
-        Order.bits(FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS));
-    actions.order(resource, Task.STOP, container, Task.STOP, Order.bits(THEN_IMPLIES_FIRST));
+        Ordering.bits(FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS));
+    actions.order(resource, Task.STOP, container, Task.STOP, Ordering.bits(THEN_IMPLIES_FIRST));
   }
 
   /** Whether the container is a node, whose actions wait for the connection to it anyway. */

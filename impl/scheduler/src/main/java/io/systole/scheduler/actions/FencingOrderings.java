@@ -13,7 +13,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.stream.Stream;
 
 /** Orders the starts and stops of resources relative to the fencing of a node. */
-final class FencingOrders {
+final class FencingOrderings {
 
   /** A migration makes a resource active on its target, as a start does. */
   private static final ImmutableList<Task> ACTIVATIONS =
@@ -22,7 +22,7 @@ final class FencingOrders {
   private final ActionsBuilder actions;
   private final NotificationPoints notifications;
 
-  FencingOrders(ActionsBuilder actions) {
+  FencingOrderings(ActionsBuilder actions) {
     this.actions = actions;
     this.notifications = new NotificationPoints(actions);
   }
@@ -32,7 +32,7 @@ final class FencingOrders {
     if (connection != null && connection.reconnectMillis() > 0) {
       // Keep the connection's fail count until the node is fenced.
       for (Action clear : actions.table.of(connection, Task.CLEAR_FAIL_COUNT, 0)) {
-        orderDirectly(fencing, clear, Order.bits(ORDERED));
+        orderDirectly(fencing, clear, Ordering.bits(ORDERED));
       }
     }
     for (Resource resource : actions.cluster.resources()) {
@@ -59,14 +59,14 @@ final class FencingOrders {
           case NOTHING -> {
             // It may go on beside the fencing.
           }
-          case FENCING, UNFENCING -> orderDirectly(fencing, action, Order.bits(ORDERED));
+          case FENCING, UNFENCING -> orderDirectly(fencing, action, Ordering.bits(ORDERED));
           case QUORUM -> {
             boolean mayBeThere =
                 task == Task.START
                     && actions.assignment.scores(resource).has(node.index())
                     && !known(resource, node);
             if (mayBeThere) {
-              orderDirectly(fencing, action, Order.bits(ORDERED, UNRUNNABLE_FIRST_BLOCKS));
+              orderDirectly(fencing, action, Ordering.bits(ORDERED, UNRUNNABLE_FIRST_BLOCKS));
             }
           }
         }
@@ -105,7 +105,7 @@ final class FencingOrders {
   }
 
   private void orderDirectly(Action first, Action then, int flags) {
-    actions.orders.add(new Order(Order.End.only(first), Order.End.only(then), flags));
+    actions.orderings.add(new Ordering(Ordering.End.only(first), Ordering.End.only(then), flags));
   }
 
   private void orderStops(Resource resource, Node node, Action fencing) {
@@ -124,10 +124,10 @@ final class FencingOrders {
       notifications.addFenced(resource, stop, fencing);
       if (implied) {
         if (direct) {
-          orderDirectly(fencing, stop, Order.bits(GUEST_ALLOWED));
+          orderDirectly(fencing, stop, Ordering.bits(GUEST_ALLOWED));
         }
         if (topStop != null && top != resource) {
-          orderDirectly(fencing, topStop, Order.bits(GUEST_ALLOWED));
+          orderDirectly(fencing, topStop, Ordering.bits(GUEST_ALLOWED));
         }
       }
     }
@@ -139,7 +139,7 @@ final class FencingOrders {
       demote.pseudo = true;
       demote.runnable = true;
       if (direct) {
-        orderDirectly(fencing, demote, Order.bits(GUEST_ALLOWED));
+        orderDirectly(fencing, demote, Ordering.bits(GUEST_ALLOWED));
       }
     }
   }

@@ -9,14 +9,14 @@ import io.systole.scheduler.state.Resource;
 import java.util.stream.Stream;
 
 /** In which order a collective resource as a whole changes roles. */
-final class RoleOrders {
+final class RoleOrderings {
 
-  private RoleOrders() {}
+  private RoleOrderings() {}
 
   static void add(ActionsBuilder actions, Resource whole) {
-    int order = Order.bits(ORDERED);
+    int order = Ordering.bits(ORDERED);
     actions.order(whole, Task.DEMOTED, whole, Task.STOP, order);
-    actions.order(whole, Task.STARTED, whole, Task.PROMOTE, Order.bits(UNRUNNABLE_FIRST_BLOCKS));
+    actions.order(whole, Task.STARTED, whole, Task.PROMOTE, Ordering.bits(UNRUNNABLE_FIRST_BLOCKS));
     actions.order(whole, Task.STOPPED, whole, Task.PROMOTE, order);
     actions.order(whole, Task.DEMOTED, whole, Task.START, order);
     actions.order(whole, Task.DEMOTE, whole, Task.DEMOTED, order);
@@ -35,20 +35,21 @@ final class RoleOrders {
             .forEach(demote ->
                 promotions(actions, member)
                     .forEach(promotion ->
-                        actions.order(Order.End.only(demote), promotion, UNRUNNABLE_FIRST_BLOCKS)));
+                        actions.order(
+                            Ordering.End.only(demote), promotion, UNRUNNABLE_FIRST_BLOCKS)));
       }
     }
   }
 
-  private static Stream<Order.End> promotions(ActionsBuilder actions, Resource member) {
+  private static Stream<Ordering.End> promotions(ActionsBuilder actions, Resource member) {
     if (requireNonNull(member.parent()).isGroup()) {
-      return Stream.of(Order.End.of(member.top(), Task.PROMOTE));
+      return Stream.of(Ordering.End.of(member.top(), Task.PROMOTE));
     }
     return member
         .top()
         .primitives()
         .flatMap(one -> actions.table.of(one, Task.PROMOTE, 0).stream())
         .filter(promote -> !promote.optional)
-        .map(Order.End::only);
+        .map(Ordering.End::only);
   }
 }

@@ -1,4 +1,4 @@
-package io.systole.cluster.inprocess;
+package io.systole.simulation.engine;
 
 import io.systole.cluster.group.QuorumPolicy;
 import java.time.Duration;
