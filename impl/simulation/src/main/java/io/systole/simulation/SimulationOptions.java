@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cluster.group.QuorumPolicy;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
  * @param sabotage what is broken on purpose
  * @param trace receives every step
  */
+@RecordBuilder
 public record SimulationOptions(
     long seed,
     int nodes,
@@ -33,7 +35,8 @@ public record SimulationOptions(
     ImmutableSortedSet<Integer> spared,
     boolean hashed,
     Sabotage sabotage,
-    Trace trace) {
+    Trace trace)
+    implements SimulationOptionsBuilder.With {
 
   static final Duration USUAL_STORM = Duration.ofSeconds(60);
 
@@ -83,66 +86,39 @@ public record SimulationOptions(
 
   /** This schedule without any faults of its own, for scenarios that are written out. */
   public SimulationOptions quiet() {
-    return new SimulationOptions(
-        seed,
-        nodes,
-        theme,
-        calm,
-        Duration.ZERO,
-        FaultOptions.NONE,
-        spared,
-        hashed,
-        sabotage,
-        trace);
+    return withStormy(Duration.ZERO).withFaults(FaultOptions.NONE);
   }
 
   /** This schedule with another theme. Routine work has no faults. */
   public SimulationOptions with(Theme newTheme) {
-    SimulationOptions themed =
-        new SimulationOptions(
-            seed, nodes, newTheme, calm, stormy, faults, spared, hashed, sabotage, trace);
+    SimulationOptions themed = withTheme(newTheme);
     return newTheme == Theme.ROUTINE ? themed.quiet() : themed;
   }
 
   /** This schedule with a storm of another length. It begins with the same faults. */
   public SimulationOptions withStorm(Duration length) {
-    return new SimulationOptions(
-        seed, nodes, theme, calm, length, faults, spared, hashed, sabotage, trace);
+    return withStormy(length);
   }
 
   public SimulationOptions with(Sabotage newSabotage) {
-    return new SimulationOptions(
-        seed, nodes, theme, calm, stormy, faults, spared, hashed, newSabotage, trace);
+    return withSabotage(newSabotage);
   }
 
   public SimulationOptions with(FaultOptions newFaults) {
-    return new SimulationOptions(
-        seed, nodes, theme, calm, stormy, newFaults, spared, hashed, sabotage, trace);
+    return withFaults(newFaults);
   }
 
   public SimulationOptions with(Trace newTrace) {
-    return new SimulationOptions(
-        seed, nodes, theme, calm, stormy, faults, spared, hashed, sabotage, newTrace);
+    return withTrace(newTrace);
   }
 
   /** This schedule without the strikes of these numbers; all others stay as they are. */
   public SimulationOptions sparing(Iterable<Integer> strikes) {
-    return new SimulationOptions(
-        seed,
-        nodes,
-        theme,
-        calm,
-        stormy,
-        faults,
-        ImmutableSortedSet.copyOf(strikes),
-        hashed,
-        sabotage,
-        trace);
+    return withSpared(ImmutableSortedSet.copyOf(strikes));
   }
 
   /** This schedule with a hash of all that happens. */
   public SimulationOptions withHash() {
-    return new SimulationOptions(
-        seed, nodes, theme, calm, stormy, faults, spared, true, sabotage, trace);
+    return withHashed(true);
   }
 }

@@ -2,6 +2,7 @@ package io.systole.cib.graph;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.Task;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param synapses in the order in which they are considered: by priority, then by id
  * @param actions by id
  */
+@RecordBuilder
 public record TransitionGraph(
     Duration clusterDelay,
     Duration fencingTimeout,
@@ -27,7 +29,8 @@ public record TransitionGraph(
     String failedStartOffset,
     String failedStopOffset,
     ImmutableList<Synapse> synapses,
-    ImmutableSortedMap<Integer, GraphAction> actions) {
+    ImmutableSortedMap<Integer, GraphAction> actions)
+    implements TransitionGraphBuilder.With {
 
   /** Most actions in a graph. */
   public static final int MAX_ACTIONS = 200_000;
@@ -40,15 +43,7 @@ public record TransitionGraph(
 
   /** The same graph without its limits, for a caller that enforces them itself. */
   public TransitionGraph withoutLimits() {
-    return new TransitionGraph(
-        clusterDelay,
-        fencingTimeout,
-        0,
-        -1,
-        failedStartOffset,
-        failedStopOffset,
-        synapses,
-        actions);
+    return withBatchLimit(0).withMigrationLimit(-1);
   }
 
   public Optional<GraphAction> action(int id) {

@@ -2,6 +2,7 @@ package io.systole.cib.rules;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.xml.Element;
 import java.time.ZoneId;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param operation the operation
  * @param matches what the groups of a resource pattern matched, the whole first
  */
+@RecordBuilder
 public record RuleInput(
     long nowEpochSeconds,
     ZoneId zone,
@@ -28,7 +30,8 @@ public record RuleInput(
     Map<String, String> meta,
     Optional<Agent> resource,
     Optional<Operation> operation,
-    ImmutableList<String> matches) {
+    ImmutableList<String> matches)
+    implements RuleInputBuilder.With {
 
   /** The agent that a {@code rsc_expression} compares. */
   public record Agent(String standard, String provider, String type) {
@@ -57,35 +60,15 @@ public record RuleInput(
         ImmutableList.of());
   }
 
-  public RuleInput withNode(@Nullable Map<String, String> attributes) {
-    return new RuleInput(
-        nowEpochSeconds, zone, attributes, parameters, meta, resource, operation, matches);
-  }
-
   public RuleInput withResource(Agent agent) {
-    return new RuleInput(
-        nowEpochSeconds, zone, node, parameters, meta, Optional.of(agent), operation, matches);
+    return withResource(Optional.of(agent));
   }
 
   public RuleInput withOperation(Operation newOperation) {
-    return new RuleInput(
-        nowEpochSeconds,
-        zone,
-        node,
-        parameters,
-        meta,
-        resource,
-        Optional.of(newOperation),
-        matches);
+    return withOperation(Optional.of(newOperation));
   }
 
   public RuleInput withValues(Map<String, String> newParameters, Map<String, String> newMeta) {
-    return new RuleInput(
-        nowEpochSeconds, zone, node, newParameters, newMeta, resource, operation, matches);
-  }
-
-  public RuleInput withMatches(ImmutableList<String> newMatches) {
-    return new RuleInput(
-        nowEpochSeconds, zone, node, parameters, meta, resource, operation, newMatches);
+    return withParameters(newParameters).withMeta(newMeta);
   }
 }

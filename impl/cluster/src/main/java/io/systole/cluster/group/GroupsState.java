@@ -2,6 +2,7 @@ package io.systole.cluster.group;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 
@@ -19,6 +20,7 @@ import io.systole.kernel.ViewId;
  * @param members who is in which group, as of the last change in agreed order
  * @param waiting what processes of this node want to send once the view is complete
  */
+@RecordBuilder
 public record GroupsState(
     NodeName self,
     long incarnation,
@@ -28,7 +30,8 @@ public record GroupsState(
     Phase phase,
     ImmutableSortedMap<NodeName, Long> incarnations,
     ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> members,
-    ImmutableList<GroupMessage> waiting) {
+    ImmutableList<GroupMessage> waiting)
+    implements GroupsStateBuilder.With {
 
   /** How far a node's view has come. */
   public sealed interface Phase {
@@ -90,40 +93,14 @@ public record GroupsState(
     return new ViewId(view.id().number() * Groups.MAX_CHANGES_A_VIEW + change, view.id().creator());
   }
 
-  GroupsState withPhase(Phase newPhase) {
-    return new GroupsState(
-        self, incarnation, quorum, local, nextSerial, newPhase, incarnations, members, waiting);
-  }
-
   GroupsState withLocal(ImmutableSortedMap<String, Long> newLocal, long newNextSerial) {
-    return new GroupsState(
-        self, incarnation, quorum, newLocal, newNextSerial, phase, incarnations, members, waiting);
-  }
-
-  GroupsState withMembers(
-      ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> newMembers) {
-    return new GroupsState(
-        self, incarnation, quorum, local, nextSerial, phase, incarnations, newMembers, waiting);
-  }
-
-  GroupsState withWaiting(ImmutableList<GroupMessage> newWaiting) {
-    return new GroupsState(
-        self, incarnation, quorum, local, nextSerial, phase, incarnations, members, newWaiting);
+    return withLocal(newLocal).withNextSerial(newNextSerial);
   }
 
   GroupsState completed(
       QuorumClaim newQuorum,
       ImmutableSortedMap<NodeName, Long> newIncarnations,
       ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> newMembers) {
-    return new GroupsState(
-        self,
-        incarnation,
-        newQuorum,
-        local,
-        nextSerial,
-        phase,
-        newIncarnations,
-        newMembers,
-        waiting);
+    return withQuorum(newQuorum).withIncarnations(newIncarnations).withMembers(newMembers);
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.coordination.store;
 
 import com.google.protobuf.ByteString;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.StoreWire.ImagePart;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
@@ -18,13 +19,15 @@ import org.pcollections.TreePSet;
  * @param revision counts the commands that have changed keys, from 1
  * @param epoch the revision after the last jump, or 0
  */
+@RecordBuilder
 public record Store(
     long revision,
     long epoch,
     TreePMap<ByteString, KeyValue> keys,
     Leases leaseTable,
     Revisions history,
-    Room room) {
+    Room room)
+    implements StoreBuilder.With {
   public static final Store EMPTY =
       new Store(1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, Revisions.NONE, Room.EMPTY);
 
@@ -114,7 +117,7 @@ public record Store(
   }
 
   Store at(long next, Revisions changes) {
-    return new Store(next, epoch, keys, leaseTable, changes, room);
+    return withRevision(next).withHistory(changes);
   }
 
   Store with(Revisions changes) {
@@ -135,22 +138,16 @@ public record Store(
 
   Store with(LeaseRecord lease) {
     Room next = leases().containsKey(lease.getId()) ? room : room.plusLeases(lease.getUser(), 1);
-    return new Store(revision, epoch, keys, leaseTable.plus(lease), history, next);
+    return withLeaseTable(leaseTable.plus(lease)).withRoom(next);
   }
 
   /** With other limits. Other prefixes make it necessary to count all keys again. */
   Store with(StoreLimits limits) {
     Applications next = new Applications(limits);
     if (next.prefixes().equals(room.applications().prefixes())) {
-      return new Store(revision, epoch, keys, leaseTable, history, room.with(next));
+      return withRoom(room.with(next));
     }
-    return new Store(
-        revision,
-        epoch,
-        keys,
-        leaseTable,
-        history.regrouped(next),
-        room.recounted(next, keys.values()));
+    return withHistory(history.regrouped(next)).withRoom(room.recounted(next, keys.values()));
   }
 
   Store without(KeyValue pair) {
@@ -164,12 +161,6 @@ public record Store(
   }
 
   Store without(LeaseRecord lease) {
-    return new Store(
-        revision,
-        epoch,
-        keys,
-        leaseTable.minus(lease),
-        history,
-        room.plusLeases(lease.getUser(), -1));
+    return withLeaseTable(leaseTable.minus(lease)).withRoom(room.plusLeases(lease.getUser(), -1));
   }
 }

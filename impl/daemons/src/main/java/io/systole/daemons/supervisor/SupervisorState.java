@@ -3,6 +3,7 @@ package io.systole.daemons.supervisor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -21,6 +22,8 @@ import java.util.Optional;
  * @param leaveAsked whether the controller has been asked and has not answered yet
  * @param watchdog of the node, and what decides whether it is fed
  */
+@RecordBuilder
+@RecordBuilder.Options(buildMethodName = "state") // a component has the name "build"
 public record SupervisorState(
     SupervisorLimits limits,
     String build,
@@ -33,7 +36,8 @@ public record SupervisorState(
     Optional<Ending> ending,
     long stopAt,
     boolean leaveAsked,
-    NodeWatchdog watchdog) {
+    NodeWatchdog watchdog)
+    implements SupervisorStateBuilder.With {
 
   /** Before the beginning. */
   public static SupervisorState initial(
@@ -66,84 +70,8 @@ public record SupervisorState(
             Lists.transform(roles, role -> role.name().equals(changed.name()) ? changed : role)));
   }
 
-  SupervisorState withRoles(ImmutableList<SupervisedRole> newRoles) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        newRoles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
-  SupervisorState withPhase(NodePhase newPhase) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        newPhase,
-        roles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
-  SupervisorState withInstalled(String newInstalled) {
-    return new SupervisorState(
-        limits,
-        build,
-        newInstalled,
-        phase,
-        roles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
-  SupervisorState withRestarts(ImmutableList<Long> newRestarts) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        roles,
-        newRestarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
-  }
-
   SupervisorState withTime(long newClock, long newAwake) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        roles,
-        restarts,
-        newClock,
-        newAwake,
-        ending,
-        stopAt,
-        leaveAsked,
-        watchdog);
+    return withClock(newClock).withAwake(newAwake);
   }
 
   /** On the way down, for {@code why}. */
@@ -163,26 +91,8 @@ public record SupervisorState(
         watchdog);
   }
 
-  SupervisorState withLeaveAsked(boolean asked) {
-    return new SupervisorState(
-        limits, build, installed, phase, roles, restarts, clock, awake, ending, stopAt, asked,
-        watchdog);
-  }
-
   SupervisorState with(NodeWatchdog newWatchdog) {
-    return new SupervisorState(
-        limits,
-        build,
-        installed,
-        phase,
-        roles,
-        restarts,
-        clock,
-        awake,
-        ending,
-        stopAt,
-        leaveAsked,
-        newWatchdog);
+    return withWatchdog(newWatchdog);
   }
 
   /** Up again after a stop. */

@@ -2,6 +2,7 @@ package io.systole.node.config;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.agents.ServiceSettings;
 import io.systole.kernel.NodeName;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.function.Function;
  * @param remoteNodes how cluster nodes and remote nodes prove who they are
  * @param coordination the store for applications, if the node has one
  */
+@RecordBuilder
 public record NodeConfiguration(
     Path file,
     String cluster,
@@ -38,7 +40,8 @@ public record NodeConfiguration(
     Supervision supervision,
     Optional<Remote> remote,
     RemoteNodeTrust remoteNodes,
-    Optional<CoordinationSettings> coordination) {
+    Optional<CoordinationSettings> coordination)
+    implements NodeConfigurationBuilder.With {
 
   /** Which engine the node uses. */
   public enum EngineType {
@@ -232,21 +235,7 @@ public record NodeConfiguration(
   }
 
   private NodeConfiguration with(Engine otherEngine, Optional<Remote> otherRemote) {
-    return new NodeConfiguration(
-        file,
-        cluster,
-        node,
-        state,
-        run,
-        log,
-        group,
-        trace,
-        otherEngine,
-        agents,
-        supervision,
-        otherRemote,
-        remoteNodes,
-        coordination);
+    return withEngine(otherEngine).withRemote(otherRemote);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.scheduler.display.Section;
 import io.systole.scheduler.state.Origin;
 import java.util.OptionalLong;
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
  * @param clock the current time, in seconds since the epoch
  * @param failures operations that shall fail
  */
+@RecordBuilder
 public record Request(
     boolean plan,
     boolean execute,
@@ -35,7 +37,8 @@ public record Request(
     Origin origin,
     long clock,
     Injections injections,
-    ImmutableList<OperationSpec> failures) {
+    ImmutableList<OperationSpec> failures)
+    implements RequestBuilder.With {
 
   /** Plans and executes a saved CIB, and shows everything but figures. */
   public static Request execution(long clock) {
@@ -56,19 +59,6 @@ public record Request(
   }
 
   public Request at(long newTime, String text) {
-    return new Request(
-        plan,
-        execute,
-        quiet,
-        scores,
-        utilization,
-        extras,
-        xmlFor,
-        OptionalLong.of(newTime),
-        text,
-        origin,
-        clock,
-        injections,
-        failures);
+    return withTime(OptionalLong.of(newTime)).withTimeText(text);
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** One entry of a resource's history on a node ({@code lrm_rsc_op}), read once. */
+@RecordBuilder
 public record HistoryEntry(
     Element xml,
     String id,
@@ -24,7 +26,8 @@ public record HistoryEntry(
     long changed,
     boolean isLastFailure,
     String digest,
-    String restartDigest) {
+    String restartDigest)
+    implements HistoryEntryBuilder.With {
 
   /** The attribute of an entry that a plan has added for an operation without a result. */
   public static final String PROJECTED = "projected";
@@ -129,37 +132,7 @@ public record HistoryEntry(
     if (newStatus == status) {
       return this;
     }
-    return new HistoryEntry(
-        xml,
-        id,
-        key,
-        operation,
-        intervalMillis,
-        callId,
-        rc,
-        newStatus,
-        targetRc,
-        changed,
-        isLastFailure,
-        digest,
-        restartDigest);
-  }
-
-  HistoryEntry withRc(int newRc) {
-    return new HistoryEntry(
-        xml,
-        id,
-        key,
-        operation,
-        intervalMillis,
-        callId,
-        newRc,
-        status,
-        targetRc,
-        changed,
-        isLastFailure,
-        digest,
-        restartDigest);
+    return withStatus(newStatus);
   }
 
   /**
