@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stop of a machine would end the unmanaged resources in its guest. So such a machine is held,
- * unless a failure, a shutdown, a ticket or the quorum requires its stop.
+ * The stop of a machine would end the unmanaged resources in its guest. So the plan holds (does not
+ * stop) the machine, unless a failure, a shutdown, a ticket or the quorum requires its stop.
  */
 final class HeldGuests {
   private HeldGuests() {}
@@ -50,7 +50,7 @@ final class HeldGuests {
         .toList();
   }
 
-  /** Whether it is the machine of a guest in which an unmanaged resource may run. */
+  /** Whether the resource is the machine of a guest in which an unmanaged resource may run. */
   static boolean isOccupied(ClusterState cluster, Resource machine) {
     return occupied(cluster).anyMatch(guest -> guest.machine().equals(Optional.of(machine)));
   }
@@ -81,7 +81,7 @@ final class HeldGuests {
     return node.isGuest() && !node.unclean() && !node.remoteRequiresReset();
   }
 
-  /** A refresh and a new connection erase the history, but not the claims. */
+  /** The guests with claims of unmanaged resources. Claims outlast a refresh or reconnection. */
   private static Stream<Node> claimed(ClusterState cluster) {
     Subjects subjects = new Subjects(cluster);
     return cluster.cib().child("status").stream()
@@ -91,7 +91,7 @@ final class HeldGuests {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  /** The stop may be blocked by a claim that only a probe in the held guest can end. */
+  /** Whether a machine's stop is required, even if a claim in the guest blocks it until a probe. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)

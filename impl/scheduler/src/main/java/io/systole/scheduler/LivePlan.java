@@ -23,9 +23,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Makes the plans of a DC, which previews and rehearsals show too. Such a plan assumes that each
- * operation under way will succeed. Its state of the cluster is the one after those operations. Its
- * graph has them as actions, beside the actions that earlier plans owe.
+ * Makes the plans of a DC, which previews and rehearsals show too. A live plan assumes that each
+ * running operation will succeed, and starts from the resulting state of the cluster. Its graph has
+ * those operations as actions, together with the actions that earlier plans owe.
  */
 public final class LivePlan {
 
@@ -55,27 +55,27 @@ public final class LivePlan {
     return reading(reader).plan(cib);
   }
 
-  /** Plans for a simulated cluster, which has no executors that could end an entry of a ledger. */
+  /** Plans without the ledger's entries: a simulated cluster has no executors to end them. */
   public static Plan ofHistories(ClusterState cluster) {
     return of(
         RunningOperations.removed(cluster.cib()),
         cib -> ClusterState.read(cib, cluster.now(), cluster.origin()));
   }
 
-  /** The same planner, whose plans keep the reasons for their scores. */
+  /** A copy of this planner whose plans keep the reasons for their scores. */
   public LivePlan explaining() {
     return new LivePlan(reader, Assignment::explained, parameters);
   }
 
   /**
-   * The same planner for a preview. If parameters have changed during an operation, a DC decides on
-   * the restart after its result. A preview has to show that restart now.
+   * A copy of this planner for previews. If parameters have changed during an operation, a DC
+   * decides on the restart after the result. A preview has to show that restart now.
    */
   public LivePlan previewing() {
     return new LivePlan(reader, assigner, Projection.Parameters.AS_ORDERED);
   }
 
-  /** Only a plan shows which machines would be stopped, so held guests cost a further one. */
+  /** Plans again while guests need holding, since only a plan shows which machines would stop. */
   public Plan plan(Element given) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
     Set<String> held = new TreeSet<>();
@@ -86,7 +86,7 @@ public final class LivePlan {
     return plan;
   }
 
-  /** A guest's connection is stopped while its machine migrates, which is no reason to fence it. */
+  /** Tries first not to fence a guest whose connection is stopped, as during a migration. */
   private Plan sparingGuests(Element cib) {
     Plan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"));
     return sparing.ordered().reconnectsGuests()
@@ -140,7 +140,7 @@ public final class LivePlan {
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
-  /** A later state gets the numbers of instances that a later plan would give it. */
+  /** Reads a CIB, and numbers its clone instances as a later plan would. */
   private ClusterState read(Element cib) {
     ClusterState cluster = reader.apply(cib.without(ClusterState.NUMBERED_FIRST));
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);

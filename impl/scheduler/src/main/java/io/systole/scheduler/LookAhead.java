@@ -34,15 +34,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Some scores depend on where resources run, so the plan after a finished one may move them again.
- * A live plan sends them to their final places at once.
+ * Some scores depend on where resources run, so the next plan may move resources again. A live plan
+ * predicts these moves, and assigns the resources to their final nodes at once.
  */
 final class LookAhead {
 
   private LookAhead() {}
 
   /**
-   * The resources that a plan should send elsewhere; empty if none would move after it.
+   * The final placement of the resources; empty if no resource would move after the plan.
    *
    * @param reader reads a CIB at the time of the plan
    */
@@ -70,7 +70,7 @@ final class LookAhead {
     return !plan.ordered().optional(action) && !plan.ordered().runnable(action);
   }
 
-  /** Beside a recovery that has begun, only the families with new activations may move. */
+  /** The resources that may move. During a recovery, only families with new activations may. */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
     if (!duties.bindAny()) {
@@ -109,7 +109,7 @@ final class LookAhead {
                     one.is(Task.PROMOTE) && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
-  /** The wishes of a dependent may count only while it runs. */
+  /** Whether the plan stops a dependent, whose scores may count only while it runs. */
   private static boolean endsInfluence(Plan plan) {
     return steps(plan)
         .filter(one -> one.is(Task.STOP) && plan.ordered().isOrder(one))
@@ -121,8 +121,8 @@ final class LookAhead {
   }
 
   /**
-   * The assignment ignores a dependent's scores if they would leave its primary no node, so the
-   * dependent may get none. Once the primary runs, its stickiness lets the next plan apply them.
+   * Whether the plan starts a primary whose dependent has no node. The assignment ignores the
+   * dependent's scores if they leave the primary no node. Stickiness lets the next plan apply them.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -146,7 +146,10 @@ final class LookAhead {
         .anyMatch(one -> one.is(Task.START) && one.node() != null && isBlocked(plan, one));
   }
 
-  /** Only dependents outweigh that score, and their weight depends on the nodes that are left. */
+  /**
+   * Whether a start is on a node with a negative score. Only dependents outweigh that score, and
+   * their weight depends on the nodes that are left.
+   */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
     int node = requireNonNull(step.node()).index();
@@ -175,7 +178,7 @@ final class LookAhead {
             .toList());
   }
 
-  /** Where the resources of a cluster would go; empty if that takes no role from any of them. */
+  /** The assignment for this state; empty if no subject would leave its node or be demoted. */
   private static Optional<Aim> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
@@ -198,7 +201,7 @@ final class LookAhead {
     return moves ? Optional.of(new Aim(subjects, outcome)) : Optional.empty();
   }
 
-  /** A mandatory colocation only strengthens the place that its resources have got. */
+  /** Whether a colocation may move resources later. A mandatory one only confirms their nodes. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

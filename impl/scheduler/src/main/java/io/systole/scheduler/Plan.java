@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One run of the scheduler with the value of every phase, for those who ask how it came to its
- * graph. What only acts on the graph takes a {@link Schedule}.
+ * One run of the scheduler with the result of every phase, for code that explains the graph. Code
+ * that only executes the graph takes a {@link Schedule}.
  */
 public record Plan(
     ClusterState cluster,
@@ -47,12 +47,12 @@ public record Plan(
     return of(cluster, new Phases(Preferences::of, Assignment::of, OrderedActions::of));
   }
 
-  /** The same plan, whose assignment also keeps what it did to scores and why. */
+  /** Plans as usual, but the assignment also records each change of a score and its reason. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
     return explained(ClusterState.read(cib, nowEpochSeconds, origin));
   }
 
-  /** The same from a state that has been read already. */
+  /** Plans from a state that has been read already, and records the reasons for the scores. */
   public static Plan explained(ClusterState cluster) {
     return of(cluster, new Phases(Preferences::of, Assignment::explained, OrderedActions::of));
   }

@@ -7,9 +7,9 @@ import io.systole.xml.Element;
 import java.time.Duration;
 
 /**
- * Plans for one live cluster again and again. Each plan equals that of {@link Plan#of}, but the
- * resources' definitions and the histories of a node are read only when they have changed. For one
- * thread.
+ * Plans repeatedly for one live cluster. Each plan equals the result of {@link Plan#of}, but
+ * resource definitions and a node's histories are read only when they have changed. Not
+ * thread-safe.
  */
 public final class Planner {
 
@@ -32,9 +32,9 @@ public final class Planner {
   }
 
   /**
-   * Plans beside the operations that the CIB's ledger has.
+   * Makes a live plan, which takes the operations in the CIB's ledger into account.
    *
-   * @param elapsed the time by a clock that never jumps, by which failures expire
+   * @param elapsed the time of a monotonic clock, by which failures expire
    */
   public Plan planLive(Element cib, long nowEpochSeconds, Duration elapsed) {
     ages = ages.updated(cib, nowEpochSeconds, elapsed);

@@ -10,7 +10,7 @@ import io.systole.xml.Element;
  */
 public record Schedule(GraphDocument graph) {
 
-  /** The graph as Pacemaker writes it: {@code transition_graph} with a synapse an action. */
+  /** The graph as Pacemaker writes it: {@code transition_graph} with one synapse per action. */
   public Element graphXml() {
     return graph.toXml();
   }

@@ -6,8 +6,8 @@ import io.systole.xml.Element;
 /**
  * Decides what the cluster has to do. Pure: the same CIB and time give the same schedule.
  *
- * <p>A pipeline of phases, each a value that no one changes later: cluster state, preferences,
- * assignment, possible actions, their ordering, and the graph.
+ * <p>A pipeline of phases, each with an immutable result: cluster state, preferences, assignment,
+ * possible actions, their ordering, and the graph.
  */
 public final class Scheduler {
 
@@ -23,7 +23,7 @@ public final class Scheduler {
     return schedule(cib, nowEpochSeconds, Origin.LIVE);
   }
 
-  /** As above, for a CIB that may come from a file. */
+  /** Plans the transition for a CIB that may come from a file. */
   public static Schedule schedule(Element cib, long nowEpochSeconds, Origin origin) {
     return new Schedule(Plan.of(cib, nowEpochSeconds, origin).graph());
   }

@@ -17,16 +17,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * An unmanaged instance stays where it is, even beyond {@code clone-max}. A managed instance may
- * run on beside it, but its stop gives its place away.
+ * Handles unmanaged instances, which stay on their nodes even beyond {@code clone-max}. A surplus
+ * managed instance may keep running, but is not started again after a stop.
  */
 final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Histories get their instances in the order of the status. A surplus group with an unmanaged
-   * member would lose its other members, and get them back once it has a number. Other clones keep
-   * their numbers, or the recovery of this one would change which of their instances are surplus.
+   * Numbers a surplus group with an unmanaged member first. Histories get their instance numbers in
+   * status order, so the group would lose its other members, and regain them once it has a number.
+   * Other clones keep their numbers, or this recovery would change their surplus instances.
    *
    * @return the CIB that names the clones and nodes of such groups; empty if there is none
    */
@@ -55,10 +55,10 @@ final class SurplusInstances {
   }
 
   /**
-   * The places of a plan without the restarts of instances that have lost their place.
+   * The placement of a plan, without the surplus instances that the plan would restart.
    *
-   * @param subjects the resources that keep their places too
-   * @return empty if the plan has no such restart
+   * @param subjects further resources that keep their planned nodes
+   * @return empty if the plan restarts no surplus instance
    */
   static Optional<Aim> withoutRestarts(Plan plan, Set<String> subjects) {
     Set<Resource> surplus =

@@ -1,4 +1,4 @@
-/** CIB to transition graph, and why. */
+/** Computes the transition graph from a CIB, with the reasons for its decisions. */
 @NullMarked
 package io.systole.scheduler;
 

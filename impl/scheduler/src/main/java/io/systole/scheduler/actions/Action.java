@@ -9,9 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that might be done. Whether it is needed and possible may still change by way of other
- * actions: that is for the next phase, which keeps its own account. Only this package's rules
- * change one.
+ * An action that a plan might need. Other actions may still make it required or unrunnable: the
+ * ordering phase decides that, with its own flags. Only this package changes an action.
  */
 public final class Action {
 
@@ -45,10 +44,10 @@ public final class Action {
     private final long interval;
     private final boolean usual;
 
-    /** The usual one is made on demand: most actions never come into a graph. */
+    /** The default key is built on demand, since most actions never enter a graph. */
     private @Nullable String key;
 
-    /** A name with a key of its own, or with the usual one for null. */
+    /** Creates a name with the given key, or with the default key if {@code key} is null. */
     public Name(@Nullable Resource resource, Task task, long interval, @Nullable String key) {
       this(resource, task.word(), interval, key);
     }
@@ -91,7 +90,7 @@ public final class Action {
       return interval;
     }
 
-    /** Unique on its node: {@code RESOURCE_TASK_INTERVAL}, or the name of a point in time. */
+    /** Unique per node: {@code RESOURCE_TASK_INTERVAL}, or the name of a pseudo-action. */
     String key() {
       if (key == null) {
         key = Objects.requireNonNull(resource).id() + "_" + operation + "_" + interval;
@@ -99,7 +98,7 @@ public final class Action {
       return key;
     }
 
-    /** Of two names of one resource, task and interval: the first, if both have the usual key. */
+    /** Returns this name if both names have the default key, and else the other name. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -115,7 +114,7 @@ public final class Action {
     this.node = node;
   }
 
-  /** An action that is known whole when it is made. */
+  /** Creates an action whose meta-attributes and priority are known already. */
   public Action(int index, Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     this(index, name, node);
     this.meta = ImmutableMap.copyOf(meta);
@@ -126,7 +125,7 @@ public final class Action {
     return index;
   }
 
-  /** Its place among its resource's actions in a graph, where the greatest comes first. */
+  /** The sort position among the resource's actions in a graph. The greatest comes first. */
   public int place() {
     return place;
   }
@@ -164,12 +163,12 @@ public final class Action {
     return task.takesDown();
   }
 
-  /** Whether it fences a node. An unfencing does not. */
+  /** Whether the action fences a node. An unfencing does not count. */
   public boolean isFencing() {
     return is(Task.FENCE) && !"on".equals(meta.get("stonith_action"));
   }
 
-  /** Whether a controller or the fencer does it, and no executor. */
+  /** Whether a controller or the fencer performs the action, instead of an executor. */
   public boolean isClusterEvent() {
     return switch (task) {
       case FENCE, SHUTDOWN, CLEAR_FAIL_COUNT, PROBES_DONE, DELETE_HISTORY -> true;
@@ -185,27 +184,27 @@ public final class Action {
     return name.key();
   }
 
-  /** Whether nothing (yet) asks for it. */
+  /** Whether nothing requires the action so far. */
   public boolean optional() {
     return optional;
   }
 
-  /** Whether nothing (yet) stands against it. */
+  /** Whether nothing blocks the action so far. */
   public boolean runnable() {
     return runnable;
   }
 
-  /** Whether it is a point in time and no work for anybody. */
+  /** Whether this is a pseudo-action: a point in time, for which nothing is executed. */
   public boolean pseudo() {
     return pseudo;
   }
 
-  /** Whether no ordering can make it needed. */
+  /** Whether the action stays optional, whatever its orderings require. */
   public boolean cancelled() {
     return cancelled;
   }
 
-  /** Whether it is in the graph even if nothing asks for it. */
+  /** Whether the action is in the graph even if it is optional. */
   public boolean shownAlways() {
     return shownAlways;
   }
@@ -214,17 +213,17 @@ public final class Action {
     return onCoordinator;
   }
 
-  /** Whether it can be part of a live migration. */
+  /** Whether the action can be part of a live migration. */
   public boolean migratable() {
     return migratable;
   }
 
-  /** Whether it clears away what a migration left behind, which is no reason to stop the rest. */
+  /** Whether this stop only cleans up after a migration, and so causes no restart. */
   public boolean abortsMigration() {
     return abortsMigration;
   }
 
-  /** For a point in time: how many of the actions before it must be possible; 0 for others. */
+  /** The number of preceding actions that must be runnable for this pseudo-action, or 0. */
   public int neededBefore() {
     return neededBefore;
   }
@@ -233,12 +232,12 @@ public final class Action {
     return priority;
   }
 
-  /** Why it is done, as far as that is known before the actions are ordered. */
+  /** The reason for the action, as far as it is known before the ordering phase. */
   public ActionReason reason() {
     return reason;
   }
 
-  /** The operation whose options it is given, or the empty string. */
+  /** The configured operation whose options the action receives, or the empty string. */
   public String configuredOperation() {
     return configuredOperation;
   }

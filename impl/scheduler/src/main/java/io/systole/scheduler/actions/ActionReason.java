@@ -9,7 +9,7 @@ public sealed interface ActionReason {
   /** The reason in Pacemaker's words, such as {@code required rsc1 start}. Scripts compare them. */
   String text();
 
-  /** A reason that names nothing else. */
+  /** A reason that refers to no other resource or action. */
   enum Simple implements ActionReason {
     NONE(""),
     NO_NODE("node availability"),
@@ -47,8 +47,8 @@ public sealed interface ActionReason {
   /**
    * Another action is the cause.
    *
-   * @param resource of the other action; null for an action of a node
-   * @param task of the other action
+   * @param resource the resource of the other action; null for an action of a node
+   * @param operation the operation of the other action
    */
   record Ordered(Consequence consequence, @Nullable Resource resource, String operation)
       implements ActionReason {

@@ -16,7 +16,7 @@ public final class ActionTable {
 
   private final List<Action> all = new ArrayList<>();
 
-  /** By the resource's index: the first of its tasks. */
+  /** By resource index: the head of the linked list of the resource's tasks. */
   private final @Nullable TaskActions[] byResource;
 
   private final Map<String, Action> points = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ public final class ActionTable {
     return action;
   }
 
-  /** The actions of that name, on whatever nodes; none yet if it is new. */
+  /** The actions with this name on all nodes. Creates an empty entry for a new name. */
   private TaskActions of(Action.Name name, Resource resource) {
     TaskActions known = find(name, resource);
     if (known != null) {
@@ -68,7 +68,7 @@ public final class ActionTable {
     return actions;
   }
 
-  /** A resource has few tasks, so that none is found faster than by looking at each. */
+  /** A resource has few tasks, so a linear search is fastest. */
   private @Nullable TaskActions find(Resource resource, String lookupKey, long interval) {
     for (TaskActions actions = byResource[resource.index()];
         actions != null;
@@ -94,7 +94,7 @@ public final class ActionTable {
     return of(resource, task.word(), interval);
   }
 
-  /** The same for the name of a custom operation, or the key of a notification. */
+  /** The actions of a resource for a custom operation, or for the key of a notification. */
   public List<Action> of(Resource resource, String lookupKey, long interval) {
     TaskActions found = find(resource, lookupKey, interval);
     return found == null ? ImmutableList.of() : found.all();
@@ -127,7 +127,7 @@ public final class ActionTable {
     return points.get(key);
   }
 
-  /** The action that fences a node in that way; {@code on} unfences it. */
+  /** The fencing of a node with the fence action {@code how}; {@code on} unfences. */
   public @Nullable Action fencing(Node node, String how) {
     return point(fencingKey(node, how));
   }

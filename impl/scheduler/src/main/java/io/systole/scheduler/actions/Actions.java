@@ -13,7 +13,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import java.util.Map;
 
-/** Every action that might be needed, and the orderings between them. The fourth phase's value. */
+/** Every action that might be needed, and their orderings. Result of the fourth phase. */
 public final class Actions {
 
   private final ClusterState cluster;
@@ -43,9 +43,9 @@ public final class Actions {
   }
 
   /**
-   * The same actions, with the monitors of the roles in which these primitives are stuck.
+   * Rebuilds the actions with monitors for the roles in which primitives are stuck.
    *
-   * @param unstoppable those that stay on their nodes, with the roles that they will have
+   * @param unstoppable the primitives whose stop is blocked, with the roles that they will have
    */
   public Actions monitoring(Map<Resource, Role> stuckRoles, Map<Resource, Role> unstoppable) {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
@@ -65,7 +65,7 @@ public final class Actions {
     OwedActions owed = new OwedActions(actions);
     owed.addUnshown();
     cluster.topLevel().forEach(resources::add);
-    // Resources on an unreachable remote node can require more fencing, so these orders come first.
+    // Resources on an unreachable remote node can require fencing, so these orderings come first.
     new RemoteOrderings(actions).add();
     new FencingActions(actions).add();
     new MigrationOrderings(actions).add();
@@ -92,7 +92,7 @@ public final class Actions {
     return assignment;
   }
 
-  /** How the nodes will be, that known which must be fenced for what is done on them. */
+  /** The future conditions of the nodes, including the fencings that the actions require. */
   public NodeConditions conditions() {
     return conditions;
   }
@@ -105,13 +105,13 @@ public final class Actions {
     return orderings;
   }
 
-  /** The parts of a resource in the order in which their actions were thought of. */
+  /** The children of a resource, in the order in which their actions were created. */
   public List<Resource> children(Resource resource) {
     List<Resource> numbered = byNumber.get(resource);
     return numbered == null ? assignment.children(resource) : numbered;
   }
 
-  /** Whether a node that was there to be asked about a clone was not, since it is never there. */
+  /** Whether a clone is not probed on a node, because it can never run there. */
   public boolean isNeverOn(Resource clone, Node node) {
     return neverOn.containsEntry(clone, node);
   }

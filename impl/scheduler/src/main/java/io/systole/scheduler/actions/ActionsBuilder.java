@@ -32,7 +32,7 @@ final class ActionsBuilder {
   final Role[] nextRoles;
   final boolean[] startPending;
 
-  /** The copies that need a restart for their changed parameters. */
+  /** The nodes on which each resource needs a restart for its changed parameters. */
   final SetMultimap<Resource, Node> outdated = HashMultimap.create();
 
   /** The roles that primitives keep because their promotion or demotion is blocked. */
@@ -41,7 +41,7 @@ final class ActionsBuilder {
   /** The roles in which primitives go on running because their stop is blocked. */
   final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
-  /** How the nodes will be, as far as it is known by now. */
+  /** The future conditions of the nodes, as far as they are known by now. */
   NodeConditions conditions;
 
   /** The instances of each probed clone, sorted by number. */
@@ -68,7 +68,7 @@ final class ActionsBuilder {
     }
   }
 
-  /** Without quorum a promoted instance may have to step down. */
+  /** Without quorum, a promoted instance may have to be demoted. */
   private Role withoutQuorum(Resource resource, Role next) {
     boolean stepsDown =
         demotes()
@@ -87,7 +87,7 @@ final class ActionsBuilder {
     return byNumber.getOrDefault(resource, assignment.children(resource));
   }
 
-  /** The instances of a clone, which go by number from now on. */
+  /** The instances of a clone, sorted by number. The clone's children keep this order. */
   List<Resource> numbered(Resource clone) {
     return byNumber.computeIfAbsent(
         clone,
@@ -117,7 +117,7 @@ final class ActionsBuilder {
 
   // Actions
 
-  /** The action of that name on the node, made if it is not there, and needed unless optional. */
+  /** Finds or creates the action with this name on the node, and requires it unless optional. */
   Action action(Action.Name name, @Nullable Node node, boolean optional) {
     Action action = find(name, node);
     if (action == null) {
@@ -163,7 +163,7 @@ final class ActionsBuilder {
     }
   }
 
-  /** Whether the action's place and the quorum allow it. */
+  /** Decides from the action's node and from the quorum whether the action is runnable. */
   private void judge(Action action, Resource resource) {
     if (action.pseudo) {
       return;
@@ -195,7 +195,7 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    // It was active in this part of the cluster until its restart began.
+    // A resource that is owed a start was active in this partition until its restart began.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;
@@ -212,7 +212,7 @@ final class ActionsBuilder {
     return action(Action.Name.of(resource, task, 0), node, optional);
   }
 
-  /** A point in time in the life of a collective resource. */
+  /** A pseudo-action of a collective resource, such as the end of its start. */
   Action point(Resource resource, Task task, boolean optional, boolean runnable) {
     Action action = action(resource, task, null, optional);
     action.pseudo = true;

@@ -68,7 +68,7 @@ final class BuiltInOrderings {
     }
   }
 
-  /** Where two may not be together, one leaves before the other comes. */
+  /** Of two resources that must not share a node, one leaves before the other arrives. */
   private void apart(Resource leaving, Role left, Resource coming, Role gained) {
     for (Task down : losing(left)) {
       for (Task up : gaining(gained)) {
@@ -99,7 +99,7 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // First the parts: a start that is only made up to be waited for follows no stop.
+        // The parts come first: a placeholder start would not be ordered after any stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -143,7 +143,7 @@ final class BuiltInOrderings {
     }
   }
 
-  /** A node takes on a load only when it has been rid of another. */
+  /** Orders the stops that free a node's capacity before the starts and migrations to it. */
   private void addLoads(Resource resource) {
     for (Node node : resource.status().running()) {
       Action freed = freed(node);
@@ -278,7 +278,7 @@ final class BuiltInOrderings {
     actions.order(
         member, Task.STOP, previous, Task.STOP, Ordering.bits(ORDERED, INTERMEDIATE_STOP));
     if (!member.status().running().isEmpty() && previous.status().running().isEmpty()) {
-      // A new member in the middle: what is after it has to stop before it can start.
+      // A new member in the middle: the later members have to stop before it can start.
       actions.order(
           member,
           Task.STOP,
@@ -290,7 +290,7 @@ final class BuiltInOrderings {
         && actions.cluster.isForLivePlan()
         && member.status().role() == Role.PROMOTED
         && previous.status().role() != Role.PROMOTED) {
-      // The same for the promoted role. Otherwise the member would be promoted twice.
+      // Demote before an earlier member's promotion, or this member would be promoted twice.
       actions.order(
           member, Task.DEMOTE, member, Task.PROMOTE, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
       actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Ordering.bits(ORDERED));
@@ -324,7 +324,7 @@ final class BuiltInOrderings {
       actions.order(instance, Task.START, clone, Task.STARTED, SHOWS_THEN);
       actions.order(clone, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
       actions.order(instance, Task.STOP, clone, Task.STOPPED, SHOWS_THEN);
-      // The points of a group with a blocked member are in no graph, and so pass no wait on.
+      // The pseudo-actions of a group with a blocked member are in no graph, so order the members.
       for (Resource member :
           actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
         actions.order(member, Task.START, clone, Task.STARTED, ORDER);
@@ -340,7 +340,7 @@ final class BuiltInOrderings {
     }
   }
 
-  /** Anonymous instances get other numbers during a recovery, but keep their order. */
+  /** Sorts instances as their duties are sorted, since a recovery renumbers anonymous ones. */
   private List<Resource> asOwed(List<Resource> instances, Duty.Kind task) {
     Duties duties = actions.preferences.duties();
     if (instances.isEmpty() || !instances.getFirst().top().ordered()) {

@@ -14,7 +14,7 @@ import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
-/** The orderings between a bundle, its containers, and what belongs to each of them. */
+/** The orderings between a bundle, its containers, and the other parts of each replica. */
 final class BundleOrderings {
 
   private static final int SHOWS_FIRST = Ordering.bits(THEN_IMPLIES_FIRST_GRAPHED);
@@ -26,7 +26,7 @@ final class BundleOrderings {
     this.actions = actions;
   }
 
-  /** Adds what is ordered beside what the parts order for themselves. */
+  /** Adds the orderings of the bundle itself. Its parts add their own orderings. */
   void add(Resource bundle) {
     Resource content = bundle.content();
     if (content != null) {

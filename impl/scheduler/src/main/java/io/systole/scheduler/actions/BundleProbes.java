@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 
-/** Looks for a bundle's replicas, and for what runs in each on that replica alone. */
+/** Probes a bundle's replicas. The resource inside a replica is probed only in that replica. */
 final class BundleProbes {
 
   private final ActionsBuilder actions;
@@ -49,7 +49,7 @@ final class BundleProbes {
     }
   }
 
-  /** No replica is started where it is not known yet whether another one runs. */
+  /** No replica starts on a node before the probes show whether another replica runs there. */
   private void oneAtMost(Resource bundle, Replica replica) {
     for (Replica other : bundle.replicas()) {
       if (other.container() != replica.container()) {

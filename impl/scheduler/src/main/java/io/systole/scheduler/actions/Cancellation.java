@@ -21,7 +21,7 @@ final class Cancellation {
     Action cancelled = actions.table.first(resource, operation, interval, node);
     Action cancel = actions.action(name, node, false);
     if (cancelled != null) {
-      // It takes the place of what it cancels.
+      // The cancellation takes the sort position of the cancelled action.
       cancel.place = cancelled.place;
     }
     cancel.configuredOperation = operation;

@@ -23,7 +23,7 @@ final class ContainerOrderings {
       return;
     }
     if (resource.isConnection()) {
-      // If the container turns out to run after all, the connection need not be renewed.
+      // If the probe finds the container running, the connection need not be restarted.
       actions.order(container, Task.MONITOR, resource, Task.STOP, Ordering.bits(ORDERED));
     } else if (isNode(container)) {
       return;

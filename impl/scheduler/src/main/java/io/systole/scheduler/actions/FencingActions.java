@@ -12,7 +12,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Fences nodes that cannot be trusted, and lets nodes go that want to. */
+/** Adds the fencings of unclean nodes, and the shutdowns of nodes that have asked to leave. */
 final class FencingActions {
 
   private final ActionsBuilder actions;
@@ -73,7 +73,7 @@ final class FencingActions {
     fencings.add(fencing);
   }
 
-  /** The coordinator goes last, so that it need not be chosen anew time and again. */
+  /** The DC is fenced or shut down last, which avoids repeated elections. */
   private void last(Action coordinator, List<Action> fencings, List<Action> shutdowns) {
     if (coordinator.is(Task.SHUTDOWN)) {
       shutdowns.forEach(s -> order(s, coordinator));
@@ -97,8 +97,8 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // That it must be fenced was known before any probe was thought of, and of members before
-      // that of the nodes that are reached through them.
+      // Sort this fencing as if it had been created before all probes, and the fencings of cluster
+      // nodes before those of remote nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
@@ -109,7 +109,7 @@ final class FencingActions {
   }
 
   /**
-   * A held node that still fails as a member is not rebooted again. Each probe that fails there
+   * A node that was fenced too often and still fails is not rebooted again. Each failed probe there
    * counts as a second copy, so each return would stop the resources on the healthy nodes.
    */
   private boolean staysOff(Node node) {

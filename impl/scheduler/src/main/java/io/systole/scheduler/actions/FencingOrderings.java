@@ -57,7 +57,7 @@ final class FencingOrderings {
         }
         switch (action.needs) {
           case NOTHING -> {
-            // It may go on beside the fencing.
+            // The action need not wait for the fencing.
           }
           case FENCING, UNFENCING -> orderDirectly(fencing, action, Ordering.bits(ORDERED));
           case QUORUM -> {
@@ -75,8 +75,8 @@ final class FencingOrderings {
   }
 
   /**
-   * The fencing of a guest is the stop of its machine, which may take minutes. In a live plan, only
-   * resources wait for it that may be active in the guest, or that will be.
+   * Whether a resource need not wait for the fencing of a guest, which is the stop of its machine
+   * and may take minutes. In a live plan, only resources wait that may be or become active there.
    */
   private boolean isApart(Resource resource, Node guest) {
     if (!guest.isGuest() || guest.machine().isEmpty() || !actions.cluster.isForLivePlan()) {
@@ -95,7 +95,7 @@ final class FencingOrderings {
             .noneMatch(there -> there.isWithin(resource.outermost()));
   }
 
-  /** Whether it is known what it does there; of instances that are alike one is enough. */
+  /** Whether the resource's state on the node is known. Any anonymous instance counts. */
   private static boolean known(Resource resource, Node node) {
     if (resource.status().knownOn(node)) {
       return true;
@@ -110,7 +110,7 @@ final class FencingOrderings {
 
   private void orderStops(Resource resource, Node node, Action fencing) {
     boolean implied = resource.needsFencing() || node.isGuest();
-    // The bundle itself stops after the container, and with it what runs in there.
+    // In a replica, the stop of the bundle follows the container's stop and covers this stop.
     boolean direct = implied && !node.isReplica();
     Resource top = resource.top();
     Action topStop = actions.table.first(top, Task.STOP, 0, null);
@@ -118,7 +118,7 @@ final class FencingOrderings {
       if (stop.node != node) {
         continue;
       }
-      // It would never complete; the fencing does its work.
+      // The stop would never complete, so the fencing replaces it.
       stop.pseudo = true;
       stop.runnable = true;
       notifications.addFenced(resource, stop, fencing);

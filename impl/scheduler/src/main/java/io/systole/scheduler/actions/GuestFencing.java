@@ -10,8 +10,8 @@ import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A guest node is fenced by the stop of its container: its fencing is a mere point in time, from
- * which on nothing runs there any more.
+ * A guest node is fenced by the stop of its container. The fencing is only a pseudo-action, after
+ * which nothing runs in the guest.
  */
 final class GuestFencing {
 
@@ -35,7 +35,7 @@ final class GuestFencing {
     fencing.runnable = true;
     Action stop = container == null ? null : actions.table.first(container, Task.STOP, 0, null);
     if (stop != null) {
-      // The stop and not the start that may follow: from then on nothing runs there.
+      // The container's stop ends everything in the guest, so a following start does not matter.
       follow(fencedWith(stop), fencing);
       if (container != null && actions.cluster.isForLivePlan()) {
         // The guest may be in any copy of a machine that is active on several nodes.

@@ -7,7 +7,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
-/** Whether a guest node has to be asked what runs there: what is in a container ends with it. */
+/** Decides whether a guest node has to be probed. Its resources end when its container stops. */
 final class GuestProbes {
 
   private final ActionsBuilder actions;
@@ -17,8 +17,8 @@ final class GuestProbes {
   }
 
   /**
-   * Whether the resource is to be looked for. Where the container stops first, the resource's start
-   * has to wait for that instead.
+   * Whether the resource has to be probed on the node. If the container stops first, the resource's
+   * start waits for that stop instead.
    */
   boolean needed(Resource resource, Node node) {
     Resource connection = node.isGuest() ? node.connection() : null;
@@ -41,7 +41,7 @@ final class GuestProbes {
     return true;
   }
 
-  /** A container of which nothing is known may turn out to run, with the resource in it. */
+  /** A container that has not been probed may turn out to run, with the resource in it. */
   private void awaitProbe(Resource container, Resource resource) {
     Node host = actions.assignment.node(container);
     if (host != null && !container.status().knownOn(host)) {

@@ -55,7 +55,7 @@ final class HistoryChecks {
     }
     for (ClusterState.Whereabouts old : actions.cluster.clearedHistories()) {
       Action delete = actions.action(old.resource(), Task.DELETE_HISTORY, old.node(), false);
-      // It changes nothing that runs, so that nothing follows if it fails.
+      // The deletion affects nothing that runs, so its failure is ignored.
       delete.addMeta("on-fail", "ignore");
     }
     // The history of a node that was unreachable may be out of date.
@@ -89,8 +89,8 @@ final class HistoryChecks {
   }
 
   /**
-   * The history has only the last call. A promotion before a reload would hide that the reload is
-   * due. A reload is recorded as the call that led to the role, and would hide an owed demotion.
+   * The history keeps only the last call. A promotion before a reload would hide that the reload is
+   * due. A reload is recorded as a start or promotion, and would hide an owed demotion.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -134,7 +134,7 @@ final class HistoryChecks {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // The failure of a resource in a container asks for this until that resource has started.
+        // A failure inside a container requires this stop until the failed resource has started.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -155,7 +155,7 @@ final class HistoryChecks {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // It would fail if it began anew with a connection while its resource stops.
+      // A monitor that restarts with a connection would fail while its resource stops.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -167,7 +167,7 @@ final class HistoryChecks {
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
   }
 
-  /** Now that it is known where containers will be. */
+  /** Checks the failures whose parameters depend on where containers are assigned. */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
       Digests.Change change = digests.compare(failure.resource(), failure.node(), failure.entry());
@@ -177,7 +177,7 @@ final class HistoryChecks {
     }
   }
 
-  /** How often something failed that is no longer configured is of no interest any more. */
+  /** Clears the fail counts of a resource that is no longer configured. */
   private void clearFailCounts(Resource removed) {
     for (Node node : actions.cluster.nodes()) {
       if (actions.cluster.failCounts().effective(removed, node) > 0) {
@@ -267,7 +267,7 @@ final class HistoryChecks {
             != metas.policy(resource, entry.operation(), entry.intervalMillis()).tolerated();
   }
 
-  /** Such a monitor would report its failure again at once, and each plan would clear it. */
+  /** Whether an unchanged monitor has failed. It would fail again after each clearing. */
   private boolean failsAsDefined(Resource resource, Node node, ResourceStatus.History history) {
     return actions.cluster.isForLivePlan()
         && history.entries().stream()
@@ -288,12 +288,12 @@ final class HistoryChecks {
   private void cancel(Resource resource, Node node, HistoryEntry entry) {
     Action cancel =
         Cancellation.add(actions, resource, entry.operation(), entry.intervalMillis(), node);
-    // Its stop ends the monitors of what has no node.
+    // A resource without a node is stopped, which ends its monitors anyway.
     cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.addMeta("call_id", Integer.toString(entry.callId()));
     actions.order(Ordering.End.of(resource, Task.STOP), Ordering.End.of(cancel), ORDERED);
     if (actions.cluster.isForLivePlan()) {
-      // That would erase the entries from which a new plan knows of the monitor.
+      // Clearing the fail count would erase the entries that show the monitor to a new plan.
       actions.order(
           Ordering.End.only(cancel),
           Ordering.End.of(resource, Task.CLEAR_FAIL_COUNT),
@@ -307,7 +307,7 @@ final class HistoryChecks {
         && OperationMeta.find(resource, entry.operation(), entry.intervalMillis(), false) == null;
   }
 
-  /** Whether the operation is not defined as it was when it ran. */
+  /** Whether the operation's definition has changed since it ran. Adds the resulting actions. */
   private boolean checkDefinition(Resource resource, Node node, HistoryEntry entry) {
     boolean recurring = entry.intervalMillis() > 0;
     if (isGone(resource, entry)) {

@@ -57,7 +57,7 @@ final class MigrationActions {
                     one -> one != resource && one.nameOnNodes().equals(resource.nameOnNodes())));
   }
 
-  /** Whether a migration that began can go on as it was meant. */
+  /** Whether a partial migration can continue from its source to its original target. */
   boolean continues(
       Resource resource, @Nullable Node current, @Nullable Node next, boolean possible) {
     ResourceStatus status = resource.status();
@@ -80,7 +80,7 @@ final class MigrationActions {
     return goesOn ? target : null;
   }
 
-  /** A finished migration left its source uncleaned. */
+  /** Stops the resource on a node that a finished migration has left without a stop. */
   void abort(Resource resource, Node node) {
     Action stop = actions.action(resource, Task.STOP, node, false);
     stop.shownAlways = true;
@@ -93,7 +93,7 @@ final class MigrationActions {
     Action stop = actions.action(resource, Task.STOP, current, true);
     start.migratable = true;
     stop.migratable = true;
-    // The start is done by the time the other node has taken over.
+    // The migration replaces the start, which is done when the target has taken over.
     start.pseudo = true;
     if (target(resource) == null) {
       Action to = migrate(resource, Task.MIGRATE_TO, current, next);

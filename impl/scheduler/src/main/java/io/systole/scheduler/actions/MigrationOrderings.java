@@ -32,7 +32,7 @@ final class MigrationOrderings {
       if (unrelated && first != null && then != null && migrates(then)) {
         add(ordering, first, then);
       }
-      // In Pacemaker's graph the member of a group migrates before the base of that group starts.
+      // In Pacemaker's graph, a group's member migrates before the group's dependency starts.
       if (unrelated
           && first != null
           && then != null

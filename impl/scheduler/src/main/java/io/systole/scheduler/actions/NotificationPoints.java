@@ -21,7 +21,7 @@ final class NotificationPoints {
     this.actions = actions;
   }
 
-  /** The four points of one task: before, all know, after, all know. */
+  /** The four pseudo-actions of one task: pre, confirmed-pre, post and confirmed-post. */
   private record Points(
       @Nullable Action before,
       @Nullable Action beforeKnown,
@@ -53,7 +53,7 @@ final class NotificationPoints {
     }
     after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
-      // No clone makes the lists for it, as for the container of a bundle with notify.
+      // No clone provides the notification lists, as for the container of a bundle with notify.
       stop.addMeta("notify_stop_resource", resource.id());
       stop.addMeta("notify_stop_uname", stop.node.name());
     }

@@ -6,13 +6,13 @@ import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That one action, or all of a resource's for a task, comes before another.
+ * An ordering between two actions. Each end may also be all actions of a resource for one task.
  *
  * @param flags the relations as a set of bits, see {@link #bits}
  */
 public record Ordering(End first, End then, int flags) {
 
-  /** One end. Either the action is known, or the resource and the name of its operation. */
+  /** One end of an ordering: either an action, or a resource and the name of its operation. */
   public record End(
       @Nullable Resource resource, String operation, long interval, @Nullable Action action) {
 
@@ -29,7 +29,7 @@ public record Ordering(End first, End then, int flags) {
       return new End(action.resource, action.operation(), action.interval, action);
     }
 
-    /** An action as such, so that its resource's other actions do not matter. */
+    /** Exactly this action, without regard to the other actions of its resource. */
     public static End only(Action action) {
       return new End(null, action.operation(), action.interval, action);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record OwedActions(ActionsBuilder actions) {
 
-  /** The points of a group or clone through which orderings pass from stop to stop. */
+  /** The pseudo-actions of a group or clone through which orderings pass from stop to stop. */
   private static final ImmutableList<String> STOP_POINTS =
       ImmutableList.of(
           Task.STOP.word(),
@@ -36,9 +36,7 @@ record OwedActions(ActionsBuilder actions) {
     }
   }
 
-  /**
-   * The stop of a fenced resource keeps its place between those of its dependents and its bases.
-   */
+  /** Adds a pseudo-stop for each fenced resource, to keep the orderings that pass through it. */
   void addFenced() {
     for (Duties.Step step : actions.preferences.duties().fenced()) {
       if (actions.table.first(step.resource(), Task.STOP, 0, step.node()) != null) {
@@ -67,8 +65,8 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * No ordering restarts a resource that the plan may not touch, and so none of its dependents. If
-   * its start or promotion has failed, they cannot rely on that role.
+   * No ordering restarts an unmanaged resource, or its dependents through it. If its start or
+   * promotion has failed, the dependents cannot rely on that role.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -87,8 +85,8 @@ record OwedActions(ActionsBuilder actions) {
   }
 
   /**
-   * A clean-up replaces a failed start by a failed probe. That is no ground to start a dependent,
-   * and none to stop those that run.
+   * A clean-up replaces a failed start by a failed probe. That probe justifies neither the start of
+   * a dependent nor the stop of running dependents.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

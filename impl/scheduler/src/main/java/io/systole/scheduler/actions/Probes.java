@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for resources where it is not known whether they run. */
+/** Adds the probes of resources on the nodes where their state is unknown. */
 final class Probes {
 
   private static final ImmutableMap<String, String> EXPECTS_STOPPED =
@@ -64,7 +64,7 @@ final class Probes {
         continue;
       }
       for (Resource resource : open) {
-        // In a container nothing runs but what its bundle is for.
+        // Only the resource of its bundle can run in a replica's container.
         if (resource.isBundle() || !node.isReplica()) {
           add(resource, node);
         }
@@ -76,7 +76,7 @@ final class Probes {
     return enabled && node.probesAllowed();
   }
 
-  /** False spares a look at each node, which is most of the work in a cluster at rest. */
+  /** A shortcut that avoids a check per node, which is most of the work in a cluster at rest. */
   private boolean mayNeedProbe(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE -> resource.status().knownCount() < actions.cluster.nodes().size();
@@ -85,7 +85,7 @@ final class Probes {
     };
   }
 
-  /** Nobody will ever be able to look at what runs on such a node. */
+  /** Whether a remote node can never be probed, because its connection is lost for good. */
   private boolean isCutOff(Node node) {
     Resource connection = node.connection();
     return node.isRemote()
@@ -119,12 +119,12 @@ final class Probes {
     }
   }
 
-  /** Whether the node knows of any part of any instance of an anonymous clone. */
+  /** Whether the state of any part of any instance of an anonymous clone is known on the node. */
   private static boolean isSeen(Resource clone, Node node) {
     return clone.status().knownOn(node);
   }
 
-  /** Of instances that are all alike, the one that is known there in part, or will be there. */
+  /** The anonymous instance to probe: preferably one that is partly known or assigned there. */
   private Resource representative(Resource clone, List<Resource> instances, Node node) {
     for (Resource instance : isSeen(clone, node) ? instances : List.<Resource>of()) {
       if (instance.status().knownOn(node)) {
@@ -139,7 +139,7 @@ final class Probes {
     return instances.getFirst();
   }
 
-  /** False if the resource need not, or cannot, be looked for there. */
+  /** Adds a probe. Returns false if the resource need not, or cannot, be probed on the node. */
   boolean addPrimitive(Resource resource, Node node) {
     if (!wanted(resource, node)) {
       return false;
@@ -165,7 +165,7 @@ final class Probes {
     return true;
   }
 
-  /** The probes on all nodes share it. */
+  /** The ordering end for a resource's start, shared by its probes on all nodes. */
   private Ordering.End start(Resource resource) {
     Ordering.End known = starts[resource.index()];
     if (known == null) {
@@ -175,7 +175,7 @@ final class Probes {
     return known;
   }
 
-  /** Of an anonymous clone it is enough to know one instance's state, whichever it is. */
+  /** Whether the resource's state on the node is known. Any anonymous instance counts. */
   private static boolean known(Resource resource, Node node) {
     if (resource.status().knownOn(node) || !resource.anonymousInstance()) {
       return resource.status().knownOn(node);
@@ -199,8 +199,8 @@ final class Probes {
   }
 
   /**
-   * A node that is fenced while it is held back has to stay off, but a watchdog can only reset it.
-   * Probes that fail there would keep the resources from running on the healthy nodes.
+   * A node that was fenced too often has to stay off, but a watchdog can only reset it. Probes that
+   * fail there would keep the resources from running on the healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

@@ -175,7 +175,7 @@ final class RecurringActions {
     }
   }
 
-  /** A monitor that looks for what should not run. */
+  /** Adds the monitors that check that the resource is stopped on the other nodes. */
   private void addForStopped(Resource resource, @Nullable Node place, Operation operation) {
     if (resource.anonymousInstance()) {
       return;

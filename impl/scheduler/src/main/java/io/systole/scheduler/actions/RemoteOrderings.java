@@ -107,8 +107,8 @@ final class RemoteOrderings {
   }
 
   /**
-   * The resources of a guest end with its container. The last link gives the reason if both block:
-   * a connection without a node is a cause, one with a node only passes on that of its container.
+   * The resources of a guest end with its container. If both block, the last link gives the reason:
+   * an unassigned connection is the cause, an assigned one only passes on its container's reason.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;
@@ -183,7 +183,7 @@ final class RemoteOrderings {
     }
     boolean closing = reach == RemoteReach.CLOSED && !connection.status().running().isEmpty();
     if (action.interval == 0 && closing) {
-      // Before the connection is closed it must be known that nothing is left behind it.
+      // Before the connection closes, it must be known that nothing still runs on the node.
       before(action, connection, UNRUNNABLE_FIRST_BLOCKS);
     } else {
       afterConnection(action, connection);

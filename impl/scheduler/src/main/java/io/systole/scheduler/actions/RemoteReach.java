@@ -7,17 +7,17 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How far a remote node can be reached, now and by what its connection is about to do. */
+/** Whether a remote node is reachable, judged by its connection's state and planned actions. */
 enum RemoteReach {
-  /** The connection is there and stays, or moves in good order. */
+  /** The connection is up and stays, or moves in an orderly way. */
   REACHED,
-  /** The connection is on its way, or on a node that is lost, and will be on another. */
+  /** The connection is migrating, or its host is lost, and it will run on another node. */
   MOVING,
-  /** Only when the connection is there again will it be known. */
+  /** Reachability will be known only after the connection has started again. */
   UNSURE,
   /** The connection is lost for good. */
   BROKEN,
-  /** The connection is not there, or is closed in good order. */
+  /** The connection is stopped, or is being stopped in an orderly way. */
   CLOSED;
 
   static RemoteReach of(ActionsBuilder actions, Node remote, Resource connection) {

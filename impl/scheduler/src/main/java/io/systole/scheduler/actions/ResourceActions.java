@@ -225,7 +225,7 @@ final class ResourceActions {
         .forEach(action -> action.reason = ActionReason.Simple.OWED);
   }
 
-  /** Where it runs; of several places the one that may stay, else one that can be trusted. */
+  /** The resource's current node. Of several, prefers a migration source, then a clean node. */
   private @Nullable Node current(Resource resource) {
     List<Node> running = resource.status().running();
     Node source = resource.status().partialMigrationSource();
@@ -300,7 +300,7 @@ final class ResourceActions {
     };
   }
 
-  /** Adds what one step from role to role takes; false if there is no such step. */
+  /** Adds the actions for one step between two roles; false if there is no such step. */
   private boolean step(Resource resource, Role from, Role to, Way way, boolean optional) {
     switch (to) {
       case STOPPED -> {
@@ -324,7 +324,7 @@ final class ResourceActions {
     return true;
   }
 
-  /** Of several active copies, the one on the chosen node goes on unless it has to stop anyway. */
+  /** Whether this copy of a multiply active resource keeps running on its assigned node. */
   private boolean spared(Resource resource, Way way, @Nullable Node node) {
     return way.spares
         && node != null

@@ -8,7 +8,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 import java.util.stream.Stream;
 
-/** In which order a collective resource as a whole changes roles. */
+/** The orderings between the role changes of a collective resource as a whole. */
 final class RoleOrderings {
 
   private RoleOrderings() {}

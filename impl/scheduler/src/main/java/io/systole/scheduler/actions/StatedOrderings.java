@@ -3,7 +3,7 @@ package io.systole.scheduler.actions;
 import io.systole.scheduler.preferences.OrderingConstraint;
 import io.systole.scheduler.state.Resource;
 
-/** The orderings that the administrator stated. */
+/** The orderings from the configured constraints. */
 final class StatedOrderings {
 
   private final ActionsBuilder actions;

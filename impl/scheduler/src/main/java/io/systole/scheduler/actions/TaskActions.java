@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A resource's actions for one task and interval: one a node, and what has no node (yet). */
+/** A resource's actions for one task and interval: one per node, and those without a node yet. */
 final class TaskActions {
 
   private static final int FEW = 4;
@@ -19,10 +19,10 @@ final class TaskActions {
   private final List<Action> all = new ArrayList<>(1);
   private final List<Action> unplaced = new ArrayList<>(0);
 
-  /** By the node's index, once there are more than a few. */
+  /** The first action per node index; null while there are only a few actions. */
   private @Nullable Action @Nullable [] byNode;
 
-  /** A copy of {@code all}, from when it is asked for until an action is added. */
+  /** A cached immutable copy of {@code all}, dropped when an action is added. */
   private @Nullable ImmutableList<Action> copy;
 
   /** The next task of the same resource. */
@@ -56,7 +56,7 @@ final class TaskActions {
     return interval == otherInterval && lookupKey.equals(otherKey);
   }
 
-  /** The same name, with one key for the actions on all nodes. */
+  /** Returns an equal name that shares its key with the actions on the other nodes. */
   Action.Name shared(Action.Name name) {
     return all.isEmpty() ? name : all.getFirst().name.sharedWith(name);
   }
@@ -99,7 +99,7 @@ final class TaskActions {
     return copy;
   }
 
-  /** The first, on a node if one is given. */
+  /** The first action, on a node if one is given. */
   @Nullable Action first(@Nullable Node node) {
     if (node == null) {
       return all.isEmpty() ? null : all.getFirst();
@@ -116,8 +116,8 @@ final class TaskActions {
   }
 
   /**
-   * The action on a node, or without one. An action that was asked for before it was known where is
-   * as good, and is placed there.
+   * The action on a node, or without a node for null. An earlier action that has no node yet also
+   * matches, and is assigned to the node.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

@@ -35,7 +35,7 @@ final class Unfencing {
     return !actions.cluster.unfencingDevices().isEmpty();
   }
 
-  /** The action that lets a node reach what it was cut off from. */
+  /** The unfencing of a node, which restores the access that a fencing has cut off. */
   Action action(Node node) {
     return fence(node, "on");
   }
@@ -111,7 +111,7 @@ final class Unfencing {
     return !value.equals("0") && !value.isEmpty();
   }
 
-  /** A device was changed: what it cut off or let in before no longer holds. */
+  /** Requires the unfencing of a node, since a changed device invalidates the earlier one. */
   void deviceChanged(Resource device, Node node, String reason) {
     if (counts()
         && device.isFenceDevice()
@@ -122,7 +122,7 @@ final class Unfencing {
 
   /**
    * The history of a device shows its change until its restart, which follows the unfencing. So a
-   * live plan asks whether the node was unfenced with the present definition, if the device can.
+   * live plan checks whether an unfencing device has unfenced the node with its current definition.
    */
   private boolean isUpToDate(Resource device, Node node) {
     if (!actions.cluster.unfencingDevices().contains(device.id())) {
@@ -137,7 +137,7 @@ final class Unfencing {
     return device.id() + ":" + device.agent().type() + ":";
   }
 
-  /** A device was changed that goes on without a restart, on whatever node it may be. */
+  /** Handles a changed device that is only reloaded, on all nodes where it may run. */
   void deviceChanged(Resource device) {
     for (Node node : actions.cluster.nodes()) {
       if (actions.assignment.scores(device).has(node.index())) {
@@ -167,7 +167,7 @@ final class Unfencing {
     }
   }
 
-  /** While a node is unfenced nothing may use what it is given access to. */
+  /** Orders the stop of a resource that requires unfencing before the unfencing of its node. */
   void orderStop(Resource resource, Node node, Action stop) {
     if (counts() && resource.requires() == Resource.Requires.UNFENCING) {
       actions.order(Ordering.End.of(stop), Ordering.End.only(action(node)), THEN_IMPLIES_FIRST);

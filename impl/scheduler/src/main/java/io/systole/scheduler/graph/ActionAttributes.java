@@ -35,10 +35,10 @@ final class ActionAttributes {
   private final OperationMeta metas;
   private final Map<String, String> metaNames = new LinkedHashMap<>();
 
-  /** By the resource's index: what its actions for one task on all nodes have in common. */
+  /** By resource index: the attributes that the actions of one task share across nodes. */
   private final @Nullable List<Common>[] common;
 
-  /** The probes of a resource follow each other, and differ in their cluster nodes alone. */
+  /** A cache: a resource's probes are written in a row, and differ only in their cluster nodes. */
   private @Nullable Written last;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -53,9 +53,9 @@ final class ActionAttributes {
   /**
    * Parameters and options of a task.
    *
-   * @param configured the task whose options these are
-   * @param all sorted by name
-   * @param others parameters whose names are no XML names
+   * @param configured the configured operation that provides the options
+   * @param all the options and the other parameters, sorted by name
+   * @param others the parameters whose names are not valid XML names
    */
   private record Common(
       String operation,
@@ -114,7 +114,7 @@ final class ActionAttributes {
     return element.build();
   }
 
-  /** On a guest an agent has to know whose attributes are meant, the guest's or its host's. */
+  /** An agent on a guest must know whether to use the node attributes of the guest or its host. */
   private static void addGuestOptions(Action action, SortedMap<String, String> into) {
     Node node = action.node();
     Resource resource = action.resource();
@@ -169,7 +169,7 @@ final class ActionAttributes {
     return new Common(action.operation(), action.interval(), configured, all, others);
   }
 
-  /** All actions share the few names, which a graph would otherwise hold once per action. */
+  /** Returns a cached {@code CRM_meta_*} name, so that a graph holds each name only once. */
   private String meta(String name) {
     return metaNames.computeIfAbsent(name, _ -> META + name.replace('-', '_'));
   }

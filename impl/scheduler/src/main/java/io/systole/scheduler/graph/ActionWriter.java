@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Writes an action as the graph has it. */
+/** Writes an action as an XML element of the transition graph. */
 final class ActionWriter {
 
   private final RemoteRouting routing;
@@ -60,7 +60,7 @@ final class ActionWriter {
     return element.build();
   }
 
-  /** Whether a node has to remember that it will get the resource back. */
+  /** Whether the action carries a shutdown lock, which reserves the resource for its node. */
   private static boolean isLocked(Action action, Resource resource) {
     Node locked = resource.status().lockNode();
     return locked != null
@@ -98,7 +98,7 @@ final class ActionWriter {
     };
   }
 
-  /** A resource is the same in all of its actions. */
+  /** The {@code primitive} element of a resource, cached for all of its actions. */
   private Element primitive(Resource resource) {
     Element known = primitives[resource.index()];
     if (known == null) {

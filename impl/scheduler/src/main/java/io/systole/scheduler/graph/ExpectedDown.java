@@ -8,7 +8,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 
-/** Which nodes are expected to be gone when an action has been done. */
+/** Finds the nodes that are expected to be down after an action. */
 final class ExpectedDown {
 
   private final OrderedActions ordered;
@@ -45,7 +45,7 @@ final class ExpectedDown {
     return ids.build();
   }
 
-  /** A connection that is closed takes its node away, unless it is opened elsewhere meanwhile. */
+  /** The stop of a connection takes its remote node down, unless the connection migrates. */
   private ImmutableList<String> byStop(Action stop) {
     Resource resource = stop.resource();
     if (resource == null || !resource.isConnection()) {
@@ -62,7 +62,7 @@ final class ExpectedDown {
     return ordered.runnable(action) && !ordered.optional(action);
   }
 
-  /** As an element of the graph. */
+  /** The {@code downed} element of the graph for these node ids. */
   static Element element(ImmutableList<String> ids) {
     Element.Builder downed = Element.builder("downed");
     ids.forEach(id -> downed.child(Element.of("node", "id", id)));

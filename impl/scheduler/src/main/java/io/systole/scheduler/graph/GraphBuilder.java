@@ -15,7 +15,7 @@ import io.systole.xml.Element;
 import java.util.BitSet;
 import java.util.List;
 
-/** Takes what has to be done, and what each waits for, from all that might be done. */
+/** Builds the transition graph: selects the actions that must run, and the inputs of each. */
 public final class GraphBuilder {
 
   private final OrderedActions ordered;
@@ -39,7 +39,7 @@ public final class GraphBuilder {
     inGraph.forEach(action -> chosen.set(action.index()));
     ImmutableList.Builder<GraphDocument.Synapse> synapses =
         ImmutableList.builderWithExpectedSize(inGraph.size());
-    // By the index of what is waited for, the last that waits: two links are one input.
+    // By index of an input: the last action that waits for it. This merges duplicate links.
     int[] noted = new int[all.size()];
     for (Action action : GraphOrder.of(ordered, inGraph)) {
       ImmutableList.Builder<Integer> waits = ImmutableList.builder();

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The order of the actions in a graph. It binds nobody, but whoever can run several at once begins
- * with the first, so it is Pacemaker's: resource by resource, of each the latest thought of first;
- * what belongs to no resource, or to a bundle as a whole, last. The additions of a live plan
- * follow.
+ * The sequence of the actions in a graph. It is not binding, but ready actions begin in this
+ * sequence, so it is Pacemaker's: by resource, the latest created action first; then the actions
+ * without a resource, or of a whole bundle. The additions of a live plan follow.
  */
 final class GraphOrder {
 
@@ -33,7 +32,7 @@ final class GraphOrder {
     }
   }
 
-  /** Sorts some of the actions, which come by their indices. */
+  /** Sorts a subset of the actions, which must be given in the order of their indices. */
   static List<Action> of(OrderedActions actions, List<Action> some) {
     Predicate<Action> ofLedger = one -> actions.isOwed(one) || actions.ledgerStep(one).isPresent();
     List<Action> sorted =
@@ -71,7 +70,7 @@ final class GraphOrder {
     }
   }
 
-  /** Of a bundle what runs in it comes first, then replica by replica what that is made of. */
+  /** The parts of a resource. For a bundle: its content first, then the parts of each replica. */
   private List<Resource> parts(Resource resource) {
     if (!resource.isBundle()) {
       return actions.children(resource);

@@ -16,13 +16,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds live migrations that wait for themselves: what the resource depends on restarts after it
- * has left, and before it may arrive.
+ * Finds live migrations that wait for themselves: a dependency of the resource has to restart after
+ * the resource has left, and before the resource may arrive.
  */
 public final class MigrationCycles {
   private MigrationCycles() {}
 
-  /** The ids of their resources. */
+  /** The ids of the resources whose migrations wait for themselves. */
   public static ImmutableSet<String> in(GraphDocument graph) {
     List<Synapse> migrations =
         graph.synapses().stream()
@@ -37,7 +37,7 @@ public final class MigrationCycles {
         .collect(ImmutableSet.toImmutableSet());
   }
 
-  /** The actions whose turn never comes. */
+  /** The actions that can never begin, because they are in or behind a cycle. */
   private static Map<Integer, Synapse> stuck(GraphDocument graph) {
     Map<Integer, Synapse> left = new LinkedHashMap<>();
     Map<Integer, Integer> waiting = new LinkedHashMap<>();

@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** By which cluster node an action on a remote or guest node is done, and where a guest lives. */
+/** Finds the cluster node that routes an action to a remote or guest node, and a guest's host. */
 final class RemoteRouting {
 
   private final OrderedActions ordered;

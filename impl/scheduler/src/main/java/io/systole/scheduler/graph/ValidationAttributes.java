@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The attributes of {@code validate-all}, which no graph has: those that a start would have. */
+/** The attributes of {@code validate-all}, which is in no graph. They are those of a start. */
 public final class ValidationAttributes {
 
   private ValidationAttributes() {}

@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lets an action begin that gives access to a node: the start of its connection, or its unfencing.
- * Two kinds of waiting for it are precautions: others wait for a probe on that node, and what moves
- * there runs on until the node is reached. What the action itself waits for does without them, as
- * it does if the node is unreachable.
+ * Breaks cycles around an action that gives access to a node: the start of its connection, or its
+ * unfencing. Two kinds of waits are only precautions: for a probe on that node, and of the stop of
+ * a resource that moves there. Inputs of the access skip them, as for an unreachable node.
  */
 final class AccessCycles {
 
@@ -29,7 +28,7 @@ final class AccessCycles {
     this.inputs = inputs;
   }
 
-  /** The links that are not to be waited for. */
+  /** The links to drop. */
   Set<Link> find() {
     ActionTable table = ordered.actions().table();
     for (Node node : ordered.actions().cluster().nodes()) {
@@ -45,7 +44,7 @@ final class AccessCycles {
     return dropped;
   }
 
-  /** Walks back through all that the access waits for. */
+  /** Walks back through all inputs of the access, and drops the links that are precautions. */
   private void free(Action access, Node node) {
     if (!inputs.inGraph(access)) {
       return;
@@ -73,7 +72,7 @@ final class AccessCycles {
     if (first == access) {
       return Inputs.isMerelyOrdered(link) && link.then().is(Task.STOP);
     }
-    // A member is within reach, so nothing starts while it may run there.
+    // A cluster node is reachable, so a start keeps waiting for the probe there.
     return first.is(Task.MONITOR)
         && first.interval() == 0
         && first.node() == node

@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Actions and their links while they are being worked out. */
+/** The mutable actions, flags and links of the ordering phase. */
 final class ActionGraph {
 
-  /** So many links are searched faster than a hash table is. */
+  /** Up to this number of links, a linear search is faster than a hash table. */
   private static final int FEW = 8;
 
   final Actions actions;
@@ -52,7 +52,7 @@ final class ActionGraph {
   private long followed;
   private long walked;
 
-  /** By the resource's index: actions that were made so that there is something to order. */
+  /** By resource index: the placeholders, which stand in for missing ends of orderings. */
   private final List<List<Action>> placeholders;
 
   ActionGraph(Actions actions, List<Ordering> orderings, Optional<UnderWay> underWay) {
@@ -128,7 +128,7 @@ final class ActionGraph {
     return found;
   }
 
-  /** An action that nobody asked for and that cannot run, so that there is something to order. */
+  /** Adds an optional, unrunnable action that stands in for the missing end of an ordering. */
   Action addPlaceholder(Resource resource, String operation, long interval) {
     Action action = new Action(all.size(), Action.Name.of(resource, operation, interval), null);
     include(action);
@@ -148,7 +148,7 @@ final class ActionGraph {
     return action;
   }
 
-  /** Adds an action of which no phase before this one could know. */
+  /** Adds an action that the earlier phases could not know, such as a notification. */
   Action add(Action.Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     Action action = new Action(all.size(), name, node, meta, priority);
     include(action);
@@ -183,7 +183,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** A link is among the first few at one of its ends, or else it is noted in {@code pairs}. */
+  /** A known link is among the first few links of one of its ends, or else in {@code pairs}. */
   private boolean isNew(Action first, Action then, int relations) {
     List<Link> out = after(first);
     List<Link> in = before(then);
@@ -205,9 +205,7 @@ final class ActionGraph {
     return false;
   }
 
-  /**
-   * Most actions have at most one link on a side, so a list that can grow comes with the second.
-   */
+  /** Most actions have at most one link per side, so only a second link creates a mutable list. */
   private static void add(List<List<Link>> lists, Action action, Link link) {
     List<Link> links = lists.get(action.index());
     switch (links.size()) {

@@ -6,7 +6,7 @@ import io.systole.scheduler.actions.ActionReason.Consequence;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Why actions are needed or impossible: the action on whose account they became so. */
+/** Records why actions are required or unrunnable, usually by naming the causing action. */
 final class ActionReasons {
 
   private static final int[] EXPLAINED = {Flags.OPTIONAL, Flags.RUNNABLE, Flags.MIGRATABLE};
@@ -26,7 +26,7 @@ final class ActionReasons {
     return reasons.get(action.index());
   }
 
-  /** Takes a flag away on account of another action. */
+  /** Clears a flag, and records the action that caused the change. */
   void clearFlag(Action action, int flag, Action cause) {
     if (flags.clear(action, flag)) {
       note(action, flag, cause);
@@ -45,7 +45,7 @@ final class ActionReasons {
   private void note(Action action, int flag, Action cause) {
     // Every move is required, so "cannot migrate" is the more useful reason.
     boolean tellsMore = flag == Flags.MIGRATABLE || of(action) == ActionReason.Simple.NONE;
-    // That a resource's own start asks for its stop is no news.
+    // A cause within the same resource, such as a start that requires the stop, explains nothing.
     boolean ownDoing = cause.resource() != null && cause.resource() == action.resource();
     if (tellsMore && !ownDoing) {
       reasons.set(
@@ -54,7 +54,7 @@ final class ActionReasons {
     }
   }
 
-  /** Takes the possibility away for a reason that is no action; true if it was there. */
+  /** Makes an action unrunnable for a reason other than an action; true if it was runnable. */
   boolean block(Action action, ActionReason reason) {
     boolean had = flags.clear(action, Flags.RUNNABLE);
     if (had && of(action) == ActionReason.Simple.NONE) {

@@ -34,8 +34,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The chosen actions of a live plan, found by their subjects. An action or a wait that is added now
- * makes no other action needed or impossible.
+ * The chosen actions of a live plan, indexed by resource and node. An action or a wait that is
+ * added at this stage makes no other action required or unrunnable.
  */
 final class Agenda {
 
@@ -94,7 +94,7 @@ final class Agenda {
 
   // Finding actions
 
-  /** The actions that pass a test, as they are now. */
+  /** A snapshot of the actions that match a predicate. */
   List<Action> all(Predicate<Action> test) {
     return all.stream().filter(test).toList();
   }
@@ -126,7 +126,7 @@ final class Agenda {
     return Stream.concat(of(primitive).filter(one -> one.is(task)), begun(primitive, task));
   }
 
-  /** The running calls alone. */
+  /** The running calls of a primitive for a task. */
   Stream<Action> begun(Resource primitive, Task task) {
     return underWay.entriesOf(primitive.nameOnNodes()).stream()
         .filter(one -> one.call().is(task) && underWay.runs(one))
@@ -151,7 +151,7 @@ final class Agenda {
     return action.is(task) && isOrder(action);
   }
 
-  /** Whether it is a probe that waits for no planned action, so that any may wait for it. */
+  /** Whether the action is a probe without planned inputs, so that any action may wait for it. */
   boolean isFirstProbe(Action action) {
     return action.isProbe()
         && ordered.inputs().of(action).allMatch(first -> ordered.ledgerStep(first).isPresent());
@@ -191,19 +191,19 @@ final class Agenda {
     firsts.forEach(first -> order(first, then));
   }
 
-  /** Lets actions wait for others. An action that those need goes first all the same. */
+  /** Makes {@code thens} wait for {@code firsts}, unless that would create a cycle. */
   void hold(List<Action> firsts, Stream<Action> thens) {
     List<Action> held = firsts.isEmpty() ? List.of() : thens.toList();
     Set<Action> needed = held.isEmpty() ? ImmutableSet.of() : ordered.inputs().upTo(firsts);
     held.stream().filter(one -> !needed.contains(one)).forEach(one -> order(firsts.stream(), one));
   }
 
-  /** The same for the orders among these actions that activate a resource. */
+  /** Like {@code hold}, but only orders that activate a resource have to wait. */
   void holdActivations(List<Action> firsts, Stream<Action> thens) {
     hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
 
-  /** Ends the waits of an action for those that pass a test. */
+  /** Drops the links to {@code then} from the actions that match a predicate. */
   void free(Action then, Predicate<Action> first) {
     graph.before(then).stream().filter(link -> first.test(link.first)).forEach(Link::drop);
   }
@@ -211,10 +211,10 @@ final class Agenda {
   // Changes
 
   /**
-   * Adds an operation that an earlier plan owes. It runs before all that the plan does to the
+   * Adds an operation that an earlier plan owes. It runs before the plan's other actions of the
    * resource, and so through the present host of a remote node.
    *
-   * @param variables for the agent, beside the options of the operation
+   * @param variables the agent's variables, in addition to the options of the operation
    */
   Action owe(Action.Name name, Node node, Map<String, String> variables) {
     Map<String, String> meta =
@@ -237,13 +237,13 @@ final class Agenda {
     return action;
   }
 
-  /** An earlier plan has sent this order, so the action only passes its orderings on. */
+  /** Turns an action whose order an earlier plan has sent into a pseudo-action. */
   void skip(Action action) {
     graph.flags.set(action, Flags.PSEUDO);
     graph.marks.removeAll(action);
   }
 
-  /** The plan cannot foresee what has to follow this action. */
+  /** Makes the DC plan again after this action, because its consequences are unknown. */
   void replanAfter(Action action) {
     mark(action, LedgerMarks.REPLANS);
   }

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Links the operations that have begun. The earlier phases take such an operation for done, so the
- * actions wait for it that its orderings put after it.
+ * Links the running operations into a plan. The earlier phases treat such an operation as done, so
+ * this class makes the actions that are ordered after the operation wait for its end.
  */
 final class BegunLinks {
   private static final ImmutableSet<Task> LEAVING =
@@ -31,7 +31,7 @@ final class BegunLinks {
 
   private final Agenda agenda;
 
-  /** By the resource or the point that comes first. */
+  /** The orderings, by the resource or pseudo-action that comes first. */
   private final Supplier<ListMultimap<Object, Ordering>> orderings = Suppliers.memoize(this::index);
 
   private final ListMultimap<Node, Begun> stops =
@@ -42,9 +42,9 @@ final class BegunLinks {
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
   /**
-   * An operation that the plan takes for done.
+   * A running operation that the plan treats as done.
    *
-   * @param end is passed when that has become true
+   * @param end the action that completes when the operation has ended
    */
   record Begun(Resource resource, Task task, Node node, Action end) {}
 
@@ -52,7 +52,7 @@ final class BegunLinks {
     this.agenda = agenda;
   }
 
-  /** Lets all wait that depends on an operation. */
+  /** Makes all actions that depend on a running operation wait for it. */
   void add(Begun begun) {
     byOrders(begun, _ -> true);
     inGroup(begun);
@@ -63,7 +63,7 @@ final class BegunLinks {
     }
   }
 
-  /** Where the plan has no stop of the resource, its bases wait for the operation itself. */
+  /** If the resource has no planned stop, its dependencies' stops wait for the operation. */
   void keepBases(Begun begun) {
     for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
@@ -77,9 +77,7 @@ final class BegunLinks {
     return base != null && base.top() != dependent.top() && LEAVING.contains(then.task());
   }
 
-  /**
-   * The same for the start or stop that a migration stands for. Its dependents may migrate, too.
-   */
+  /** Adds the waits for the start or stop that a migration replaces. Dependents may migrate too. */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
         begun.task == Task.START
@@ -96,7 +94,7 @@ final class BegunLinks {
     besideOrders(begun);
   }
 
-  /** A dependent that has migrated along has no start that could pass the wait on. */
+  /** The dependents that may have migrated too, and so have no start to pass the wait on. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -176,7 +174,7 @@ final class BegunLinks {
     }
   }
 
-  /** The start of a collective stands for its end, unless it is ordered before its own parts. */
+  /** An ordering after a collective's task waits for the task's end, unless it orders its parts. */
   private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
     Task task = ordering.first().task();
     Resource then = ordering.then().resource();
@@ -217,7 +215,7 @@ final class BegunLinks {
         && !Ordering.has(ordering.flags(), Relation.SERIALIZE)) {
       return true;
     }
-    // The points of a collective have no node, so a negative colocation orders it as a whole.
+    // A collective's pseudo-actions have no node, so a negative colocation orders it as a whole.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Ordering.has(ordering.flags(), Relation.IF_ON_SAME_NODE)
@@ -234,12 +232,12 @@ final class BegunLinks {
         .flatMap(agenda::within);
   }
 
-  /** The orderings that come after a resource. */
+  /** The orderings in which a resource comes first. */
   List<Ordering> after(Resource first) {
     return orderings.get().get(first);
   }
 
-  /** Capacity has a rule of its own. Of two serialized actions either may have begun first. */
+  /** Omits capacity orderings, which have their own rule. Serializations count both ways. */
   private ListMultimap<Object, Ordering> index() {
     ListMultimap<Object, Ordering> index =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
@@ -264,9 +262,7 @@ final class BegunLinks {
     return index;
   }
 
-  /**
-   * The members before one that stops wait for it, also across members that are stopped already.
-   */
+  /** Earlier group members wait for a member's stop, also across members that are stopped. */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
     if (begun.task == Task.STOP
@@ -285,7 +281,7 @@ final class BegunLinks {
     }
   }
 
-  /** The numbers of anonymous instances change between plans, so each operation holds all. */
+  /** Anonymous instances are renumbered between plans, so all instances wait for the operation. */
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
     if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {

@@ -11,11 +11,11 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the orderings that restart a resource for a clone to which nothing happens.
+ * Finds the orderings that would restart a resource because of a clone that does not change.
  *
- * <p>An instance that has a node and cannot start makes its clone's start needed in every plan. As
- * long as another instance runs, that start is possible, so what follows the clone would be
- * restarted in every plan, too. Which starts are impossible is known only after propagation.
+ * <p>An assigned instance that cannot start makes its clone's start required in every plan. While
+ * another instance runs, that start is runnable, so the clone's dependents would restart in every
+ * plan, too. The unrunnable starts are known only after propagation.
  */
 final class BlockedCloneStarts {
 
@@ -28,10 +28,10 @@ final class BlockedCloneStarts {
   /** By the index of an outermost resource: a part of it should start and cannot. */
   private final BitSet stuck = new BitSet();
 
-  /** Likewise: a part of it changes its state. */
+  /** By the index of an outermost resource: a part of it changes its state. */
   private final BitSet changing = new BitSet();
 
-  /** Likewise: a part of it stops. */
+  /** By the index of an outermost resource: a part of it stops. */
   private final BitSet stopping = new BitSet();
 
   BlockedCloneStarts(ActionGraph propagated) {
@@ -44,7 +44,7 @@ final class BlockedCloneStarts {
     return !stuck.isEmpty() && orderings.stream().anyMatch(this::restarts);
   }
 
-  /** The orderings, of which those that restart in vain now only order and block. */
+  /** Returns the orderings, where those that cause needless restarts only order and block. */
   List<Ordering> weaken(List<Ordering> orderings) {
     return orderings.stream()
         .map(ordering ->
@@ -85,7 +85,7 @@ final class BlockedCloneStarts {
         && !Interleaving.pairsStarts(first, then);
   }
 
-  /** Where a start is impossible, the ordering is what stops the resource that waits for it. */
+  /** If a start is unrunnable, the ordering must stay, since it stops the dependent resource. */
   private boolean canStart(Resource resource, Ordering.End end) {
     Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);

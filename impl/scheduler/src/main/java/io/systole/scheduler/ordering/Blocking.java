@@ -10,10 +10,10 @@ import io.systole.scheduler.state.Role;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Keeps from starting what would be without the company that it must have. */
+/** Blocks the starts of resources whose mandatory colocation partner cannot start. */
 final class Blocking {
 
-  /** Deeper than that a start is put off: a long chain shall not use up the stack. */
+  /** Beyond this recursion depth a start is queued, so a long chain cannot overflow the stack. */
   private static final int DEEPEST = 100;
 
   private final ActionGraph graph;
@@ -76,7 +76,7 @@ final class Blocking {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // At once, so that what this withdraws from its parts is not blocked a second time.
+        // Visit at once, so that parts that lose their flags by this are not blocked a second time.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
@@ -87,7 +87,7 @@ final class Blocking {
         .forEach(child -> block(child, task, primary));
   }
 
-  /** Takes back that a resource runs anywhere. */
+  /** Undoes a resource's assignment: requires its stops, and blocks its starts and monitors. */
   void withdraw(Resource resource) {
     if (!resource.isPrimitive()) {
       resource.children().forEach(this::withdraw);

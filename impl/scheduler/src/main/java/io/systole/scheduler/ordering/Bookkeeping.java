@@ -23,7 +23,7 @@ final class Bookkeeping {
     this.agenda = agenda;
   }
 
-  /** The action that ends with an open entry. */
+  /** The action that completes when an open entry of the ledger ends. */
   Action begun(Intent intent) {
     Intent.Call call = intent.call();
     return begun.computeIfAbsent(
@@ -35,7 +35,7 @@ final class Bookkeeping {
                 new LedgerStep.Begun(intent)));
   }
 
-  /** The ledger keeps these entries, and those of these actions, beyond this plan. */
+  /** Makes the ledger keep these entries, and the entries of these actions, beyond this plan. */
   void keep(List<Intent> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
     actions.stream().filter(agenda::isOrder).forEach(one -> agenda.mark(one, LedgerMarks.KEPT));
@@ -46,8 +46,8 @@ final class Bookkeeping {
   }
 
   /**
-   * Adds the point after these actions at which the ledger forgets them, and these entries. The
-   * caller lets it wait for the entries that are open.
+   * Adds a step after the actions, at which the ledger drops their entries and the given entries.
+   * The caller makes the step wait for the entries that are open.
    */
   Action release(String subject, List<Intent> entries, List<Action> actions) {
     keep(entries, actions);
@@ -56,22 +56,22 @@ final class Bookkeeping {
     return after(actions, LedgerMarks.RELEASE, subject, step);
   }
 
-  /** Adds a point after these actions. */
+  /** Adds a pseudo-action that waits for these actions. */
   Action point(String subject, List<Action> actions) {
     return after(actions, "settled", subject, new LedgerStep.Point());
   }
 
-  /** Adds the point after these actions at which these duties replace the stored ones. */
+  /** Adds a step after the actions, at which the given duties replace the stored duties. */
   Action store(List<Duty> duties, List<Action> actions) {
     return after(actions, LedgerMarks.OWE, "duties", new LedgerStep.OfDuties(duties));
   }
 
-  /** Adds the point after these actions at which these duties end. */
+  /** Adds a step after the actions, at which the given duties end. */
   Action discharge(List<Duty> duties, List<Action> actions) {
     return after(actions, LedgerMarks.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
   }
 
-  /** Adds a point after these actions at which the DC plans anew. */
+  /** Adds a step after the actions, at which the DC plans again. */
   Action replan(NodeName node, String key, List<Action> actions) {
     Action point = agenda.add(LedgerMarks.AWAIT, key, new LedgerStep.Replan(node));
     agenda.order(actions.stream(), point);

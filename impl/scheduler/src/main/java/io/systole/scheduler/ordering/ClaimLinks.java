@@ -15,7 +15,7 @@ import io.systole.scheduler.underway.Subjects;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lets the activations wait until the claims in their way are known, as the ledger does. */
+/** Makes activations wait until the conflicting claims are resolved, as the ledger does. */
 final class ClaimLinks {
 
   private final Agenda agenda;
@@ -48,7 +48,7 @@ final class ClaimLinks {
       probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
 
       agenda.holdActivations(answers, rivals(one.claim()));
-      // Only the answer shows what has to stop before the machine of a guest.
+      // Only the probe's result shows which resources must stop before the guest's machine.
       agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, Task.STOP)));
       Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
           .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
@@ -66,10 +66,7 @@ final class ClaimLinks {
     new ForgottenMigrations(agenda).order(unheard);
   }
 
-  /**
-   * The actions that a claim may be in the way of. The instances of a clone share its promoted
-   * role.
-   */
+  /** The actions that may conflict with a claim. A clone's instances share its promoted role. */
   private Stream<Action> rivals(Claim claim) {
     Stream<Action> promotions =
         agenda.subjects.named(claim.resource()).stream()

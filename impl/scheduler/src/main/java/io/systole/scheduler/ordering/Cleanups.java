@@ -30,7 +30,7 @@ record Cleanups(Agenda agenda, DutyStatement duties) {
             .filter(one -> one.resource() == null || agenda.isOrder(one))
             .distinct()
             .toList();
-    // The clean-up of a deleted resource would come first, and it may need a new connection.
+    // A deleted resource's clean-up is ordered before its stop, but may need a new connection.
     exits.forEach(one -> agenda.free(one, cleanup::equals));
     exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
     agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));

@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps the notifications of one clone whole across plans. A plan that goes on with the same task
- * repeats no notification. Any other plan first notifies the instances of what has been done.
+ * Keeps the notifications of one clone complete across plans. A plan that continues the same task
+ * repeats no notification. Any other plan first notifies the instances of the finished operations.
  */
 final class CloneNotifications {
 
-  /** The parts of the ordering that all clones share. */
+  /** The objects that the notifications of all clones share. */
   record Shared(Agenda agenda, Rounds rounds, BegunLinks begun, DutyStatement duties) {}
 
   private final Shared shared;
@@ -38,7 +38,7 @@ final class CloneNotifications {
   private final Resource clone;
   private final List<Action> planned;
 
-  /** The ends of the rounds that come before the plan. */
+  /** The ends of the notification rounds that earlier plans have begun. */
   private final List<Action> earlier = new ArrayList<>();
 
   CloneNotifications(Shared shared, Resource clone) {
@@ -76,8 +76,8 @@ final class CloneNotifications {
   }
 
   /**
-   * A node that has returned from a fencing looks like one that was cleaned up. If its instance was
-   * lost, the others must learn of that stop first. So the clone is planned again after the probe.
+   * A node that has returned from a fencing looks like a node that was cleaned up. If its instance
+   * was lost, the other instances must be notified first. So the DC plans again after these probes.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -223,7 +223,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The point at which all instances know that the task is done; empty if it is blocked. */
+  /** The confirmed-post pseudo-action of the task; empty if it is blocked. */
   private Optional<Action> end(Task task) {
     return agenda
         .of(clone)
@@ -249,7 +249,7 @@ final class CloneNotifications {
       Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Instances that start together are not notified before.
+        // Instances that start together receive no pre-notification.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           agenda.skip(order);
@@ -266,7 +266,7 @@ final class CloneNotifications {
     }
   }
 
-  /** Sends the notifications that a round still owes, before all else that concerns the clone. */
+  /** Sends the notifications that a round still owes, before all other actions of the clone. */
   private void finish(NotificationRound round, Map<Place, String> reached) {
     List<Action> owed = reached.isEmpty() ? List.of() : owed(round, reached);
     Action end = agenda.ledger.point(clone.id(), owed);
@@ -293,8 +293,8 @@ final class CloneNotifications {
   }
 
   /**
-   * Notifies the active instances that it is done, other than those that know it or should have
-   * stopped. One that is unmanaged or about to end takes part only in a round that has reached it.
+   * Adds post-notifications for the active instances, unless they are notified or should have
+   * stopped. An unmanaged or stopping instance is notified only if the round has already called it.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<Intent> sent = round.notifications("post").collect(toImmutableSet());

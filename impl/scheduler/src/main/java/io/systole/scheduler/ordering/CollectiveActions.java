@@ -28,7 +28,7 @@ final class CollectiveActions {
   private final Map<Action, Parts> parts = new LinkedHashMap<>();
   private final Map<Viewpoint, List<Action>> sameTask = new LinkedHashMap<>();
 
-  /** An action as seen from a node or from anywhere; by their indices. */
+  /** An action index with the index of the node from which it is seen, or {@code ANYWHERE}. */
   private record Viewpoint(int action, int node) {
     static Viewpoint of(Action action, @Nullable Node node) {
       return new Viewpoint(action.index(), node == null ? ANYWHERE : node.index());
@@ -54,7 +54,7 @@ final class CollectiveActions {
     if (node == null || !resource.isClone()) {
       return anywhere;
     }
-    // Whether an instance can run on the very node does not matter for an order.
+    // For an ordering, a runnable instance on any node is enough.
     return flags(action, node) | (anywhere & Flags.RUNNABLE);
   }
 
@@ -99,7 +99,7 @@ final class CollectiveActions {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
     }
-    // The stops that a recovery has made count as possible ones.
+    // Stops that a recovery has already made count as runnable.
     boolean possible =
         instances.anyPossible()
             || (action.is(Task.STOPPED) && graph.actions.preferences().duties().stops(clone));
@@ -165,7 +165,7 @@ final class CollectiveActions {
     return found;
   }
 
-  /** The actions of a collective's members or instances that have the task of this one. */
+  /** The actions of a collective's members or instances with the same task as the given action. */
   List<Action> withSameTask(Action action, @Nullable Node node) {
     Resource collective = action.resource();
     if (collective == null || collective.isPrimitive()) {
@@ -180,7 +180,7 @@ final class CollectiveActions {
                 .toList());
   }
 
-  /** A bundle starts and stops with its containers, and has the roles of what is in them. */
+  /** A bundle starts and stops with its containers, but takes its roles from their content. */
   private static List<Resource> instances(Action action, Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     if (content == null) {
@@ -220,7 +220,7 @@ final class CollectiveActions {
         : Task.of(action.key().substring(at + "_notify_".length(), action.key().lastIndexOf('_')));
   }
 
-  /** The point that follows a task of a collective, such as {@code running} for {@code start}. */
+  /** The pseudo-action after a collective's task, such as {@code running} for {@code start}. */
   static Task completion(Task task) {
     return switch (task) {
       case START -> Task.STARTED;

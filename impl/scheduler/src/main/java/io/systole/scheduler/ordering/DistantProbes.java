@@ -10,10 +10,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * A start waits for its resource's probes on all nodes. A remote node that is off keeps its probes
- * waiting until the connection times out, and a guest until it has booted. Nothing waits for such a
- * probe if the cluster has no reason to expect the resource there. The DC plans anew when the node
- * has connected, so the actions on that node still follow their probes.
+ * Drops needless waits for probes on connecting nodes. A start waits for its resource's probes on
+ * all nodes, but a remote node that is off delays them until a timeout, and a guest until it has
+ * booted. So nothing waits for such a probe if the resource is not expected there. The DC plans
+ * again when the node has connected, so the actions on that node still follow their probes.
  */
 record DistantProbes(Agenda agenda) {
 
@@ -37,7 +37,7 @@ record DistantProbes(Agenda agenda) {
     }
   }
 
-  /** The wait for a node that has left in order would have no end if its attempts have none. */
+  /** A silent node counts as empty if its start is retried for ever, or the wait would not end. */
   private boolean isEmpty(Node remote, Resource connection) {
     return remote.remoteWasFenced()
         || (remote.isSilent()

@@ -40,14 +40,14 @@ final class DutyStatement {
   private final List<Action> discharges = new ArrayList<>();
   private final List<Action> afterStoring = new ArrayList<>();
 
-  /** The duties that this plan cannot do, as in maintenance. They outlast it. */
+  /** The duties that this plan cannot fulfil, as in maintenance. They stay in the ledger. */
   private final List<Duty> postponed = new ArrayList<>();
 
   DutyStatement(Agenda agenda) {
     this.agenda = agenda;
   }
 
-  /** These duties are owed until those actions are done. The ledger then shows the rest. */
+  /** Owes the duties until the given actions are done. The ledger's entries then show the rest. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = agenda.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -137,7 +137,7 @@ final class DutyStatement {
     postpone(List.copyOf(lasting.values()));
   }
 
-  /** A probe that finds no former primary ends as expected, and yet it decides on a hold. */
+  /** Plans again after the probe of a former primary: even an expected result decides on a hold. */
   private void awaitProbe(Duty primary) {
     Node node = agenda.cluster.node(primary.node().value());
     if (primary.task() != Duty.Kind.RESIGN || node == null) {
@@ -207,7 +207,7 @@ final class DutyStatement {
         && !requireNonNull(guest.connection()).status().failed();
   }
 
-  /** An empty guest has no action for its fencing. Its failed connection stops its machine. */
+  /** The guests that the plan ends. An empty guest has no fencing action, only a machine stop. */
   private Stream<Node> endedGuests() {
     ImmutableSet<Resource> stopped =
         agenda.all(one -> one.is(Task.STOP) && agenda.isOrder(one)).stream()
@@ -248,7 +248,7 @@ final class DutyStatement {
   }
 
   /**
-   * A fresh plan finds what this one could not foresee, or has put off. No review follows a review,
+   * Requests a review: a fresh plan for unforeseen or postponed work. No review follows a review,
    * so a cluster whose plans never become empty is not restarted without a pause.
    */
   private void askForReview(Duty any, List<Action> last) {
@@ -265,7 +265,7 @@ final class DutyStatement {
    * A family that owes a review of its own gets a fresh plan after its last step. The duties of one
    * family have the same grounds.
    *
-   * @param actions by the ids of their duties
+   * @param actions the planned actions, by the ids of their duties
    */
   private void askForEarlyReviews(List<Duty> duties, ListMultimap<String, Action> actions) {
     ImmutableListMultimap<String, Duty> families = Multimaps.index(duties, Duty::grounds);

@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies each relation to two plain actions. */
+/** Applies a relation to the flags of two actions, and records the reasons for the changes. */
 final class Effects {
 
   private static final RelationRule.Facts NO_FACTS = new RelationRule.Facts(false, false, false);
@@ -27,8 +27,8 @@ final class Effects {
   /**
    * Applies one relation.
    *
-   * @param firstFlags what first is worth, which for a collective is more than its own flags
-   * @param thenFlags likewise
+   * @param firstFlags the effective flags of first; a collective's depend on its members
+   * @param thenFlags the effective flags of then
    */
   void apply(Relation relation, Action first, Action then, int firstFlags, int thenFlags) {
     if (relation == Relation.ORDERED) {
@@ -69,7 +69,7 @@ final class Effects {
     return started != null && graph.actions.assignment().managed(started) && stopped == started;
   }
 
-  /** Whether a one-way ordering finds that what then does is done. */
+  /** Whether the resource already has the state to which {@code then} would bring it. */
   private boolean settled(Resource resource, Action then) {
     Role role = graph.greatestRole(resource);
     if (then.is(Task.STOP) && role == Role.STOPPED) {
@@ -82,7 +82,7 @@ final class Effects {
         && running.get(0) == graph.actions.assignment().node(resource);
   }
 
-  /** Two actions that are not tied to one node can be on the same one. */
+  /** Whether two nodes differ. An action without a node may be on any node. */
   static boolean apart(@Nullable Node a, @Nullable Node b) {
     return a != null && b != null && a != b;
   }

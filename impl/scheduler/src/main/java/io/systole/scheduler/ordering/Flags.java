@@ -5,23 +5,23 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Whether actions are needed and possible, as it stands while orderings are worked out. */
+/** The current flags of all actions, such as optional and runnable, while orderings are applied. */
 public final class Flags {
 
-  /** Nothing asks for it. */
+  /** Nothing requires the action. */
   public static final int OPTIONAL = 1;
 
-  /** Nothing stands against it. */
+  /** Nothing blocks the action. */
   public static final int RUNNABLE = 2;
 
   public static final int PSEUDO = 4;
   public static final int SHOWN = 8;
   public static final int MIGRATABLE = 16;
 
-  /** Something made it pointless, so that nothing can ask for it any more. */
+  /** The action has become pointless, and stays optional whatever its orderings require. */
   public static final int CANCELLED = 32;
 
-  /** An earlier plan owes it, so it is in the graph whatever this plan would decide. */
+  /** An earlier plan owes the action, so it is in the graph whatever this plan would decide. */
   static final int OWED = 64;
 
   private int[] bits = new int[64];
@@ -50,7 +50,7 @@ public final class Flags {
     return (bits[action.index()] & flag) != 0;
   }
 
-  /** Takes a flag away; true if it was there. */
+  /** Clears a flag; true if it was set. A cancelled action stays optional. */
   boolean clear(Action action, int flag) {
     if (flag == OPTIONAL && has(action, CANCELLED)) {
       return false;
@@ -79,7 +79,7 @@ public final class Flags {
     bits[action.index()] = flags;
   }
 
-  /** Has a tally count an action from now on. */
+  /** Adds an action to a tally, which then follows the changes of the action's flags. */
   void count(Action action, Tally tally) {
     while (tallies.size() <= action.index()) {
       tallies.add(List.of());

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A migration can outlast the ledger, if all cluster nodes restart and its source does not. An
- * empty probe of its target then counts only if it comes after the answer or the fencing of each
- * node that may be the source.
+ * A migration can outlast the ledger, if all cluster nodes restart and its source does not. A probe
+ * that finds nothing on the target then counts only after each possible source has answered or is
+ * fenced.
  *
- * <p>Nothing can be fenced without quorum, and a probe still has to find what must stop. So such a
- * probe runs at once. The ledger keeps its entry, and a plan with quorum repeats it.
+ * <p>Nothing can be fenced without quorum, but probes must still find the resources to stop. So the
+ * probe then runs at once. The ledger keeps its entry, and a plan with quorum repeats it.
  */
 record ForgottenMigrations(Agenda agenda) {
 
@@ -73,7 +73,7 @@ record ForgottenMigrations(Agenda agenda) {
         .toList();
   }
 
-  /** One action in the place of many, since each probe waits for all of them. */
+  /** Joins many actions in one pseudo-action, since each probe waits for all of them. */
   private List<Action> after(String subject, Stream<Action> actions) {
     List<Action> all = actions.toList();
     return all.isEmpty() ? all : List.of(agenda.ledger.point(subject, all));

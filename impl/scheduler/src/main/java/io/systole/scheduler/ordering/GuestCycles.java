@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets the stop of a machine begin that fences its guest. It does not wait for what needs that
- * fencing, such as the stop of a clone with an instance in the guest.
+ * Breaks cycles around the stop of a machine that fences its guest. The stop does not wait for
+ * actions that need this fencing, such as the stop of a clone with an instance in the guest.
  */
 final class GuestCycles {
 
@@ -20,7 +20,7 @@ final class GuestCycles {
     this.waits = new Waits(ordered, inputs::awaited);
   }
 
-  /** The links that are not to be waited for. */
+  /** The links to drop. */
   List<Link> find() {
     List<Link> dropped = new ArrayList<>();
     for (Action action : ordered.all()) {

@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which actions are in the graph, and which of the links between them. */
+/** Decides which actions are in the graph, and which links between them become inputs. */
 public final class Inputs {
 
   private static final int HARMLESS =
@@ -66,7 +66,7 @@ public final class Inputs {
     return ordered.actions().conditions().clean(node);
   }
 
-  /** The actions in the graph for which one waits. */
+  /** The actions in the graph for which the given action waits. */
   public Stream<Action> of(Action action) {
     return ordered.before(action).stream().filter(this::awaited).map(Link::first);
   }
@@ -81,12 +81,12 @@ public final class Inputs {
     return found;
   }
 
-  /** Whether first is in the graph, and then has to wait for it. */
+  /** Whether the link's first action is in the graph, and its second action has to wait for it. */
   public boolean awaited(Link link) {
     return counts(link) && inGraph(link.first());
   }
 
-  /** Whether then has to wait for first, provided that first is in the graph. */
+  /** Whether the link's second action has to wait, provided that the first is in the graph. */
   public boolean counts(Link link) {
     Action first = link.first();
     int flags = link.flags();
@@ -143,19 +143,19 @@ public final class Inputs {
     return link.flags() == MERELY_ORDERED;
   }
 
-  /** Whether a link only lets a node get rid of one load before it takes another. */
+  /** Whether a link only makes an action wait until capacity is freed on a node. */
   public static boolean isForLoad(Link link) {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether an ordering depends on places, and these two are not where it would count. */
+  /** Whether a link holds only on one node, and does not count for its two actions. */
   public boolean elsewhere(Link link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())
         && !counts(link);
   }
 
-  /** For a migration the place that counts is where it goes, not where it is run. */
+  /** For a migration the target node counts, not the node that runs the action. */
   private boolean concernsTarget(Link link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();

@@ -12,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Orders each instance of a clone after only that instance of another which is on its node. */
+/** Orders each instance of a clone only after the other clone's instance on the same node. */
 final class Interleaving {
 
   private final ActionGraph graph;
   private final Propagation propagation;
 
-  /** Where an instance without a node looks for its partner. */
+  /** The nodes, emptiest first, on which an unassigned instance looks for its partner. */
   private final List<Node> emptiestFirst;
 
   Interleaving(ActionGraph graph, Propagation propagation) {
@@ -36,7 +36,7 @@ final class Interleaving {
     return a != null && b != null && mayPair(a, b) && (goesDown(then) ? a : b).interleave();
   }
 
-  /** Whether an ordering of the two, in one direction or the other, is one of their instances. */
+  /** Whether an ordering of the two resources, in either direction, applies per instance. */
   static boolean mayPair(Resource a, Resource b) {
     return a != b && collective(a) && collective(b) && (a.interleave() || b.interleave());
   }
@@ -66,13 +66,13 @@ final class Interleaving {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** Of a replica what runs in it is waited for, unless it is its end. */
+  /** In a bundle, the resource to wait for is the content, but for a stop the container. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
     boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
   }
 
-  /** Of a replica the container waits, unless it is for a role. */
+  /** In a bundle, the container waits, but for a promotion or demotion the content. */
   private static Resource waiting(Action then, Resource collective, Resource instance) {
     return switch (then.task()) {
       case PROMOTE, PROMOTED, DEMOTE, DEMOTED -> content(collective, instance);
@@ -165,7 +165,7 @@ final class Interleaving {
     return null;
   }
 
-  /** Where it will be, which for what has been withdrawn is nowhere. */
+  /** The assigned node of a resource; null if the resource has been withdrawn. */
   private @Nullable Node location(Resource resource) {
     if (resource.isPrimitive()) {
       return graph.withdrawn.contains(resource) ? null : graph.actions.assignment().node(resource);

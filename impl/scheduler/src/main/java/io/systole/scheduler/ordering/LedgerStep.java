@@ -6,7 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.scheduler.actions.Action;
 import java.util.List;
 
-/** The DC sends no order for such an action. It waits, changes the ledger or plans anew. */
+/** An action for which the DC sends no order: it only waits, changes the ledger or plans again. */
 public sealed interface LedgerStep {
 
   /** An operation that has begun. The action ends when its entry does. */
@@ -15,10 +15,10 @@ public sealed interface LedgerStep {
   /** The DC plans anew. */
   record Replan(NodeName node) implements LedgerStep {}
 
-  /** The ledger forgets these entries, and those of these orders. */
+  /** The ledger drops the given entries, and the entries of the given actions. */
   record Release(List<Intent> entries, List<Action> orderings) implements LedgerStep {}
 
-  /** The DC stores or removes these duties. The action's task says which. */
+  /** The DC stores or removes these duties, depending on the action's operation. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}
 
   /** The action ends when all its inputs have ended. */

@@ -4,13 +4,13 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.preferences.Relation;
 
-/** That one action comes before another. What has proved not to apply has no flags any more. */
+/** An ordering between two concrete actions. A link that turned out not to apply has no flags. */
 public final class Link {
 
   final Action first;
   final Action then;
 
-  /** The flags that it was made with. */
+  /** The flags with which the link was created. */
   final int asked;
 
   int flags;

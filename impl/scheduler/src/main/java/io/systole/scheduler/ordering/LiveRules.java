@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The last step of the ordering of a live plan: it takes in the entries of the ledger. */
+/** The last step of ordering a live plan: it merges the entries of the ledger into the plan. */
 final class LiveRules {
 
   private static final ImmutableSet<Task> ENDING_MONITORS =
@@ -135,8 +135,8 @@ final class LiveRules {
   }
 
   /**
-   * Nothing is assumed of a probe or a monitor, so the plan has it again. Lets that action wait for
-   * the running one. Returns whether the plan expects the same of it.
+   * The plan assumes no result of a running probe or monitor, and so repeats it. Makes the planned
+   * action wait for the running call instead. Returns whether both expect the same result.
    */
   private boolean takeOver(Intent intent, Node node, Action end) {
     Intent.Call call = intent.call();
@@ -233,7 +233,7 @@ final class LiveRules {
         && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
   }
 
-  /** The reload of a primary is recorded as a promotion, and would hide that another is owed. */
+  /** The reload of a primary is recorded as a promotion, and would hide an owed promotion. */
   private void promoteBeforeReloads() {
     for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
@@ -260,7 +260,7 @@ final class LiveRules {
     }
   }
 
-  /** No action has to wait for these entries. */
+  /** Releases the remaining entries of the ledger, for which no action has to wait. */
   private void releaseTheRest() {
     for (Intent intent : underWay.entries()) {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
@@ -304,7 +304,7 @@ final class LiveRules {
     return NodeName.same(name.value(), node.name());
   }
 
-  /** The history of one node may call for a stop or demotion on another until all is done. */
+  /** Whether the recovery has done this stop or demotion, which another node's history demands. */
   private boolean repeatsDuty(Action action) {
     return action.takesDown()
         && agenda.isOrder(action)
@@ -315,7 +315,7 @@ final class LiveRules {
                 requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
   }
 
-  /** A node that has left counts as empty, so it first has to report all that it runs. */
+  /** A node that has left counts as empty, so its shutdown waits for all its operations. */
   private void holdShutdowns() {
     for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
       Node node = requireNonNull(shutdown.node());
@@ -333,7 +333,7 @@ final class LiveRules {
     }
   }
 
-  /** The starts and promotions that may rely on an unmanaged resource which a node takes along. */
+  /** The starts and promotions that may rely on an unmanaged resource on a leaving node. */
   private Stream<Action> activationsBeside(Node leaving) {
     List<Resource> left =
         leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();
@@ -346,7 +346,7 @@ final class LiveRules {
         .filter(one -> heads.contains(families.representative(requireNonNull(one.resource()))));
   }
 
-  /** Another site or partition may start these resources, so their stops can't wait for a place. */
+  /** Another site or partition may start these resources, so their stops wait for no free slot. */
   private void markUrgent() {
     boolean all = agenda.stopsForQuorum();
 

@@ -6,8 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Lets migrations begin that wait for each other's nodes to be rid of a load: where room is made in
- * a circle, nobody could ever begin, so that the last to be planned does not wait.
+ * Breaks cycles of migrations that wait for each other to free capacity on their nodes. No
+ * migration could begin otherwise, so the last planned migration does not wait.
  */
 final class LoadCycles {
 
@@ -20,7 +20,7 @@ final class LoadCycles {
     this.waits = new Waits(ordered, link -> !dropped.contains(link) && inputs.awaited(link));
   }
 
-  /** The links that are not to be waited for. */
+  /** The links to drop. */
   Set<Link> find() {
     for (Action action : ordered.all().reversed()) {
       if (!action.is(Task.MIGRATE_TO)) {

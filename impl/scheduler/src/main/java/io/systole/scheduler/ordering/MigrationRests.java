@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Completes the migrations that have begun, and has the ledger keep those that the plan begins. */
+/** Completes the migrations that have begun, and makes the ledger keep the newly planned ones. */
 final class MigrationRests {
 
   private final Agenda agenda;
@@ -145,7 +145,7 @@ final class MigrationRests {
       return entry.call().is(Task.STOP) && entry.stage() == Intent.Stage.LOST;
     }
 
-    /** Empty if the operation has ended, or may not begin now. */
+    /** The running or newly owed action of a task; empty if it has ended or may not begin now. */
     private Optional<Action> next(Task task, Node node) {
       Optional<Intent> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {

@@ -36,7 +36,7 @@ final class NotificationLists {
     graph.rounds.ifPresent(this::addFenced);
   }
 
-  /** The lists are those of the plan that has fenced these instances. */
+  /** Adds the instances that an earlier plan has fenced, as that plan would have listed them. */
   private void addFenced(Rounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
     // A round of stops does not go on after new demotions.
@@ -57,7 +57,7 @@ final class NotificationLists {
     });
   }
 
-  /** Whether any instance will have that task done. */
+  /** Whether the plan has the task for any instance. */
   boolean any(Task task) {
     return lists.containsKey(task.word());
   }
@@ -91,7 +91,7 @@ final class NotificationLists {
     return keys;
   }
 
-  /** The nodes, each guest by the name of the node that it is on. */
+  /** The names of all nodes, with each guest replaced by its host. */
   private List<String> hosts() {
     List<String> hosts = new ArrayList<>();
     for (Node node : graph.actions.cluster().nodes()) {
@@ -171,7 +171,7 @@ final class NotificationLists {
         case START, STOP, PROMOTE, DEMOTE ->
             note(action.operation(), new Entry(resource.id(), node));
         default -> {
-          // Other tasks change nothing that others would have to know.
+          // Other tasks do not appear in the notification lists.
         }
       }
     }

@@ -21,13 +21,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The entries of one task of a clone with notifications: those before, the operations, those after.
+ * The ledger's entries for one task of a clone: pre-notifications, operations, post-notifications.
  *
  * @param owner the clone
- * @param entries those that have ended or will end with a result
+ * @param entries the entries that have ended or will end with a result
  */
 record NotificationRound(Resource owner, Task task, List<Intent> entries) {
-  /** In the order in which a plan has them. */
+  /** The tasks with notifications, in the order in which a plan runs them. */
   static final ImmutableList<Task> TASKS =
       ImmutableList.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE);
 
@@ -78,7 +78,7 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
     return active;
   }
 
-  /** Whether an instance has been notified that the task is to come for all these. */
+  /** Whether the receiver has had a pre-notification that announces all these subjects. */
   boolean hasAnnounced(Set<Place> subjects, Place receiver) {
     return notifications("pre")
         .anyMatch(sent ->
@@ -96,7 +96,7 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
         .anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));
   }
 
-  /** The instances that any entry has in one of its lists. */
+  /** The instances that any entry has in the named notification list, with their ids. */
   Map<Place, String> listed(String list) {
     Map<Place, String> all = new LinkedHashMap<>();
     entries.stream()
@@ -135,8 +135,8 @@ record NotificationRound(Resource owner, Task task, List<Intent> entries) {
   }
 
   /**
-   * The variables for a notification about these instances. As in Pacemaker they show the clone as
-   * it was before the round. If no entry has them, they show the present.
+   * The variables for a notification about these instances. As in Pacemaker, they show the clone
+   * before the round. If no entry has variables, they show the present state.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =

@@ -204,7 +204,7 @@ final class Notifications {
         flags.clear(told, Flags.OPTIONAL);
       }
       if (node.isGuest() && !graph.actions.cluster().canFence(node)) {
-        // Its host may have to be fenced, and cannot be.
+        // The guest's host may have to be fenced, and cannot be.
         flags.clear(told, Flags.RUNNABLE);
       }
       graph.link(op, told, ORDERED);

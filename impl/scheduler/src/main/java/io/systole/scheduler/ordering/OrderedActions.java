@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The actions with what is needed, possible and in which order. The fifth phase's value. */
+/** The actions with their final flags and links. Result of the fifth phase. */
 public final class OrderedActions {
 
-  /** A chain takes a further pass for each clone in it that has {@link BlockedCloneStarts}. */
+  /** Each clone with {@link BlockedCloneStarts} in a chain of orderings takes a further pass. */
   private static final int MAX_PASSES = 5;
 
   private final ActionGraph graph;
@@ -45,13 +45,13 @@ public final class OrderedActions {
     this.inputs = new Inputs(this);
   }
 
-  /** Resources to which nothing happens may have no links. */
+  /** Orders the actions. Unchanged resources may get no links. */
   public static OrderedActions of(Actions actions) {
     return new OrderedActions(
         actions, UnchangedResources.ordersThatMatter(actions), Optional.empty(), List.of());
   }
 
-  /** The same actions and flags, with the links that have no effect, too. */
+  /** Orders the actions, and also creates the links that have no effect. */
   public static OrderedActions withAllLinks(Actions actions) {
     return new OrderedActions(actions, actions.orderings(), Optional.empty(), List.of());
   }
@@ -99,7 +99,7 @@ public final class OrderedActions {
     return unsettled;
   }
 
-  /** Whether each guest is connected again whose stopped connection has not led to its fencing. */
+  /** Whether the plan reconnects each guest that it has not fenced for a stopped connection. */
   public boolean reconnectsGuests() {
     return Reconnections.areComplete(this);
   }
@@ -110,7 +110,7 @@ public final class OrderedActions {
         .anyMatch(action -> !optional(action) && runnable(action));
   }
 
-  /** Whether an executor receives an order for an action, if that is in the graph. */
+  /** Whether an executor receives an order for the action, provided that it is in the graph. */
   public boolean isOrder(Action action) {
     return !pseudo(action) && !action.isClusterEvent();
   }
@@ -135,12 +135,12 @@ public final class OrderedActions {
     return graph.actions;
   }
 
-  /** How much work it was. */
+  /** The work that the ordering took. */
   public Effort effort() {
     return graph.effort();
   }
 
-  /** All actions; an action's index is its place. */
+  /** All actions, by their indices. */
   public List<Action> all() {
     return Collections.unmodifiableList(graph.all());
   }
@@ -173,17 +173,17 @@ public final class OrderedActions {
     return graph.flags.has(action, Flags.PSEUDO);
   }
 
-  /** Whether a resource was given a node and cannot be there for want of what it interleaves. */
+  /** Whether an assigned resource cannot run, because its interleaved partner is missing. */
   public boolean withdrawn(Resource resource) {
     return graph.withdrawn.contains(resource);
   }
 
-  /** Whether it is in the graph even if nothing asks for it. */
+  /** Whether the action is in the graph even if it is optional. */
   public boolean shown(Action action) {
     return graph.flags.has(action, Flags.SHOWN);
   }
 
-  /** Why it is needed or cannot be done. */
+  /** The reason why the action is required or unrunnable. */
   public ActionReason reason(Action action) {
     return graph.reasons.of(action);
   }

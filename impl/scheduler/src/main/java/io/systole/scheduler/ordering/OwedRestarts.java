@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that is lost has no stop for its dependents to come before. So its start waits for
- * their stops. Otherwise a later plan would find it running, and have no reason for their restart.
+ * A lost resource has no stop that could follow the stops of its dependents. So its start waits for
+ * their stops. Otherwise a later plan would find it running, and would not restart them.
  */
 record OwedRestarts(Agenda agenda) {
 
@@ -59,7 +59,7 @@ record OwedRestarts(Agenda agenda) {
     }
   }
 
-  /** A dependent that has stopped for an instance of a clone starts after the stop of that one. */
+  /** A dependent that has stopped for a clone's instance starts after that instance's stop. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
       hold(
@@ -82,7 +82,7 @@ record OwedRestarts(Agenda agenda) {
     return task == Task.START || task == Task.PROMOTE;
   }
 
-  /** The stop of a resource that has the role comes after those of its dependents anyway. */
+  /** If a resource has the role, its own stop already follows the stops of its dependents. */
   private static boolean hasRole(Resource resource, Task task) {
     if (task == Task.PROMOTE) {
       return resource.primitives().anyMatch(one -> one.status().role() == Role.PROMOTED);

@@ -3,9 +3,9 @@ package io.systole.scheduler.ordering;
 import java.util.Arrays;
 
 /**
- * Which relations each two actions are linked by: a hash table from a pair of numbers to a set of
- * bits, in two arrays, because there may be millions and boxing them costs more than the links
- * themselves.
+ * The relations that link each pair of actions: a hash table from two indices to a set of bits. It
+ * uses two primitive arrays, because there may be millions of pairs, and boxing would cost more
+ * than the links themselves.
  */
 final class PairTable {
 
@@ -17,11 +17,11 @@ final class PairTable {
   private int count;
 
   /**
-   * Adds relations to those of a pair.
+   * Adds relations to a pair of actions.
    *
-   * @param first not negative
-   * @param relations at least one
-   * @return false, and nothing is added, if the pair has one of them already
+   * @param first the index of the first action; not negative
+   * @param relations the bits of at least one relation
+   * @return false, and nothing is added, if the pair has any of the relations already
    */
   boolean add(int first, int then, int relations) {
     long pair = ((long) first << Integer.SIZE) | then;
@@ -46,7 +46,7 @@ final class PairTable {
     return free;
   }
 
-  /** Where a pair is, or would be. */
+  /** The slot that holds a pair, or the free slot for it. */
   private static int place(long[] table, long pair) {
     int mask = table.length - 1;
     // Fibonacci hashing: numbers of neighbours are spread over the whole table.

@@ -8,7 +8,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Has probes come before what depends on their outcome. */
+/** Orders probes before the actions that depend on their results. */
 final class ProbeLinks {
 
   private static final int ORDERED = Ordering.bits(Relation.ORDERED);
@@ -56,7 +56,7 @@ final class ProbeLinks {
     }
   }
 
-  /** No instance may be started before it is known how many there are already. */
+  /** No instance may start before the probes show how many instances run already. */
   private void blockInstances(Action probe, Link link) {
     Resource after = link.then.resource();
     if (after == null
@@ -88,7 +88,7 @@ final class ProbeLinks {
 
   // Actions that wait for a stop
 
-  /** A container that stops need not wait for a look at what is in it, which may come later. */
+  /** A container's stop need not wait for the probe of its content, which may come later. */
   private static boolean endsWithContainer(
       Ordering ordering, Resource first, @Nullable Resource then) {
     return then != null && first.container() == then && ordering.then().task() == Task.STOP;
@@ -120,7 +120,7 @@ final class ProbeLinks {
     for (Action probe : probes) {
       for (Action action : thens) {
         if (action.is(Task.FENCE)) {
-          // A node is looked at when it has been unfenced.
+          // A node is probed after its unfencing, not before.
           continue;
         }
         graph.link(probe, action, flags);

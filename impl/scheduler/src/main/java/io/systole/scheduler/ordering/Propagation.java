@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows links until no action becomes needed or impossible any more on account of another.
+ * Propagates flags along links until no further action becomes required or unrunnable.
  *
  * <p>The result does not depend on the order of the links, but the reported reason does: it is the
  * first cause found. A change is followed to its end before the next link is examined, and the
@@ -36,7 +36,7 @@ final class Propagation {
 
   private static final int ALL_ON_RESOURCES = Ordering.bits(ON_RESOURCES);
 
-  /** Deeper than that a change is put off: a long chain shall not use up the stack. */
+  /** Beyond this recursion depth a change is queued, so a long chain cannot overflow the stack. */
   private static final int DEEPEST = 250;
 
   private final ActionGraph graph;
@@ -74,7 +74,7 @@ final class Propagation {
     restarts.link();
   }
 
-  /** Puts an action off. What waits already comes to the front. */
+  /** Queues an action for a later visit. An action that is queued already moves to the front. */
   void enqueue(Action action) {
     queued.set(action.index());
     waiting.push(action);
@@ -87,7 +87,7 @@ final class Propagation {
     enqueue(action);
   }
 
-  // One action and all before it
+  // One action and the links before it
 
   void visit(Action action) {
     if (depth == DEEPEST) {
@@ -111,7 +111,7 @@ final class Propagation {
     }
   }
 
-  /** An instance changes how its clone looks from one node, also if the clone's flags stay. */
+  /** An instance changes its clone's flags for one node, even if the clone's own flags stay. */
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
@@ -162,7 +162,7 @@ final class Propagation {
     visitAfter(then);
   }
 
-  /** Follows one link. Returns 1 if it counts as one of those that a point in time needs. */
+  /** Follows one link. Returns 1 if it counts towards the {@code neededBefore} of its end. */
   private int follow(Link link, int runnableBefore) {
     if (link.flags == 0) {
       return 0;
@@ -219,7 +219,7 @@ final class Propagation {
     return counted;
   }
 
-  /** A collective's action changes when it is looked at, if those of its parts have changed. */
+  /** Propagates the change that a collective's action took from its parts when it was read. */
   private void followParts(Action action, int was) {
     if (flags.of(action) != was) {
       blockIfLost(action, was);
@@ -275,7 +275,7 @@ final class Propagation {
     if (link.has(Relation.NESTED_REMOTE_PROBE)
         && !flags.has(first, Flags.RUNNABLE)
         && isInactive(first.resource())) {
-      // There is nothing to be found in a container that is not there.
+      // A container that does not run has nothing to probe.
       graph.reasons.clearFlag(then, Flags.RUNNABLE, first);
     }
     if (impliesStop(link) && stuck(first)) {
@@ -303,12 +303,12 @@ final class Propagation {
         && !flags.has(first, Flags.RUNNABLE);
   }
 
-  // On whatever kind of resource
+  // Relations by kind of resource
 
   /**
-   * Two actions and what they are worth.
+   * Two actions with their effective flags.
    *
-   * @param link the link of which they are the ends, or parts of the ends
+   * @param link the link between these actions, or between their collectives
    */
   record Pair(Action first, Action then, int firstFlags, int thenFlags, Link link) {
 
@@ -339,7 +339,7 @@ final class Propagation {
         if (interleaving.applies(pair.first, pair.then)) {
           interleaving.apply(relation, pair, node);
         } else if (relation != Relation.ORDERED) {
-          // A mere order changes no instance, and each probe of a clone has one.
+          // A plain ordering changes no instance, and skipping it saves work for each probe.
           applyOne(relation, pair);
           applyToInstances(relation, pair, node);
         }
@@ -355,7 +355,7 @@ final class Propagation {
     }
   }
 
-  /** Two actions of which one at least belongs to no resource. */
+  /** Applies a relation to two actions of which at least one has no resource. */
   private void applyPlain(Relation relation, Pair pair) {
     boolean firstNeeded = (pair.firstFlags & Flags.OPTIONAL) == 0;
     boolean firstPossible = (pair.firstFlags & Flags.RUNNABLE) != 0;
@@ -376,7 +376,7 @@ final class Propagation {
         }
       }
       default -> {
-        // The other relations are about what resources do.
+        // The other relations apply only to actions of resources.
       }
     }
   }
@@ -393,7 +393,7 @@ final class Propagation {
     }
   }
 
-  /** Its own restart follows from a part's change before the next part is looked at. */
+  /** Propagates a part's change at once, so its restart is known before the next part is read. */
   private void partChanged(Action part, int was) {
     blockIfLost(part, was);
     Resource resource = part.resource();
@@ -408,7 +408,7 @@ final class Propagation {
     visit(part);
   }
 
-  /** Takes back that a resource runs anywhere. */
+  /** Undoes a resource's assignment: requires its stops, and blocks its starts and monitors. */
   void withdraw(Resource resource) {
     blocking.withdraw(resource);
   }

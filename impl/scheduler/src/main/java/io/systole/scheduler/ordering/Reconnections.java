@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 
 /**
  * Orders the actions of a guest whose connection is stopped while its machine runs, as during a
- * migration of that machine. A live plan connects such a guest again, and does not fence it.
+ * migration of that machine. A live plan reconnects such a guest, and does not fence it.
  */
 record Reconnections(Agenda agenda) {
 
-  /** Whether the plan connects each guest again that it has spared. */
+  /** Whether the plan reconnects each guest that it has spared from fencing. */
   static boolean areComplete(OrderedActions plan) {
     return plan.actions().cluster().nodes().stream()
         .filter(Node::reconnects)
@@ -64,9 +64,7 @@ record Reconnections(Agenda agenda) {
     }
   }
 
-  /**
-   * Lets the orders for such a guest wait for its connection, and the dependents of its resources.
-   */
+  /** Makes the orders for a guest, and the dependents of its resources, wait for its connection. */
   void awaitConnections(BegunLinks begun) {
     for (Node guest :
         Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
@@ -83,8 +81,8 @@ record Reconnections(Agenda agenda) {
   }
 
   /**
-   * A notification is lost if its remote node has no connection. That of a stop or demotion goes
-   * through the old connection if it can, and any other through the new one.
+   * A notification is lost if its remote node has no connection. Notifications of stops and
+   * demotions use the old connection if they can, and all others use the new connection.
    */
   void notifyWhileConnected() {
     for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
@@ -107,7 +105,7 @@ record Reconnections(Agenda agenda) {
         }
         agenda.hold(starts, Stream.of(notify));
         if (early) {
-          // Only the next plan sends it through the new host.
+          // Only the next plan routes the notification through the new host.
           agenda
               .of(connection)
               .filter(one -> one.is(Task.MIGRATE_FROM))
@@ -118,8 +116,9 @@ record Reconnections(Agenda agenda) {
   }
 
   /**
-   * The plan would connect such a guest only after the restart of its machine, or never. But it has
-   * to stop its resources before. So the guest is connected first, and all is planned again.
+   * The plan would reconnect a guest only after the restart of its machine, or never. But the
+   * guest's resources must stop before that. So the guest is connected first, and the DC plans
+   * again.
    */
   void connectBeforeStops() {
     for (Node guest :
@@ -135,7 +134,7 @@ record Reconnections(Agenda agenda) {
     }
   }
 
-  /** Only its executor knows a resource in a guest that was refreshed and then deleted. */
+  /** Whether a disconnected guest has the claim of a resource that was refreshed, then deleted. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()
@@ -151,7 +150,7 @@ record Reconnections(Agenda agenda) {
                     && agenda.subjects.named(claim.resource()).isEmpty());
   }
 
-  /** The start follows the operations that earlier plans have begun or owe. */
+  /** Adds the connection's start, after the operations that earlier plans have begun or owe. */
   private Action connect(Resource connection, Resource machine) {
     Node place = requireNonNull(machine.status().onlyRunning());
     Action start =

@@ -18,15 +18,13 @@ import java.util.function.UnaryOperator;
 /**
  * After a refresh, a resource counts as stopped until its probe, although its claim shows that it
  * may run. The plan then has restarts and notifications in its family that the probe would make
- * needless. So these wait for the probe, unless a stop that cannot wait needs them.
+ * needless. So these actions wait for the probe, unless an urgent stop needs them.
  */
 record RefreshedFamilies(Agenda agenda) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /**
-   * @param probes by the resource or connection that they will probably find
-   */
+  /** @param probes the probes, by the resource or connection that they will probably find */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

@@ -23,12 +23,7 @@ public final class RelationRule {
   /** The flags of two actions, as {@link Flags} has them. */
   public record Pair(int first, int then) {}
 
-  /**
-   * The effective flags of two actions. Those of a collective's action depend on its members.
-   *
-   * @param first flags
-   * @param then flags
-   */
+  /** The effective flags of two actions. For a collective they depend on its members. */
   public record Worth(int first, int then) {}
 
   /**
@@ -41,7 +36,7 @@ public final class RelationRule {
    */
   public record Facts(boolean promoted, boolean managed, boolean settled) {}
 
-  /** The flags after a relation was applied. It only takes flags away. */
+  /** The flags after a relation was applied. A relation only clears flags. */
   public static Pair apply(Relation relation, Pair flags, Worth worth, Facts facts) {
     RelationRule rule = new RelationRule(flags, worth, facts);
     rule.apply(relation);
@@ -56,7 +51,7 @@ public final class RelationRule {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // A plain action follows by way of its restart; a collective's need shows in its parts.
+        // A primitive's action is required by its restart; a collective's shows in its parts.
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
         }
@@ -112,7 +107,7 @@ public final class RelationRule {
     }
   }
 
-  /** A start that is needed needs the stop before it; one that cannot be leaves only the stop. */
+  /** A required start requires the stop before it. An unrunnable start leaves only the stop. */
   private void restart() {
     boolean impossible = !has(then, Flags.RUNNABLE) && facts.managed;
     boolean needed = needed(then);
@@ -130,7 +125,7 @@ public final class RelationRule {
     }
   }
 
-  /** Without an inverse only what still has to be done is held up. */
+  /** An asymmetric ordering blocks only an action that still has to be done. */
   private void oneWay() {
     if (has(first, Flags.RUNNABLE) || (has(then, Flags.OPTIONAL) && facts.settled)) {
       return;

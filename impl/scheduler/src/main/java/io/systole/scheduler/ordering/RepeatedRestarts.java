@@ -21,7 +21,7 @@ import java.util.Set;
 final class RepeatedRestarts {
   private RepeatedRestarts() {}
 
-  /** The optional stops and starts of those resources. */
+  /** The optional stops and starts of the resources that the recovery has started already. */
   static List<Action> of(Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.table().all().stream()
@@ -31,7 +31,7 @@ final class RepeatedRestarts {
         .toList();
   }
 
-  /** Those whose family has no further step in a plan that was made without them. */
+  /** The restarts whose family has no further step in a plan that was made without them. */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
     Set<Resource> renewed =
@@ -64,8 +64,8 @@ final class RepeatedRestarts {
   }
 
   /**
-   * Whether a dependent has started before this base. The base is then lost again, or a guest was
-   * connected ahead of the restart of its machine.
+   * Whether a dependent has started before this dependency. That happens if the dependency was lost
+   * again, or if a guest was connected before the restart of its machine.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

@@ -10,7 +10,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Optional;
 
-/** Marks the actions that end a reason for the plan, so that the DC plans anew after them. */
+/** Marks the actions that remove a premise of the plan, so that the DC plans again after them. */
 record Replans(Agenda agenda) {
 
   void add() {
@@ -59,20 +59,20 @@ record Replans(Agenda agenda) {
             .isPresent();
   }
 
-  /** Only the plan after a successful start of this connection uses its node. */
+  /** Whether a connection's node is silent. Only the plan after a successful start uses it. */
   private boolean isOfSilentNode(String resource) {
     Node node = agenda.cluster.node(resource);
     return node != null && node.isSilent();
   }
 
-  /** They end with the guest, which may then be the best node again. */
+  /** The fail counts on a guest end with its fencing, so it may then be the best node again. */
   private boolean hasFailures(Node guest) {
     return agenda.cluster.failCounts().anyOn(guest);
   }
 
   /**
-   * A resource that the plan cannot stop ends with the fencing of its node, and then holds up
-   * nothing more.
+   * Whether the node runs a resource that the plan cannot stop. The fencing ends that resource,
+   * which then blocks nothing more.
    */
   private boolean abandons(Node node) {
     return node.running().stream()

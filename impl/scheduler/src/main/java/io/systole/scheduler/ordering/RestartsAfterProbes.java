@@ -45,14 +45,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** A link that makes its end needed, or else leads from a collective to its part. */
+  /** A link that requires its second action, or else leads from a collective to its part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Notes a link that begins at a probe, and all that it leads to. */
+  /** Records a link that begins at a probe, and all paths that continue from it. */
   void note(Resource probed, Link link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads from the ledger how far the notifications of clones have come. */
+/** Reads the progress of the clones' notification rounds from the ledger. */
 final class Rounds {
 
   private final ActionGraph graph;
@@ -69,8 +69,8 @@ final class Rounds {
   }
 
   /**
-   * The instances that a fencing has demoted or stopped before the others were notified, with their
-   * ids. Their histories are erased, but the plan announces them as if it had fenced them itself.
+   * The instances, with their ids, that a fencing has demoted or stopped before the others were
+   * notified. Their histories are erased, but the plan announces them as if it had fenced them.
    */
   Map<Place, String> fenced(Resource clone, Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ final class Rounds {
     return fenced;
   }
 
-  /** The same, with the fenced instances of a round that has begun and can go on. */
+  /** Like {@code fenced}, plus the fenced instances that a round which can go on has announced. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
@@ -111,7 +111,7 @@ final class Rounds {
     return all;
   }
 
-  /** An unmanaged instance runs on when its node leaves in order. A fencing erases its history. */
+  /** Whether an unmanaged instance outlived a shutdown. A fencing would erase its history. */
   private boolean isLeftBehind(Place place) {
     Node node = cluster.node(place.node());
     return node != null
@@ -125,7 +125,7 @@ final class Rounds {
             .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
   }
 
-  /** A clean-up also erases an instance from the status, but then a probe follows. */
+  /** Whether an instance is lost. A clean-up also erases its history, but then a probe follows. */
   boolean isGone(Place place) {
     Node node = cluster.node(place.node());
     return node == null

@@ -16,7 +16,7 @@ import java.util.Map;
 final class StuckRoles {
   private StuckRoles() {}
 
-  /** The roles in which those instances stay. An instance with both blocked stays promoted. */
+  /** The roles in which the blocked instances stay. A blocked demotion takes precedence. */
   static Map<Resource, Role> in(OrderedActions ordered) {
     Map<Resource, Role> roles = new LinkedHashMap<>();
     for (Action action : ordered.actions().table().all()) {

@@ -1,10 +1,10 @@
 package io.systole.scheduler.ordering;
 
-/** How many of some actions are needed and possible. {@link Flags} keeps it up to date. */
+/** Counts the required and the runnable actions of a set. {@link Flags} keeps it up to date. */
 final class Tally {
   private static final int COUNTED = Flags.OPTIONAL | Flags.RUNNABLE;
 
-  /** By the counted flags. */
+  /** The number of actions for each combination of the counted flags. */
   private final int[] counts = new int[COUNTED + 1];
 
   void add(int flags) {

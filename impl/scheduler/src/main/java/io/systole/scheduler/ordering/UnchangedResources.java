@@ -12,21 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves out the orderings among resources to which nothing happens: most, after a single failure.
+ * Omits the orderings among unchanged resources, which after a single failure are the majority.
  *
- * <p>A relation changes an action only because another one is needed or impossible ({@link
- * RelationRule}). So resources are calm if each of their actions is optional and possible, no
- * ordering asks for an action that they lack, and no ordering or colocation ties them to one that
- * is not calm. The graph is the same with and without their orderings.
+ * <p>A relation changes an action only because another action is required or unrunnable ({@link
+ * RelationRule}). So resources are unchanged if all their actions are optional and runnable, no
+ * ordering names an action that they lack, and no ordering or colocation ties them to a changing
+ * resource. The graph is the same with and without their orderings.
  */
 final class UnchangedResources {
 
   private final Actions actions;
 
-  /** Resources that are tied together form a tree. By index: the next one towards its root. */
+  /** A union-find forest of the resources that are tied together: the parent of each index. */
   private final int[] ties;
 
-  /** An index that no resource has. What is tied to it is not calm. */
+  /** An index that no resource has. The resources that are tied to it may change. */
   private final int unrest;
 
   private UnchangedResources(Actions actions) {
@@ -69,9 +69,7 @@ final class UnchangedResources {
     }
   }
 
-  /**
-   * A collective's action is impossible if its parts lack it, as all but a few lack a promotion.
-   */
+  /** A collective's action is unrunnable if its parts lack it, as most parts lack a promotion. */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE ->
@@ -89,7 +87,7 @@ final class UnchangedResources {
     }
   }
 
-  /** Ties the ends of an ordering together, and returns the index of one. */
+  /** Ties the ends of an ordering together, and returns the index of its first end. */
   private int look(Ordering ordering) {
     int first = index(ordering.first());
     tie(first, index(ordering.then()));
@@ -111,7 +109,7 @@ final class UnchangedResources {
     return pairs || !isThere(ordering.first(), first);
   }
 
-  /** An action that is waited for and not there is an impossible one. */
+  /** Whether the end's action surely exists. A missing first action counts as unrunnable. */
   private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;
@@ -130,7 +128,7 @@ final class UnchangedResources {
     return resource == null ? unrest : resource.index();
   }
 
-  /** The greater index becomes the root, so {@code unrest} stays one. */
+  /** The greater index becomes the root, so {@code unrest} is always a root. */
   private void tie(int one, int other) {
     int a = root(one);
     int b = root(other);

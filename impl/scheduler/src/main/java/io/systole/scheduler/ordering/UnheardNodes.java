@@ -27,7 +27,7 @@ final class UnheardNodes {
   private final List<Node> nodes;
   private final Allowances allowed;
 
-  /** The nodes are those of the cluster as its histories show it. */
+  /** The given nodes belong to the present cluster state, not to the projected state. */
   UnheardNodes(Agenda agenda, List<Node> nodes) {
     ClusterState present = agenda.underWay.present();
     this.agenda = agenda;
@@ -38,7 +38,7 @@ final class UnheardNodes {
             : Allowances.of(ResolvedConfiguration.of(present.cib(), present.now()));
   }
 
-  /** The activations that nothing in this plan sets free, as claims that count as active. */
+  /** The activations that would wait beyond this plan, as claims that have to count as active. */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
         .filter(node -> !isSettled(node))
@@ -70,9 +70,7 @@ final class UnheardNodes {
     return !resource.isFenceDevice() && !resource.isConnection();
   }
 
-  /**
-   * A connected node loses its claim when the plan begins, and a guest with those of its machine.
-   */
+  /** Whether the node's claim ends: by its connection, its machine's claims or a planned action. */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
     return Subjects.isReachable(node)
@@ -81,7 +79,7 @@ final class UnheardNodes {
             && Collections.disjoint(agenda.ordered.inputs().upTo(answer), waiting(node)));
   }
 
-  /** The DC plans anew when the node has connected. A guest ends with its machine. */
+  /** The actions that resolve a node's claim. The DC plans again when the node has connected. */
   private List<Action> answer(Node unheard) {
     Node node = requireNonNull(agenda.cluster.node(unheard.name()));
     Resource connection = node.connection();

@@ -20,8 +20,8 @@ import java.util.Optional;
 /**
  * A live migration that has begun.
  *
- * @param entries those of its operations that have been ordered
- * @param change how the resource's parameters have changed since it began
+ * @param entries the ledger's entries of the migration's operations that have been ordered
+ * @param change how the resource's parameters have changed since the migration began
  */
 public record Migration(
     String resource,
@@ -30,7 +30,7 @@ public record Migration(
     ImmutableList<Intent> entries,
     Digests.Change change) {
 
-  /** The migrations among the entries, each with the stops and reloads at its ends. */
+  /** The migrations in the ledger, each with the stops and reloads on its source and target. */
   static List<Migration> among(UnderWay underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (Intent first : underWay.entries()) {
@@ -60,7 +60,7 @@ public record Migration(
     return new Migration(first.call().resource(), source, target, entries, change);
   }
 
-  /** The repetition of a lost operation takes its place. */
+  /** The entry for a task. The repetition of a lost operation takes precedence. */
   public Optional<Intent> entry(Task task) {
     return entries.stream()
         .filter(one -> one.call().is(task))
@@ -104,8 +104,8 @@ public record Migration(
   }
 
   /**
-   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or
-   * an administrator or a DC without a ledger has taken the resource over.
+   * Whether the histories suffice for a plan: an operation after the arrival has failed, or an
+   * administrator or a DC without a ledger has taken the resource over.
    */
   boolean isLeftToHistory(UnderWay underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 
 /**
  * The claims that neither the histories nor the ledger's entries explain. The ledger refuses to
- * activate the resource beside them, so a plan has to end or confirm each one first.
+ * activate the resource elsewhere, so a plan has to end or confirm each claim first.
  *
- * @param probed those for which a probe is planned
+ * @param probed the claims for which a probe is planned
  * @param possiblyActive the claims that count as active, so that they are stopped or their node is
  *     fenced
  * @param unheard the remote nodes whose claims are known only after the next connection
@@ -37,7 +37,7 @@ public record OpenClaims(
     UnderWay underWay, List<Open> probed, List<Open> possiblyActive, List<Node> unheard) {
 
   /**
-   * A claim with its subjects.
+   * A claim with its resource and node.
    *
    * @param refuted whether the history has results, which the plan then leaves out
    */
@@ -75,7 +75,7 @@ public record OpenClaims(
     return all;
   }
 
-  /** The same claims, where these count as active. */
+  /** A copy in which the given claims count as active instead of being probed. */
   public OpenClaims assumingActive(List<Open> more) {
     return new OpenClaims(
         underWay,
@@ -92,8 +92,8 @@ public record OpenClaims(
   }
 
   /**
-   * The places that the rest of a migration, the stop of a possibly active resource or a running
-   * operation takes care of.
+   * The pairs of resource and node whose claims a migration, the stop of a possibly active resource
+   * or a running operation will resolve.
    */
   private static Set<List<String>> planned(UnderWay underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
@@ -169,8 +169,8 @@ public record OpenClaims(
   }
 
   /**
-   * The history of another node can show a claim. A running operation may replace that history, or
-   * stop the machine of that node.
+   * Whether the history that shows a claim may be lost. It can belong to another node, and a
+   * running operation may replace that history or stop that node's machine.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -201,7 +201,7 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** A failure has left the claim. The plan ends it only if it recovers from that failure. */
+  /** Adds a claim that a failure has left, unless the recovery from that failure ends it. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = Sighting.last(history).orElseThrow();
     Optional<Resource> active =

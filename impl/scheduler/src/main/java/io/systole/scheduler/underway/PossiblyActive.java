@@ -38,7 +38,7 @@ public record PossiblyActive(ImmutableList<NodeName> nodes, ImmutableList<Intent
         .toList();
   }
 
-  /** Each operation leaves a claim. A fencing may have ended it, and the node may be back. */
+  /** Whether the claim that each operation leaves has ended, as by a fencing of the node. */
   private boolean isCleared(UnderWay underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(Intent::isOpen)

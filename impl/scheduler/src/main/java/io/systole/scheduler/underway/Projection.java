@@ -121,7 +121,7 @@ public final class Projection {
                 history.children().size() - 1, history.children().getLast().with(name, value)));
   }
 
-  /** The start may follow a change of the agent. */
+  /** Gives a history the agent of the start, since the agent may have changed. */
   private static Element withAgent(Element history, Intent.Call start) {
     return history.without("provider").toBuilder()
         .attributes(StatusHistories.empty(start).attributes())
@@ -219,13 +219,13 @@ public final class Projection {
         .attribute("call-id", call + 1)
         .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
         .attribute("interval", 0)
-        // It is newer than each entry of another node, whatever their clocks show.
+        // The entry must be newer than all entries of other nodes, whatever their clocks show.
         .attribute("last-rc-change", Long.MAX_VALUE / 2)
         .attribute(HistoryEntry.PROJECTED, "success")
         .build();
   }
 
-  /** The ledger takes the place of the pending entries. */
+  /** Queues a change of a history. Its pending entries are dropped, since the ledger has them. */
   private void change(Intent.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());

@@ -44,7 +44,7 @@ public final class Subjects {
     return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 
-  /** The primitive that has the history of that name on a node, or else any of that name. */
+  /** The primitive with this name that has a history on the node, or else any with this name. */
   public Optional<Resource> on(String name, Node node) {
     List<Resource> all = named(name);
     return all.stream()
@@ -57,7 +57,7 @@ public final class Subjects {
     return named(name).stream().anyMatch(one -> one.status().running().contains(node));
   }
 
-  /** A node that is known to exist. */
+  /** The node with this name, which must exist. */
   public Node node(NodeName name) {
     return requireNonNull(cluster.node(name.value()));
   }

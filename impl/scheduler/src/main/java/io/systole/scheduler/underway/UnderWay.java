@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The entries of the ledger, sorted by what a plan may assume of them. */
+/** The entries of the ledger, classified by what a plan may assume about them. */
 public final class UnderWay {
   private final ClusterState present;
   private final Subjects subjects;
@@ -55,7 +55,7 @@ public final class UnderWay {
     return new UnderWay(present, entries).sorted(List.of());
   }
 
-  /** The same entries if these migrations are not completed. */
+  /** Classifies the entries again, on the assumption that these migrations are not completed. */
   public UnderWay abandoning(List<Migration> abandoned) {
     return new UnderWay(present, entries).sorted(abandoned);
   }
@@ -90,7 +90,7 @@ public final class UnderWay {
     return this;
   }
 
-  /** A fence device may be active twice, and a remote node accepts only one connection. */
+  /** Skips fence devices, which may run twice, and connections, of which a node accepts one. */
   private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
     AgentName agent = related.getFirst().call().agent();
     if (!agent.isFenceDevice() && !agent.isConnection()) {
@@ -119,7 +119,7 @@ public final class UnderWay {
     return claims;
   }
 
-  /** A DC of an older release writes none. */
+  /** Whether the ledger records claims. A DC of an older release writes none. */
   boolean hasClaims() {
     return present.cib().child("status").flatMap(ClaimSection::writer).isPresent();
   }
@@ -130,7 +130,7 @@ public final class UnderWay {
             one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
   }
 
-  /** The probes that have run or run while a forgotten migration could not be ruled out. */
+  /** The running or finished probes that began before a forgotten migration was ruled out. */
   public List<Intent> earlyProbes() {
     return entries.stream()
         .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
@@ -224,7 +224,7 @@ public final class UnderWay {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return Digests.Change.SAME;
     }
-    // The last entry knows which parameters a reload can change.
+    // The last entry of the history lists the parameters that a reload can change.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -242,8 +242,8 @@ public final class UnderWay {
   }
 
   /**
-   * Whether only a probe has seen a migration arrive, and the parameters have changed since it
-   * began. That probe has recorded the new parameters, and the claim has those in use.
+   * Whether only a probe has seen a migration arrive, and the parameters have changed since the
+   * migration began. The probe has recorded the new parameters, but the claim has those in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
     if (!resource.allowsMigration()) {
@@ -266,8 +266,8 @@ public final class UnderWay {
   }
 
   /**
-   * The ledger ends with the last cluster node. A remote node keeps its claim, and probes with the
-   * parameters of its start. Empty if no such probe has missed the resource.
+   * The digest from a probe that did not find the resource on a remote source, or empty. The ledger
+   * ends with the last cluster node, but a remote node keeps its claim and its start's parameters.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()

@@ -1,4 +1,4 @@
-/** Plans beside the operations that the ledger shows as under way. Spec: {@code spec/recovery}. */
+/** Lets a plan account for the running operations in the ledger. Spec: {@code spec/recovery}. */
 @NullMarked
 package io.systole.scheduler.underway;
 
