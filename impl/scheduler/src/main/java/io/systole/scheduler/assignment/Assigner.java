@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Assigns resources to nodes, what others depend on before those. */
+/** Assigns resources to nodes, each after the resources that it depends on. */
 final class Assigner {
 
-  /** From this depth on, a chain of colocations is assigned from its far end. */
+  /** At this recursion depth, a chain of colocations is assigned from its far end. */
   private static final int DEEPEST = 100;
 
   private final ClusterState cluster;
@@ -174,7 +174,7 @@ final class Assigner {
     return assignment.assigned[index];
   }
 
-  /** A remote node will be there if the connection to it will. */
+  /** A remote node will be available if its connection resource will run. */
   private void settleRemoteNode(Resource connection) {
     Node remote = cluster.node(connection.id());
     // Nothing starts an unmanaged connection, so the probes of its node would fail.
@@ -189,7 +189,7 @@ final class Assigner {
         connects
             ? assignment.conditions.connected(remote)
             : assignment.conditions.disconnected(remote);
-    // Each further attempt would pull resources back, and keep them down until its timeout.
+    // Each retry of the connection would pull resources back and stop them until its timeout.
     if (cluster.isForLivePlan() && remote.isSilent()) {
       assignment.conditions = assignment.conditions.disconnected(remote);
     }
@@ -289,7 +289,7 @@ final class Assigner {
     assignment.assign(resource, chosen, forced, stopIfNone);
   }
 
-  /** The best node; among equally good ones that on which the resource runs. */
+  /** The best node. Among equally good nodes, the resource's current node wins. */
   private Node settle(Resource resource, Scores table, Node best) {
     Resource parent = resource.parent();
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
@@ -309,8 +309,8 @@ final class Assigner {
   }
 
   /**
-   * Of several active copies, a live plan takes one that it does not fence. The order of the status
-   * must not choose among those.
+   * The node of an unmanaged resource. Of several active copies, a live plan takes one on a node
+   * that it does not fence. The order of the status entries must not decide.
    */
   private @Nullable Node placeOfUnmanaged(Resource resource) {
     return cluster.isForLivePlan() && resource.status().running().size() > 1

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which node each resource gets, and in which role. The third phase's value. */
+/** The node and role that each resource gets: the result of the scheduler's third phase. */
 public final class Assignment {
 
   private final ClusterState cluster;
@@ -35,14 +35,14 @@ public final class Assignment {
   private final NodeConditions conditions;
   private final ImmutableList<Contribution> contributions;
 
-  /** When a score was taken. */
+  /** The step of the assignment at which a score was recorded. */
   public enum Step {
     PRIMITIVE,
     GROUP,
-    /** With those of all that is in the clone. */
+    /** The assignment of a clone, with the scores of all resources in the clone. */
     CLONE,
     BUNDLE,
-    /** It is a claim to be promoted. */
+    /** The choice of the instances to promote. The score is a promotion score. */
     PROMOTION;
 
     static Step of(Resource.Kind kind) {
@@ -58,7 +58,7 @@ public final class Assignment {
   /**
    * A score as it stood at a step of the assignment.
    *
-   * @param node its name; the empty string for an instance that runs nowhere
+   * @param node the node's name; empty for an instance that runs nowhere
    */
   public record ScoreLine(Step step, String resource, String node, int score) {}
 
@@ -98,7 +98,7 @@ public final class Assignment {
     return HeldNodes.assign(cluster, preferences, false);
   }
 
-  /** The same assignment, which also keeps what it did to scores and why. */
+  /** Like {@code of}, but also records each change of a score, with its reason. */
   public static Assignment explained(ClusterState cluster, Preferences preferences) {
     return HeldNodes.assign(cluster, preferences, true);
   }
@@ -113,7 +113,7 @@ public final class Assignment {
     return nodes[resource.index()];
   }
 
-  /** The node that a resource gets, or the first of its parts that gets one. */
+  /** The node assigned to a resource, or to the first of its parts that has a node. */
   public @Nullable Node location(Resource resource) {
     return AssignmentBuilder.location(nodes, resource);
   }
@@ -123,7 +123,7 @@ public final class Assignment {
     return roles[resource.index()];
   }
 
-  /** The role that the resource shall have; unknown if only its node decides. */
+  /** The target role; {@code UNKNOWN} if the role only depends on getting a node. */
   public Role nextRole(Resource resource) {
     return nextRoles[resource.index()];
   }
@@ -133,8 +133,8 @@ public final class Assignment {
   }
 
   /**
-   * The priority. That of a member of a cloned group may have grown by what its group is colocated
-   * with in a role; what an instance's promotion is worth is no part of it.
+   * The resource's priority. Colocations in a role may have raised it for a member of a cloned
+   * group. An instance's promotion score is not included.
    */
   public int priority(Resource resource) {
     return priorities[resource.index()];
@@ -144,7 +144,7 @@ public final class Assignment {
     return scores[resource.index()];
   }
 
-  /** The parts of a resource, a clone's in the order in which its instances were preferred. */
+  /** The parts of a resource. A clone's instances are sorted with the most preferred first. */
   public ImmutableList<Resource> children(Resource resource) {
     return children.get(resource.index());
   }
@@ -154,7 +154,7 @@ public final class Assignment {
     return order;
   }
 
-  /** How the nodes will be: a remote node is there if its connection has been given a node. */
+  /** The planned node states: a remote node is available if its connection has a node. */
   public NodeConditions conditions() {
     return conditions;
   }
@@ -187,7 +187,7 @@ public final class Assignment {
     return contributions;
   }
 
-  /** The scores at each step; empty unless it is explained. */
+  /** The scores at each step. Empty unless the plan is explained. */
   public List<ScoreLine> lines() {
     return log.lines();
   }

@@ -31,7 +31,7 @@ final class AssignmentBuilder {
   final int[] priority;
   final int[] sortIndex;
 
-  /** The instances beside which a primary has not the role that their promotion needs. */
+  /** Marks the instances that cannot be promoted because a primary lacks the needed role. */
   final boolean[] unpromotable;
 
   /** For each instance: the id of a colocation that keeps it from being promoted. */
@@ -44,7 +44,7 @@ final class AssignmentBuilder {
   final List<Resource>[] sorted;
   final Capacity capacity;
 
-  /** How the nodes will be, given the connections that have been assigned by now. */
+  /** The planned node states, given the connections that are assigned so far. */
   NodeConditions conditions;
 
   final @Nullable ScoreTrace trace;
@@ -92,12 +92,12 @@ final class AssignmentBuilder {
     scores[resource.index()] = table;
   }
 
-  /** A copy of a resource's scores, if somebody wants to know how they change. */
+  /** A copy of a resource's scores; null unless changes of scores are traced. */
   @Nullable Scores snapshot(Resource resource) {
     return trace == null ? null : scores(resource).copy();
   }
 
-  /** Keeps how a resource's scores have changed since they were seen. */
+  /** Records how a resource's scores have changed since the snapshot {@code seen}. */
   void recordChange(Resource resource, @Nullable Scores seen, String element, String words) {
     if (trace != null && seen != null) {
       trace.changed(resource, seen, scores(resource), element, words);
@@ -138,7 +138,7 @@ final class AssignmentBuilder {
     return cluster.nodes().get(index);
   }
 
-  /** Closes the nodes that are held back to all but these outermost resources. */
+  /** Bans all resources from held-back nodes, except the admitted outermost resources. */
   void closeHeldNodes(Set<Resource> admitted) {
     for (Node node : cluster.nodes().stream().filter(Node::held).toList()) {
       for (Resource resource : cluster.resources()) {
@@ -156,7 +156,7 @@ final class AssignmentBuilder {
     return conditions.available(node);
   }
 
-  /** Where a node is among the cluster's: a replica of a bundle is where its container is. */
+  /** The node itself, or for a bundle's replica the node that hosts its container. */
   @Nullable Node physicalNode(Node node) {
     Resource connection = node.isReplica() ? node.connection() : null;
     Resource container = connection == null ? null : connection.container();
@@ -179,7 +179,7 @@ final class AssignmentBuilder {
     return resource;
   }
 
-  /** Whether a node will be there at all: a guest only if its container has a place. */
+  /** Whether a node will exist. A guest node exists only if its container is assigned. */
   boolean hostAvailable(Node node) {
     Resource connection = node.isGuest() ? node.connection() : null;
     Resource container = connection == null ? null : connection.container();
@@ -226,7 +226,7 @@ final class AssignmentBuilder {
     return null;
   }
 
-  /** The greatest role among what the resource contains, now or in future. */
+  /** The highest role among the resource's primitives: current if {@code now}, else planned. */
   Role state(Resource resource, boolean now) {
     if (resource.isPrimitive()) {
       return now ? role[resource.index()] : nextRole[resource.index()];
@@ -252,7 +252,7 @@ final class AssignmentBuilder {
     }
   }
 
-  /** Records a resource's scores for those who ask. */
+  /** Records a resource's current scores in the score log. */
   void show(Resource resource) {
     show(resource, Assignment.Step.of(resource.kind()));
   }
@@ -272,7 +272,7 @@ final class AssignmentBuilder {
     }
   }
 
-  // Giving and taking
+  // Assigning and unassigning
 
   void assign(Resource resource, @Nullable Node node, boolean force, boolean stopIfNone) {
     if (!resource.isPrimitive()) {

@@ -10,7 +10,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Spreads a bundle's containers over the nodes, and lets follow what belongs to each. */
+/** Spreads a bundle's containers over the nodes, then assigns the other parts of each replica. */
 final class BundleAssigner {
 
   private final AssignmentBuilder assignment;
@@ -38,7 +38,7 @@ final class BundleAssigner {
       return null;
     }
     if (!assignment.provisional(bundle)) {
-      // Whoever asks for it once more sees its scores once more.
+      // Each further call logs the bundle's scores again.
       assignment.show(bundle);
       return null;
     }
@@ -74,7 +74,7 @@ final class BundleAssigner {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (instance != null && connection != null && content != null) {
-      // Before its clone, which would look for a place that is settled already.
+      // Assign the instance before its clone, which would search for a node needlessly.
       Node node = assignment.cluster.node(connection.id());
       keepToReplica(instance, node);
       assignment.assigning[content.index()] = true;
@@ -83,7 +83,7 @@ final class BundleAssigner {
     }
   }
 
-  /** Through one connection a node can be reached from one place only, and what is nested in it. */
+  /** Colocates a nested connection with the connection of the remote node that hosts it. */
   private void keepToOuterConnection(Resource container, Resource connection) {
     Node host = assignment.location(container);
     Resource outer = host == null ? null : host.connection();

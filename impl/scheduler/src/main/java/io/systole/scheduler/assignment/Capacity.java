@@ -92,7 +92,7 @@ final class Capacity {
     }
   }
 
-  /** Negative if {@code a} has more left than {@code b} in more respects. */
+  /** Negative if {@code a} has more free capacity than {@code b} in more attributes. */
   int compare(Node a, Node b) {
     int order = 0;
     Map<String, Integer> left = free(a);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The resources that must be where another one is, and what they need together. */
+/** Finds the resources that must run with a given resource, and sums their utilization. */
 final class ColocatedResources {
 
   private final AssignmentBuilder assignment;
@@ -103,7 +103,7 @@ final class ColocatedResources {
     }
   }
 
-  /** Of a clone the instances count that are companions already, or the first one. */
+  /** Counts a clone's instances that are colocated already, or else its first instance. */
   private void addOneInstance(Resource clone, Set<Resource> all, Map<String, Integer> sum) {
     boolean any = false;
     for (Resource instance : assignment.children(clone)) {

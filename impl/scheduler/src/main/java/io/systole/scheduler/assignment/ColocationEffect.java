@@ -28,7 +28,7 @@ final class ColocationEffect {
       case GROUP -> {
         List<Resource> members = primary.children();
         if (!members.isEmpty() && !assignment.provisional(primary)) {
-          // All of a group must be there if it has to be, part of it is enough if it is wished.
+          // A mandatory colocation needs the whole group, an optional one only its first member.
           boolean must = colocation.score() >= Score.INFINITY;
           apply(colocation, dependent, must ? members.getLast() : members.getFirst());
         }
@@ -37,7 +37,7 @@ final class ColocationEffect {
     }
   }
 
-  // A primitive
+  // The primary is a primitive
 
   private void withPrimitive(Colocation colocation, Resource dependent, Resource primary) {
     if (assignment.provisional(primary)) {
@@ -65,7 +65,7 @@ final class ColocationEffect {
     return wanted == Role.UNKNOWN || wanted == actual;
   }
 
-  /** A cloned group's role is what its members are asked about. */
+  /** The resource whose role counts. For a member of a cloned group, this is the group. */
   private Resource roleBearer(Resource resource) {
     Resource parent = resource.parent();
     if (parent != null && parent.isBundle()) {
@@ -140,7 +140,7 @@ final class ColocationEffect {
     }
   }
 
-  // A clone
+  // The primary is a clone or bundle
 
   private static boolean hasRoles(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : collective;
@@ -185,7 +185,7 @@ final class ColocationEffect {
     }
   }
 
-  /** A bundle's containers count only where what runs in them has the role. */
+  /** A bundle's container counts only if the instance inside it has the required role. */
   private boolean hasRole(Colocation colocation, Resource instance) {
     Resource bearer = assignment.roleBearer(instance);
     return bearer == instance || agrees(colocation.primaryRole(), assignment.state(bearer, false));
@@ -193,7 +193,7 @@ final class ColocationEffect {
 
   private void interleaved(Colocation colocation, Resource dependent, Resource clone) {
     if (colocation.score() <= -Score.INFINITY && assignment.provisional(dependent)) {
-      // To avoid one partner alone would lead to the node of the next, in each plan anew.
+      // Avoid all instances, or each plan would move the dependent to the next instance's node.
       assignment.children(clone).forEach(instance -> apply(colocation, dependent, instance));
       return;
     }
@@ -255,7 +255,7 @@ final class ColocationEffect {
     }
   }
 
-  /** Forbids the dependent all nodes but those like the given ones. */
+  /** Bans the dependent from nodes whose colocation attribute matches none of {@code nodes}. */
   private void keepTo(
       Colocation colocation, Resource dependent, List<Node> nodes, @Nullable Resource scored) {
     Scores table = assignment.scores(dependent);

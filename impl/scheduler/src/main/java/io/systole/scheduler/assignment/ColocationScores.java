@@ -22,8 +22,8 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * How many colocations a resource follows if its primary has followed all of them already.
-   * Without this limit each member of a chain would walk to its end.
+   * The most colocations to follow for a resource whose primary has followed all of them already.
+   * Without this limit each member of a chain would walk to the chain's end.
    */
   private static final int NEAR = 200;
 
@@ -31,10 +31,10 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** The resources whose wishes have reached a primary at full weight. */
+  /** Marks the resources whose preferences have reached a primary at full weight. */
   private final boolean[] represented;
 
-  /** How many colocations any other resource follows. Branches that meet have 2^n paths. */
+  /** The most colocations to follow in other cases. Branches that rejoin have 2^n paths. */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -59,12 +59,12 @@ final class ColocationScores {
   /** Marks a score that fell below zero where that is not allowed. */
   private static final int NEAR_NOTHING = -Score.INFINITY - 1;
 
-  /** A resource's own scores with the wishes of those that it depends on. */
+  /** A resource's own scores, plus the preferences of the resources that it depends on. */
   Scores withPrimaries(Resource resource) {
     return new Walk(Mode.PRIMARIES, NEAR, false).from(resource, null, null, 1);
   }
 
-  /** Adds a dependent's wishes to the scores of the primary. */
+  /** Adds a dependent's preferences to the scores of the primary. */
   void addDependent(Colocation colocation, Resource primary) {
     if (!influences(colocation)) {
       return;
@@ -90,7 +90,7 @@ final class ColocationScores {
             && assignment.preferences.duties().goal(colocation.primary()).isEmpty());
   }
 
-  /** The table with the wishes of {@code source}; the table itself is not touched. */
+  /** Returns the table plus the preferences of {@code source}. The argument is not changed. */
   Scores addInfluence(
       Resource source, Scores table, Colocation colocation, double factor, Mode mode) {
     return new Walk(mode, far, false).from(source, table, colocation, factor);
@@ -140,7 +140,7 @@ final class ColocationScores {
       path.push(new Visit(source, factor, next.iterator()));
     }
 
-    /** Follows one colocation or goes back by one. Wishes that would leave no node are ignored. */
+    /** Follows one colocation or backtracks. Ignores preferences that would leave no node. */
     private Scores step(Scores table) {
       Visit visit = path.element();
       if (!visit.next.hasNext() || stepsLeft == 0 || visit.factor == 0) {
@@ -169,7 +169,10 @@ final class ColocationScores {
   /** A visited resource, and its colocations that remain to be followed. */
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
-  /** Asked for itself a group speaks by its last member, who depends on all others. */
+  /**
+   * A group is represented by its first member; if {@code itself}, by its last member, which
+   * depends on all others.
+   */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
       return source;
@@ -207,8 +210,8 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // That the other avoids a node is no reason to be drawn there, unless it has no choice
-        // and stickiness does not outweigh it.
+        // In a negative colocation, a node that the source avoids gains no score, unless the source
+        // has only one allowed node and the primary's stickiness does not outweigh the avoidance.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));
@@ -230,7 +233,7 @@ final class ColocationScores {
     double product = factor * wish;
     long rounded = (long) (product < 0 ? product - 0.5 : product + 0.5);
     if (rounded == 0 && wish != 0 && factor != 0) {
-      // However faint, a wish counts.
+      // A preference is never rounded to zero, however weak it is.
       return factor > 0 ? 1 : -1;
     }
     return Score.clamp(rounded);

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which colocations concern a resource: its own, and those of what it is part of, as far as it
- * stands for the whole.
+ * Finds the colocations that apply to a resource: its own, and those of an enclosing group, clone
+ * or bundle that the resource represents.
  */
 final class Colocations {
 
@@ -35,7 +35,7 @@ final class Colocations {
   private final Map<Resource, List<Colocation>> withThis = new LinkedHashMap<>();
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
-  /** The first primary decides for the others, so one that has no choice comes first. */
+  /** The first primary decides the node, so a primary with only one allowed node comes first. */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
           .thenComparing(c -> !decidesFirst(c))
@@ -45,17 +45,17 @@ final class Colocations {
     this.preferences = preferences;
   }
 
-  /** Those in which the resource depends on another, the most important first. */
+  /** The colocations in which the resource is the dependent, the most important first. */
   List<Colocation> thisWith(Resource resource) {
     return thisWith.computeIfAbsent(resource, _ -> sorted(resource, true, byPrimary));
   }
 
-  /** Those in which another depends on the resource, the most important first. */
+  /** The colocations in which the resource is the primary, the most important first. */
   List<Colocation> withThis(Resource resource) {
     return withThis.computeIfAbsent(resource, _ -> sorted(resource, false, BY_DEPENDENT));
   }
 
-  /** All that a resource depends on through {@code open} ones, each after its own primaries. */
+  /** All transitive primaries that match {@code open}, each after its own primaries. */
   List<Resource> primariesFirst(Resource resource, Predicate<Resource> open) {
     return Streams.stream(
             Traverser.<Resource>forGraph(each -> primaries(each).filter(open).toList())
@@ -70,12 +70,12 @@ final class Colocations {
         resource.children().stream().flatMap(this::primaries));
   }
 
-  /** As {@link #thisWith}, when it comes to roles, which what runs in a bundle has for it. */
+  /** Like {@link #thisWith}, but a bundle's content also gets the bundle's colocations. */
   List<Colocation> thisInRole(Resource resource) {
     return inRole(resource, thisWith(resource), true);
   }
 
-  /** As {@link #withThis}, when it comes to roles, which what runs in a bundle has for it. */
+  /** Like {@link #withThis}, but a bundle's content also gets the bundle's colocations. */
   List<Colocation> withThisInRole(Resource resource) {
     return inRole(resource, withThis(resource), false);
   }
@@ -103,7 +103,7 @@ final class Colocations {
         .thenComparing(c -> !other.apply(c).promotable());
   }
 
-  /** Whether a primary that has to be joined may run on one node alone. */
+  /** Whether the colocation is mandatory and its primary is allowed on only one node. */
   private boolean decidesFirst(Colocation colocation) {
     Resource primary = colocation.primary();
     Scores scores = preferences.scores(primary);
@@ -151,7 +151,7 @@ final class Colocations {
     }
   }
 
-  /** The first member stands for a group that depends, the last one for one that is depended on. */
+  /** The first member represents a dependent group, and the last member a primary group. */
   private void collectGroup(Resource group, Resource asked, boolean depends, Set<Colocation> into) {
     List<Resource> members = group.children();
     if (members.isEmpty()) {

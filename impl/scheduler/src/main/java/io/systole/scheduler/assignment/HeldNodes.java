@@ -23,14 +23,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Makes the nodes that are held back the last choice. The first assignment does not use them. Each
- * service that is then incomplete is admitted to them, with all that mandatory constraints tie to
- * it. An admission stays only if more of a service runs by it. An admitted resource still prefers
- * each other node: see {@link NodeOrder}.
+ * Makes held-back nodes the last choice. The first assignment does not use them. Each service that
+ * is then incomplete is admitted to these nodes, with all resources that mandatory constraints tie
+ * to it. An admission is kept only if it lets more of a service run. An admitted resource still
+ * prefers every other node: see {@link NodeOrder}.
  */
 final class HeldNodes {
 
-  /** Clones that are tested for whether they are needed. Each test costs one assignment. */
+  /** The most clones to test for whether they are needed. Each test costs one assignment. */
   private static final int MAX_TESTED_CLONES = 32;
 
   private final ClusterState cluster;
@@ -58,7 +58,7 @@ final class HeldNodes {
     findTies();
     List<Set<Resource>> families = new ArrayList<>();
     Assignment assignment = assignment();
-    // An admitted service may take the room of another, which then has its turn.
+    // An admitted service may displace another service, which is then admitted too.
     while (families.addAll(admitIncomplete(assignment))) {
       assignment = assignment();
     }
@@ -120,7 +120,7 @@ final class HeldNodes {
                 > without.getOrDefault(service, Integer.MAX_VALUE));
   }
 
-  /** A clone fills each node that is open to it, also where nothing needs its instance. */
+  /** Withdraws needless admissions of clones, since a clone fills every node open to it. */
   private void dismissClones() {
     Assignment all = assignment();
     List<Resource> clones =
@@ -140,7 +140,7 @@ final class HeldNodes {
     }
   }
 
-  /** An assignment does not show what orderings prevent. */
+  /** Whether an admitted service is ordered after the clone. Assignments ignore orderings. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -165,7 +165,7 @@ final class HeldNodes {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** The content of a bundle has its node also if the container has none. */
+  /** Whether a primitive will run. A bundle's content has a node even if its container has none. */
   private static boolean runs(Resource primitive, Assignment assignment) {
     Node node = assignment.node(primitive);
     Resource connection = node == null ? null : node.connection();
@@ -180,7 +180,7 @@ final class HeldNodes {
   /** Measures how much of a service an assignment runs. Further anonymous instances add nothing. */
   private final class Coverage {
 
-    /** A promoted instance counts more than one that may become it. */
+    /** The weight of a promoted instance. An instance that may yet be promoted counts less. */
     private static final int PROMOTED = 2;
 
     private final Resource whole;

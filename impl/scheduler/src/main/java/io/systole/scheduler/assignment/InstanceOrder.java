@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts a clone's instances, those first that have the best claim to be assigned. */
+/** Sorts a clone's instances by their precedence in the assignment, the highest first. */
 final class InstanceOrder {
 
   private final AssignmentBuilder assignment;
@@ -27,7 +27,8 @@ final class InstanceOrder {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Which unmanaged instance counts for the limit must not change when a failure ends.
+    // Orphans last: the end of a failure must not change which unmanaged instance counts for the
+    // limit.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())
@@ -88,7 +89,7 @@ final class InstanceOrder {
     return byNumber != 0 ? byNumber : a.id().compareTo(b.id());
   }
 
-  /** Where the instance runs, if it may be there. */
+  /** The node on which the instance runs; null if it is inactive or not allowed there. */
   private @Nullable Node allowedPlace(Resource instance) {
     if (instance.status().running().isEmpty()) {
       return null;
@@ -108,7 +109,7 @@ final class InstanceOrder {
     return parent == null ? 0 : assignment.instancesOn(parent)[node.index()];
   }
 
-  /** Compares by what the colocated resources wish for the nodes where the instances run. */
+  /** Compares two instances by the colocated resources' preferences for their nodes. */
   private int compareWishes(Resource a, Node at, Resource b, Node bt) {
     Scores left = wished(a);
     Scores right = wished(b);

@@ -40,7 +40,7 @@ final class Instances {
     return null;
   }
 
-  /** Whether the resource or any of its parts may not be touched. */
+  /** Whether the resource or any of its parts is blocked, so that no action may touch it. */
   static boolean blocked(Resource resource) {
     return resource.status().blocked() || resource.children().stream().anyMatch(Instances::blocked);
   }

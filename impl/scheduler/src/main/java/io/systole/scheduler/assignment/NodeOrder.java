@@ -60,7 +60,7 @@ final class NodeOrder {
     }
     if (!minimal) {
       if (balanced) {
-        // The order of the resources depends on where they run, so they would swap in each plan.
+        // Keep the current node. The resource order depends on placement, so plans would swap them.
         if (assignment.cluster.isForLivePlan() && (a == active) != (b == active)) {
           return a == active ? -1 : 1;
         }
@@ -77,7 +77,7 @@ final class NodeOrder {
         return a == active ? -1 : 1;
       }
     }
-    // As text, so node10 comes before node5.
+    // Names are compared as text, so node10 comes before node5.
     return a.name().compareTo(b.name());
   }
 

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the assignment on the course of the recoveries that have begun. Their steps change
- * stickiness and colocations, so a state halfway may allow more or less than the first plan did.
+ * Keeps the assignment to the goals of begun recoveries. A recovery's steps change stickiness and
+ * colocations, so a halfway state may allow more or less than the first plan did.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
@@ -29,7 +29,7 @@ final class OwedRoles {
   /** The families in which a resource has got another node or role than the owed one. */
   private final Set<Resource> diverted = new LinkedHashSet<>();
 
-  /** The families in which a goal has been kept open against a mandatory colocation. */
+  /** The families in which a goal node was kept allowed despite a mandatory colocation. */
   private final Set<Resource> enforced = new LinkedHashSet<>();
 
   OwedRoles(AssignmentBuilder assignment) {
@@ -37,12 +37,15 @@ final class OwedRoles {
     this.duties = assignment.preferences.duties();
   }
 
-  /** The node to which a primitive has been sent, unless it is banned there. */
+  /** The node to which a recovery sends a primitive, unless the primitive is banned there. */
   Optional<Node> openGoal(Resource primitive) {
     return duties.goal(primitive).filter(node -> !isBanned(primitive, node));
   }
 
-  /** The first plan has weighed the colocations. They close a goal only in a diverted family. */
+  /**
+   * Keeps the goal node allowed, since the first plan has already weighed the colocations.
+   * Colocations ban a goal node only in a diverted family.
+   */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
     Scores table = assignment.scores(primitive);
@@ -62,7 +65,7 @@ final class OwedRoles {
   }
 
   void notePlace(Resource primitive) {
-    // A resource whose copies cannot stop has no goal, and so cannot miss it.
+    // A resource whose copies cannot stop has no goal, so it never counts as diverted.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
     // A start that is not owed is withheld, so it takes no node from the others.
@@ -88,7 +91,7 @@ final class OwedRoles {
     }
   }
 
-  /** Leaves the starts and promotions that a recovery does not owe to its review. */
+  /** Postpones the starts and promotions that a recovery does not owe until its review. */
   void limit() {
     if (!duties.bindAny()) {
       return;

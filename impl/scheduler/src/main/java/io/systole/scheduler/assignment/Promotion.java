@@ -3,25 +3,25 @@ package io.systole.scheduler.assignment;
 /**
  * The reason why an instance of a promotable clone is promoted or not.
  *
- * @param score its claim, constraints included
- * @param colocation the id of the constraint that forbids it; else empty
+ * @param score the instance's promotion score, constraints included
+ * @param colocation the id of the constraint that forbids the promotion; else empty
  */
 public record Promotion(Cause cause, int score, String colocation) {
 
-  /** That it is promoted, or the first obstacle. */
+  /** {@code PROMOTED}, or the first obstacle to the promotion. */
   public enum Cause {
     PROMOTED,
-    /** It was found promoted, and stays so until its agent gives a promotion score. */
+    /** The instance was found promoted, and stays so until its agent sets a promotion score. */
     HELD,
-    /** Its {@code target-role}, or a failure, allows no more than to run unpromoted. */
+    /** The {@code target-role} or a failure limits the instance to the unpromoted role. */
     LIMITED,
     COLOCATION,
-    /** Its node has no promotion score for it. */
+    /** The instance has no promotion score on its node. */
     NO_SCORE,
     NEGATIVE_SCORE,
-    /** The clone has {@code promoted-max} instances with claims that are as good or better. */
+    /** The clone has {@code promoted-max} instances with equal or better promotion scores. */
     ENOUGH,
-    /** Its node has {@code promoted-node-max} of them, or can take none. */
+    /** The node has {@code promoted-node-max} promoted instances, or can take none. */
     NODE,
     FROZEN,
     /** A recovery that has begun does not owe the promotion, and has to end first. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Chooses which instances of a promotable clone are promoted. */
 final class PromotionRule {
 
-  /** More than agents give, and less than a move or a ban. */
+  /** The promotion score of a hold: above agents' scores, below those of a move or a ban. */
   private static final int HELD_SCORE = 100_000;
 
   private final AssignmentBuilder assignment;
@@ -42,7 +42,7 @@ final class PromotionRule {
 
   // Before the instances are assigned
 
-  /** Makes nodes more attractive on which an instance is likely to be promoted. */
+  /** Adds each instance's positive promotion scores to its node scores. */
   void addScores(Resource clone) {
     for (Resource instance : clone.children()) {
       Scores seen = assignment.snapshot(instance);
@@ -63,14 +63,14 @@ final class PromotionRule {
     }
   }
 
-  /** The promotion score on a node, with the holds that stand in for missing ones. */
+  /** The promotion score on a node. An instance with a hold gets {@code HELD_SCORE}. */
   private OptionalInt score(Resource resource, Node node) {
     return isHeld(resource, node) ? OptionalInt.of(HELD_SCORE) : givenScore(resource, node);
   }
 
   /**
-   * Whether the instance was found promoted and its agent has given no score since. Among too many
-   * promoted instances, one without a score is the least trustworthy and gets no hold.
+   * Whether the instance was found promoted and its agent has set no score since. If too many
+   * instances are promoted, an instance without a score is trusted least and gets no hold.
    */
   private boolean isHeld(Resource instance, Node node) {
     if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
@@ -127,8 +127,7 @@ final class PromotionRule {
   }
 
   /**
-   * A resource in a container may keep its attributes on the host, where they outlive the
-   * container.
+   * The node that has a resource's attributes. A resource in a container may keep them on the host.
    */
   private @Nullable Node attributeTarget(Resource resource, Node node) {
     boolean byHost =
@@ -152,7 +151,7 @@ final class PromotionRule {
     return (!knownSomewhere || knownHere) && tolerated;
   }
 
-  /** Whether a score is this instance's: the one active on the node, or any if none is there. */
+  /** Whether the node's score applies: to the instance active there, or to all if none is. */
   private boolean anonymousApplies(Resource resource, Node node) {
     Resource top = resource.top();
     boolean known = false;
@@ -218,7 +217,7 @@ final class PromotionRule {
     settleRole(clone);
   }
 
-  /** Nobody demotes an unmanaged member, so its instance takes a place in {@code promoted-max}. */
+  /** Whether an unmanaged part is promoted. It stays so, and counts for {@code promoted-max}. */
   private boolean keepsRole(Resource part) {
     return part.isPrimitive()
         ? !assignment.managed(part)
@@ -236,7 +235,7 @@ final class PromotionRule {
         instance, new Promotion(cause, assignment.sortIndex[instance.index()], colocation));
   }
 
-  /** Why an instance that has a node is passed over. Its next role is not set yet. */
+  /** Why an assigned instance is not promoted. Its next role is not set yet. */
   private Promotion.Cause obstacle(Resource instance, Node node, boolean enough) {
     Role next = assignment.state(instance, false);
     if (next == Role.UNPROMOTED || next == Role.STOPPED) {
@@ -279,7 +278,7 @@ final class PromotionRule {
       case STARTED, UNKNOWN -> assignment.priority[index] = score(instance, node).orElse(-1);
       case UNPROMOTED, STOPPED -> assignment.priority[index] = -Score.INFINITY;
       case PROMOTED -> {
-        // It is to stay what it is.
+        // The instance keeps its role.
       }
     }
     addLocations(instance, node);
@@ -357,7 +356,7 @@ final class PromotionRule {
             .allMatch(Node::held);
   }
 
-  /** The scores with what those wish that are colocated with the promoted role. */
+  /** Adds the preferences of the resources that are colocated with the promoted role. */
   private Scores withDependents(Resource clone, Scores table) {
     Scores heard = table;
     for (Colocation colocation : colocations.withThisInRole(clone)) {
@@ -385,8 +384,8 @@ final class PromotionRule {
   }
 
   /**
-   * All of a cloned group must be where it can be promoted. A group that an earlier plan has chosen
-   * does without the members whose stops that plan owes.
+   * Whether a part may be promoted on its node. In a cloned group this must hold for all members. A
+   * group that an earlier plan has chosen does not need the members whose stops that plan owes.
    */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {

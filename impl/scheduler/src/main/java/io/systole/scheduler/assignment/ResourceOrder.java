@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sorts resources so that those with the strongest claims are assigned first. */
+/** Sorts resources for the assignment: by duty, then by priority, then by scores. */
 final class ResourceOrder {
 
   private final AssignmentBuilder assignment;
@@ -33,7 +33,7 @@ final class ResourceOrder {
   }
 
   private int compare(Resource a, Resource b) {
-    // The first plan has found room for these. Their own stop must not cost them their turn.
+    // Owed resources first: the first plan found room for them, and their stop must not cost it.
     int byDuty = Boolean.compare(isOwed(b), isOwed(a));
     if (byDuty != 0) {
       return byDuty;

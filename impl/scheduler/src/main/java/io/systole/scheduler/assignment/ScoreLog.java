@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The scores at each step. There is a line per resource and node, so lines are made on demand. */
+/** Records the scores at each step. The many lines (per resource and node) are built on demand. */
 final class ScoreLog {
   private final List<Node> nodes;
   private final boolean wanted;
@@ -18,7 +18,7 @@ final class ScoreLog {
 
   private final BitSet closed = new BitSet();
 
-  /** A log that is not wanted stays empty. */
+  /** If {@code wanted} is false, the log stays empty. */
   ScoreLog(List<Node> nodes, boolean wanted) {
     this.nodes = nodes;
     this.wanted = wanted;
@@ -41,7 +41,7 @@ final class ScoreLog {
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
   }
 
-  /** A member of a cloned group has found no node, so a second attempt shows nothing new. */
+  /** Ends the logging for a cloned group's member without a node. A retry adds nothing new. */
   void close(Resource member) {
     closed.set(member.index());
   }

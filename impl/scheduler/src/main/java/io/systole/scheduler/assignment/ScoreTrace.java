@@ -8,7 +8,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps what the assignment itself does to scores, for those who ask why. */
+/** Records the assignment's own changes of scores, for explanations. */
 final class ScoreTrace {
 
   private final List<Node> nodes;
@@ -22,7 +22,7 @@ final class ScoreTrace {
     return steps;
   }
 
-  /** How much has been kept, to go back to if what follows is taken back. */
+  /** The current number of steps. {@code backTo} discards the steps recorded after it. */
   int mark() {
     return steps.size();
   }
@@ -32,9 +32,9 @@ final class ScoreTrace {
   }
 
   /**
-   * Keeps a change of a resource's scores.
+   * Records a change of a resource's scores.
    *
-   * @param element the id of the element that caused it, or the empty string
+   * @param element the id of the element that caused the change, or the empty string
    */
   void changed(Resource resource, Scores before, Scores after, String element, String words) {
     for (Node node : nodes) {

@@ -22,10 +22,10 @@ final class Spreading {
     this.assigner = assigner;
   }
 
-  /** At most how many instances in all, and on one node. */
+  /** The most instances per node, and the number of instances left to assign. */
   record Limit(int perNode, int left) {}
 
-  /** Gives each of a collective's instances, in their order, a node if there is one for it. */
+  /** Assigns the instances of a clone or bundle in their sorted order, as far as nodes allow. */
   void spread(Resource clone, Limit limit) {
     int total = limit.left;
     int perNode = limit.perNode;
@@ -40,7 +40,7 @@ final class Spreading {
     int share = available == 0 ? 1 : Math.max(1, total / available);
     List<Resource> instances = List.copyOf(assignment.children(clone));
     int given = 0;
-    // An unmanaged instance stays where it is, even beyond the limit. So it takes a place.
+    // An unmanaged instance stays on its node even beyond the limit, so it counts first.
     Set<Resource> untouchable = new LinkedHashSet<>();
     if (clone.isClone() && !clone.unique()) {
       instances.stream().filter(this::isUntouchable).forEach(untouchable::add);
@@ -72,7 +72,7 @@ final class Spreading {
     }
   }
 
-  /** A failed instance is assigned last. If it cannot stop, no other one may get its node first. */
+  /** Bans the other instances from an unmanaged instance's nodes. A failed one is assigned last. */
   private void reserveNodes(Resource untouchable, List<Resource> instances) {
     for (Node node : untouchable.status().running()) {
       instances.stream()
@@ -104,7 +104,7 @@ final class Spreading {
 
   /**
    * Whether dependents can outweigh an instance's negative score. An inactive instance would then
-   * get its node, and each plan would restart it under another number.
+   * get the node, and each plan would restart the instance under another number.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -125,8 +125,8 @@ final class Spreading {
   }
 
   /**
-   * Tries to leave an instance where it is. If another node is better for it, one of the clone's
-   * instances will end there in any case, so a place is kept there and the attempt made again.
+   * Tries to keep an instance on its current node. If another node is better, some instance of the
+   * clone will get that node anyway. So a slot is reserved there, and the attempt is repeated.
    */
   private boolean stay(Resource clone, Resource instance, Node current, Limit limit) {
     int[] counts = assignment.instancesOn(clone);
@@ -200,7 +200,10 @@ final class Spreading {
     }
   }
 
-  /** Members on two nodes would be read as two instances, and each plan would restart one. */
+  /**
+   * Whether an unmanaged member holds a cloned group on another node. Members on two nodes would be
+   * read as two instances, and each plan would restart one instance.
+   */
   private boolean isTiedElsewhere(Resource instance, Node node) {
     return instance.isGroup()
         && assignment.cluster.isForLivePlan()

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps resources off nodes that lack what they, or all that must go with them, need (Pacemaker
+ * Keeps a resource off nodes that lack the capacity for it and its colocated resources (Pacemaker
  * Explained, "Utilization").
  */
 final class UtilizationRule {
@@ -23,8 +23,8 @@ final class UtilizationRule {
   }
 
   /**
-   * Bans where there is too little. If no node has room for all that belong together, the one with
-   * most room is returned, which should be taken if it is as good as any other.
+   * Bans the resource from nodes with too little capacity. If no node fits all colocated resources,
+   * returns the node with the most free capacity, to prefer on equal scores.
    */
   @Nullable Node banWhereTooSmall(Resource resource) {
     if (!assignment.capacity.counts()) {
@@ -33,7 +33,7 @@ final class UtilizationRule {
     Scores table = assignment.scores(resource);
     List<Node> possible =
         assignment.cluster.nodes().stream().filter(n -> possible(table, n)).toList();
-    // Without a choice the companions do not matter, and there may be thousands.
+    // With only one possible node, skip the colocated resources: there may be thousands.
     Map<String, Integer> all =
         possible.size() > 1 ? companions.needs(resource) : assignment.capacity.needs(resource);
     boolean fits = possible.stream().anyMatch(node -> assignment.capacity.suffices(node, all));
@@ -46,7 +46,7 @@ final class UtilizationRule {
     return fits ? null : roomiest(possible, AssignmentBuilder.current(resource));
   }
 
-  /** Among equal nodes the present one, so that nothing moves without a gain. */
+  /** The node with most free capacity. The current node wins ties, to avoid needless moves. */
   private @Nullable Node roomiest(List<Node> nodes, @Nullable Node current) {
     Node roomiest = null;
     for (Node node : nodes) {

@@ -1,4 +1,4 @@
-/** Which node each resource gets, and in which role. */
+/** Decides which node and role each resource gets. */
 @NullMarked
 package io.systole.scheduler.assignment;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The attributes of the nodes that are online, those left out that only the cluster reads. */
+/** Shows the attributes of the online nodes, except the cluster's internal attributes. */
 final class AttributesSection {
 
   private static final ImmutableList<String> HIDDEN =
@@ -69,7 +69,7 @@ final class AttributesSection {
         : line(name, value);
   }
 
-  /** The value that an attribute has while a node reaches all that it should. */
+  /** The value that a ping attribute has while the node reaches all its ping targets. */
   private OptionalLong expected(Node node, String attribute) {
     for (Resource resource : node.running()) {
       String type = resource.xml().attribute("type", "");
@@ -87,7 +87,7 @@ final class AttributesSection {
     return OptionalLong.empty();
   }
 
-  /** Empty if no node has any. */
+  /** The section as XML; empty if no node has attributes to show. */
   Optional<Element> xml() {
     Element.Builder list = Element.builder("node_attributes");
     boolean any = false;

@@ -7,15 +7,13 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** The location constraints that keep resources from nodes, the last one first. */
+/** Shows the negative location constraints, the last one first. */
 final class BansSection {
 
   private final View view;
   private final String prefix;
 
-  /**
-   * @param prefix with which the ids of those begin that are shown
-   */
+  /** @param prefix only constraints whose id begins with this prefix are shown */
   BansSection(View view, String prefix) {
     this.view = view;
     this.prefix = prefix;
@@ -45,7 +43,7 @@ final class BansSection {
         .toList();
   }
 
-  /** Empty if there are none. */
+  /** The section as XML; empty if there are no bans to show. */
   Optional<Element> xml() {
     List<Entry> shown = shown();
     return shown.isEmpty()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How many resources of each agent are active where. */
+/** The brief display: counts the active resources per agent and node. */
 final class BriefText {
 
   private static final class Count {
@@ -39,8 +39,8 @@ final class BriefText {
   /**
    * Writes a line for each agent and node.
    *
-   * @param inactive whether the inactive ones are counted, too
-   * @param onNode whether all are on one node, which is not named again
+   * @param inactive whether inactive resources are counted too
+   * @param onNode whether all resources are on one node, whose name is then omitted
    */
   boolean write(Outline out, boolean inactive, boolean onNode) {
     boolean any = false;

@@ -1,6 +1,6 @@
 package io.systole.scheduler.display;
 
-/** Text as Pacemaker's tools lay it out. */
+/** Writes an outline as indented text with bullets, as Pacemaker's tools do. */
 public final class Bullets implements Outline {
 
   private final StringBuilder text = new StringBuilder();
@@ -29,7 +29,7 @@ public final class Bullets implements Outline {
 
   @Override
   public void item(String line) {
-    // A value with a line feed must not look like a line of ours.
+    // A line feed in a value must not look like a new line of the display.
     String shown = line.replace("\n", "\\n");
     text.append("  ".repeat(depth)).append("* ").append(shown).append('\n');
   }

@@ -6,7 +6,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A bundle's lines: one for each replica, or all of its parts. */
+/** Formats a bundle: one line per replica, or one line per part of each replica. */
 final class BundleText {
 
   private final View view;

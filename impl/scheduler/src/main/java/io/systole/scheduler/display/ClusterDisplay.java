@@ -17,9 +17,9 @@ public final class ClusterDisplay {
   /**
    * Selects the content of the display.
    *
-   * @param node the node or tag of nodes to which it is limited; empty for all
-   * @param resource the resource or tag of resources to which it is limited; empty for all
-   * @param banPrefix with which the ids of location constraints begin that are shown
+   * @param node the node, or tag of nodes, to show; empty for all
+   * @param resource the resource, or tag of resources, to show; empty for all
+   * @param banPrefix only location constraints whose id begins with this prefix are shown
    */
   public record Request(
       ImmutableSet<Section> sections,
@@ -44,7 +44,7 @@ public final class ClusterDisplay {
             new ResourceFilter(Names.ofResources(cluster, request.resource())));
   }
 
-  /** Some sections of a simulated cluster. Their times are in UTC, as those of a simulation. */
+  /** Displays some sections of a simulated cluster. Times are in UTC, as in a simulation. */
   static ClusterDisplay ofSections(ClusterState cluster, ImmutableSet<Section> sections) {
     return new ClusterDisplay(
         cluster,
@@ -52,15 +52,15 @@ public final class ClusterDisplay {
         Source.ofFile(ZoneOffset.UTC));
   }
 
-  /** Writes it for people. */
+  /** Writes the status as text for people. */
   public void write(Outline out) {
     writeSections(out, new SummarySection(view, request.sections(), source).write(out));
   }
 
   /**
-   * Writes all but the summary.
+   * Writes all sections but the summary.
    *
-   * @param after whether something stands before
+   * @param after whether earlier output precedes the sections
    */
   void writeSections(Outline out, boolean after) {
     boolean any = after;
@@ -98,14 +98,14 @@ public final class ClusterDisplay {
     return new HistorySection(view, request.sections(), source.moments());
   }
 
-  /** The same for programs. */
+  /** The status as XML, for programs. */
   public ImmutableList<Element> xml() {
     ImmutableList.Builder<Element> parts = ImmutableList.builder();
     new SummarySection(view, request.sections(), source).xml().ifPresent(parts::add);
     return parts.addAll(sectionsXml()).build();
   }
 
-  /** All but the summary. */
+  /** The XML of all sections but the summary. */
   ImmutableList<Element> sectionsXml() {
     ImmutableList.Builder<Element> parts = ImmutableList.builder();
     if (request.has(Section.NODES)) {

@@ -2,11 +2,11 @@ package io.systole.scheduler.display;
 
 /** The optional details of a display. */
 public enum Detail {
-  /** Resources that are not active, too. */
+  /** Shows inactive resources too. */
   INACTIVE,
-  /** Resources below the node that they are on. */
+  /** Lists resources under the node that runs them. */
   BY_NODE,
-  /** How many resources of each agent there are, and not each of them. */
+  /** Shows the number of resources per agent instead of each resource. */
   BRIEF,
   /** Ids of nodes, each instance of clones, and all parts of bundles. */
   FULL,

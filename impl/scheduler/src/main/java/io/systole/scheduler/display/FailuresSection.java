@@ -34,7 +34,7 @@ final class FailuresSection {
         .toList();
   }
 
-  /** A resource need not be usable on each node, but it has to be on one. */
+  /** Whether a probe found the resource unusable here, while some other node can run it. */
   private boolean isHarmless(FailedOperation failure) {
     return failure.entry().foundUnusable()
         && view.cluster().nodes().stream()
@@ -42,7 +42,7 @@ final class FailuresSection {
             .anyMatch(node -> ResourceDisplay.whyUnusable(failure.resource(), node).isEmpty());
   }
 
-  /** The resource by the name that the node knows it by. */
+  /** The resource's name on the node, taken from the entry's operation key. */
   private static String resource(HistoryEntry entry) {
     String end = "_" + entry.operation() + "_" + entry.intervalMillis();
     return entry.key().endsWith(end)
@@ -95,7 +95,7 @@ final class FailuresSection {
     return line.toString();
   }
 
-  /** Empty if there are none. */
+  /** The section as XML; empty if there are no failures to show. */
   Optional<Element> xml() {
     List<FailedOperation> shown = shown();
     return shown.isEmpty()

@@ -2,12 +2,12 @@ package io.systole.scheduler.display;
 
 import io.systole.xml.Element;
 
-/** One {@code <fenced>} element of the fencer in the forms of Pacemaker's tools. */
+/** Converts a {@code <fenced>} element of the fencer to the formats of Pacemaker's tools. */
 public final class FenceEvent {
 
   private FenceEvent() {}
 
-  /** An action as it stands in a sentence. */
+  /** The fencing action as a noun for a sentence, such as "unfencing". */
   public static String action(Element operation) {
     String word = operation.attribute("action", "");
     return switch (word) {
@@ -26,10 +26,10 @@ public final class FenceEvent {
   }
 
   /**
-   * The element {@code <fence_event>}. The tools differ in the two arguments.
+   * Builds a {@code <fence_event>}. The tools pass different values for the two strings.
    *
-   * @param extendedStatus written for a pending operation
-   * @param completed the time of the end, written for all others
+   * @param extendedStatus the extended status, written for a pending operation
+   * @param completed the end time, written for a finished operation
    */
   public static Element xml(Element operation, String extendedStatus, String completed) {
     Element.Builder xml =

@@ -31,7 +31,7 @@ final class FencingSection {
     return sections.containsAll(Section.FENCING);
   }
 
-  /** The latest first. */
+  /** The fencing operations to show, the latest first. */
   private List<Element> operations(boolean complete) {
     List<Element> operations = new ArrayList<>();
     for (Element operation : Lists.reverse(source.fencing().orElseThrow())) {
@@ -79,7 +79,7 @@ final class FencingSection {
     return list.end();
   }
 
-  /** Writes the operations that succeeded and those that are under way, or the latter alone. */
+  /** Writes the successful and the pending operations, or only the pending operations. */
   boolean writeOthers(Outline out, boolean apart) {
     boolean succeeded = sections.contains(Section.FENCING_SUCCEEDED);
     boolean pending = sections.contains(Section.FENCING_PENDING);
@@ -145,7 +145,7 @@ final class FencingSection {
     return source.moments().withZone(finished);
   }
 
-  /** Empty if it was not asked for, or if no operation is known. */
+  /** The section as XML; empty if it was not requested, or if no operation is known. */
   Optional<Element> xml() {
     if (source.fencing().isEmpty() || sections.stream().noneMatch(Section.FENCING::contains)) {
       return Optional.empty();
@@ -158,7 +158,7 @@ final class FencingSection {
                 .withChildren(operations.stream().map(this::xml).toList()));
   }
 
-  /** Only a failure shows its reason here. */
+  /** One operation as XML. Only a failed operation includes its reason. */
   private Element xml(Element operation) {
     return FenceEvent.xml(
         hasFailed(operation) ? operation : operation.without("reason"), "0", moment(operation));

@@ -29,9 +29,9 @@ final class HistorySection {
   /**
    * The history of a resource on one node.
    *
-   * @param resource null if the configuration does not know it
-   * @param failures how often it failed there; may be infinite
-   * @param lastFailure in seconds since 1970; 0 if unknown
+   * @param resource the resource; null if it is not configured
+   * @param failures the fail count on the node; may be infinite
+   * @param lastFailure the time of the last failure in seconds since 1970; 0 if unknown
    */
   private record Memory(
       String id,
@@ -66,7 +66,7 @@ final class HistorySection {
     return NodeState.all(view.cluster().cib()).stream().map(NodeState::element).toList();
   }
 
-  /** The node that a state is of, if it is online and shown. */
+  /** The node of a {@code node_state} element; null unless the node is online and shown. */
   private @Nullable Node node(Element state) {
     for (Node node : view.cluster().nodes()) {
       if (node.id().equals(state.id())) {
@@ -97,7 +97,7 @@ final class HistorySection {
     return memories;
   }
 
-  /** Of a group each member counts for itself, unless the whole group was asked for. */
+  /** Whether the filter hides a resource. A member is shown if it or its group was requested. */
   private boolean isHidden(Resource resource) {
     Resource top = resource.top();
     return top.isGroup()
@@ -160,7 +160,7 @@ final class HistorySection {
     return line.toString();
   }
 
-  /** Empty if there is no node that could have one. */
+  /** The section as XML; empty if no shown node is online. */
   Optional<Element> xml() {
     Element.Builder list = Element.builder("node_history");
     boolean any = false;

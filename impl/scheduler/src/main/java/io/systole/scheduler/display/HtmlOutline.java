@@ -4,7 +4,7 @@ import com.google.common.html.HtmlEscapers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The body of a page: the outermost lists have headings, the others are nested in them. */
+/** Writes an outline as an HTML body. Outermost lists get headings, and the others are nested. */
 public final class HtmlOutline implements Outline {
 
   private final StringBuilder body = new StringBuilder();
@@ -44,11 +44,11 @@ public final class HtmlOutline implements Outline {
     body.append("<p>").append(escaped(words)).append("</p>\n");
   }
 
-  /** Headings keep the parts apart. */
+  /** Writes nothing, because headings separate the sections. */
   @Override
   public void blank() {}
 
-  /** Text as it is written into a page. */
+  /** Escapes text for HTML. */
   public static String escaped(String text) {
     return HtmlEscapers.htmlEscaper().escape(text);
   }

@@ -3,7 +3,7 @@ package io.systole.scheduler.display;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 
-/** How many primitives there are, each instance of a clone for itself, and how many rest. */
+/** The numbers of all, of disabled and of blocked primitives. Each clone instance counts. */
 record InstanceCounts(int all, int disabled, int blocked) {
 
   static InstanceCounts of(ClusterState cluster) {

@@ -1,6 +1,6 @@
 package io.systole.scheduler.display;
 
-/** A list that begins with its first entry, and is not there without one. */
+/** A list whose header is written with its first entry, so an empty list prints nothing. */
 final class LazyList {
 
   private final Outline out;
@@ -19,7 +19,7 @@ final class LazyList {
     this.apart = apart;
   }
 
-  /** Where the next entry is written. */
+  /** Writes the header if necessary, and returns the outline for the next entry. */
   Outline entry() {
     if (!open) {
       if (apart) {

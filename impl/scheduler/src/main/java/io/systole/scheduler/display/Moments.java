@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Writes moments as Pacemaker's tools do. */
+/** Formats timestamps as Pacemaker's tools do. */
 record Moments(ZoneId zone) {
 
   private static final DateTimeFormatter LONG =

@@ -20,7 +20,7 @@ record Names(boolean all, ImmutableSet<String> listed) {
     return all || listed.contains(name);
   }
 
-  /** Whether nothing can be shown: what was asked for is not there. */
+  /** Whether nothing can be shown, because the requested name matches nothing. */
   boolean none() {
     return !all && listed.isEmpty();
   }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The nodes: in lists if there is nothing special about them. */
+/** Shows the nodes. Nodes without a special state are listed together on one line. */
 final class NodesSection {
 
   private final View view;
@@ -66,7 +66,7 @@ final class NodesSection {
     return ResourceDisplay.health(view.cluster(), node);
   }
 
-  /** A node on a line of its own, or with what runs on it. */
+  /** Writes a node on a line of its own; when grouping by node, with its resources. */
   private void alone(Node node, Outline out) {
     String line = kind(node) + " " + view.name(node) + ": " + condition(node);
     if (view.has(Detail.FULL)) {

@@ -2,13 +2,13 @@ package io.systole.scheduler.display;
 
 import java.util.Collection;
 
-/** Headed lists within lists, in whatever form a reader wants them. */
+/** Receives nested lists with headers. Each implementation writes one output format. */
 public interface Outline {
 
   /** Begins a list. */
   void begin(String header);
 
-  /** Begins a list that belongs to what was written last. */
+  /** Begins a list without a header, nested under the last item. */
   void indent();
 
   void end();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The line of one primitive. */
+/** Formats the status line of one primitive. */
 final class PrimitiveText {
 
   private final View view;
@@ -19,12 +19,12 @@ final class PrimitiveText {
     this.view = view;
   }
 
-  /** By its own name, with where it is. */
+  /** Formats a primitive with its own name and its node. */
   String line(Resource resource) {
     return line(ResourceDisplay.name(resource), resource, node(resource), false);
   }
 
-  /** For a list of what is on one node, which is not named again. */
+  /** Formats a primitive without its node, for the list of one node's resources. */
   String lineOnNode(Resource resource) {
     return line(ResourceDisplay.name(resource), resource, null, true);
   }
@@ -70,7 +70,7 @@ final class PrimitiveText {
     return text.map(words -> " (" + words + ")").orElse("");
   }
 
-  /** As in {@code ocf:heartbeat:IPaddr2}. */
+  /** The agent's full name, such as {@code ocf:heartbeat:IPaddr2}. */
   static String agent(Resource resource) {
     String provider = resource.xml().attribute("provider", "");
     return resource.standard()
@@ -79,7 +79,7 @@ final class PrimitiveText {
         + resource.xml().attribute("type", "");
   }
 
-  /** The node to name: where it runs, is being started, or is kept for while its node is away. */
+  /** The node to show: where the resource runs, is locked to, or has a pending operation. */
   static @Nullable Node node(Resource resource) {
     ResourceStatus status = resource.status();
     if (!status.running().isEmpty()) {

@@ -17,7 +17,7 @@ final class ResourceDisplay {
 
   private ResourceDisplay() {}
 
-  /** The nodes' health as far as the cluster heeds it. */
+  /** A node's health. It is always green if the cluster has no health strategy. */
   enum Health {
     GREEN,
     YELLOW,
@@ -50,7 +50,7 @@ final class ResourceDisplay {
         : resource.id();
   }
 
-  /** Whether a display has it: what is gone and what nobody configured is left out. */
+  /** Whether a resource is displayed. Implicit resources and inactive orphans are omitted. */
   static boolean shown(Resource resource) {
     return !resource.implicit() && (!resource.orphan() || active(resource, true));
   }
@@ -66,13 +66,13 @@ final class ResourceDisplay {
     return resource.meta("target-role").flatMap(Role::parse);
   }
 
-  /** A promotable clone's instance that runs and is not promoted is unpromoted. */
+  /** The role to show. A started instance of a promotable clone counts as unpromoted. */
   static Role role(Resource resource) {
     Role role = resource.status().role();
     return role == Role.STARTED && resource.top().promotable() ? Role.UNPROMOTED : role;
   }
 
-  /** Whether a resource, or something in it, is active; with {@code all}, everything in it. */
+  /** Whether any part of a resource is active; with {@code all}, whether every part is. */
   static boolean active(Resource resource, boolean all) {
     if (resource.isPrimitive()) {
       for (Node node : resource.status().running()) {
@@ -92,7 +92,7 @@ final class ResourceDisplay {
     return any && (!all || every);
   }
 
-  /** Where a resource with all its parts is. */
+  /** The nodes on which any part of a resource runs. */
   static Set<Node> places(Resource resource) {
     Set<Node> places = new LinkedHashSet<>();
     collect(resource, places);
@@ -106,7 +106,7 @@ final class ResourceDisplay {
     resource.children().forEach(child -> collect(child, into));
   }
 
-  /** The one node on which a resource is with all its parts. */
+  /** The only node on which parts of a resource run; null for none or several. */
   static @Nullable Node place(Resource resource) {
     Set<Node> places = places(resource);
     return places.size() == 1 ? places.iterator().next() : null;
@@ -153,11 +153,11 @@ final class ResourceDisplay {
         && resource.children().stream().allMatch(ResourceDisplay::allManaged);
   }
 
-  /** Why a probe found that the resource cannot run on the node, or on any. */
+  /** Why a probe found the resource unusable on the node, or on any node if that is null. */
   static Optional<String> whyUnusable(Resource resource, @Nullable Node node) {
     Resource parent = resource.parent();
     if (parent != null && parent.isClone() && resource.anonymousInstance()) {
-      // Which instance was looked for does not matter.
+      // It does not matter which anonymous instance was probed.
       return whyUnusable(parent.children(), node);
     }
     return whyUnusable(List.of(resource), node);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which resources are shown where a display is limited to some names. */
+/** Decides which resources are shown when a display is limited to some names. */
 record ResourceFilter(Names names) {
 
   static final ResourceFilter NONE = new ResourceFilter(Names.ALL);
@@ -17,7 +17,7 @@ record ResourceFilter(Names names) {
     return resource.anonymousInstance() ? resource.configId() : resource.id();
   }
 
-  /** The resource of that name; of instances that share it the first. */
+  /** Finds a resource by name. If instances share the name, returns the first instance. */
   static @Nullable Resource find(ClusterState cluster, String name) {
     Resource exact = cluster.resource(name);
     if (exact != null) {
@@ -31,15 +31,15 @@ record ResourceFilter(Names names) {
     return null;
   }
 
-  /** Whether this very resource was asked for, or all. */
+  /** Whether this resource itself was requested, or all resources were. */
   boolean names(Resource resource) {
     return names.has(name(resource)) || names.has(resource.id());
   }
 
   /**
-   * Whether neither a resource nor anything in it was asked for.
+   * Whether neither a resource nor any of its parts was requested.
    *
-   * @param withParent whether it also counts if what it is part of was asked for
+   * @param withParent whether a request for the enclosing resource counts too
    */
   boolean hides(Resource resource, boolean withParent) {
     if (names(resource)) {
@@ -66,7 +66,7 @@ record ResourceFilter(Names names) {
     return here;
   }
 
-  /** The id of what is cloned. */
+  /** The id of the cloned primitive or group. */
   static String childId(Resource clone) {
     return clone.xml().children().stream()
         .filter(c -> c.is("primitive") || c.is("group"))
@@ -75,7 +75,7 @@ record ResourceFilter(Names names) {
         .orElse("");
   }
 
-  /** All that a replica consists of, in the order in which it is shown. */
+  /** The parts of a replica, in display order. */
   static List<Resource> parts(Replica replica) {
     List<Resource> parts = new ArrayList<>();
     if (replica.address() != null) {

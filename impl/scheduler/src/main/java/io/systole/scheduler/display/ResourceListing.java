@@ -31,7 +31,7 @@ public final class ResourceListing {
     }
   }
 
-  /** The line of a primitive, without where it is. */
+  /** The status line of a primitive, without its node. */
   public String withoutPlace(Resource primitive) {
     return new PrimitiveText(view).lineOnNode(primitive);
   }
@@ -40,7 +40,7 @@ public final class ResourceListing {
     return new ResourceXml(view).write(resource, view.resources());
   }
 
-  /** Whether the cluster heeds the health of nodes, and this one's is red. */
+  /** Whether the cluster has a health strategy, and the node's health is red. */
   public boolean isUnhealthy(Node node) {
     return ResourceDisplay.health(view.cluster(), node) == ResourceDisplay.Health.RED;
   }

@@ -17,7 +17,7 @@ final class ResourceText {
     this.primitives = new PrimitiveText(view);
   }
 
-  /** Writes a resource as far as it was asked for; false if there was nothing to write. */
+  /** Writes the requested parts of a resource. Returns false if nothing was written. */
   boolean write(Resource resource, ResourceFilter filter) {
     if (filter.hides(resource, true)) {
       return false;
@@ -30,7 +30,7 @@ final class ResourceText {
     };
   }
 
-  /** Writes one of those that a node is listed with. */
+  /** Writes a primitive in the list of a node's resources. */
   void writeOnNode(Resource primitive) {
     if (!view.resources().hides(primitive, true) && isListed(primitive)) {
       out.item(primitives.lineOnNode(primitive));
@@ -84,7 +84,7 @@ final class ResourceText {
         + PrimitiveText.inBrackets(view.description(group));
   }
 
-  /** Adds what keeps a collective resource from being managed. */
+  /** Adds the flags "disabled", and "maintenance" or "unmanaged", where they apply. */
   static void addCondition(Resource resource, List<String> flags) {
     if (ResourceDisplay.disabled(resource)) {
       flags.add("disabled");

@@ -18,7 +18,7 @@ final class ResourceXml {
     this.view = view;
   }
 
-  /** A resource as far as it was asked for; empty if there is nothing to write. */
+  /** The requested parts of a resource as XML; empty if there is nothing to write. */
   Optional<Element> write(Resource resource, ResourceFilter filter) {
     if (filter.hides(resource, true)) {
       return Optional.empty();
@@ -31,7 +31,7 @@ final class ResourceXml {
     };
   }
 
-  /** One of those that a node is listed with. */
+  /** A primitive as XML, for the list of a node's resources. */
   static Element writeOnNode(View view, Resource primitive) {
     return new ResourceXml(view).primitive(primitive, primitive.xml().attribute("description"));
   }
@@ -86,7 +86,7 @@ final class ResourceXml {
         continue;
       }
       if (shown++ == 0) {
-        // Those before the first that is shown are not counted.
+        // Members before the first shown member are not counted.
         xml.attribute("number_resources", members.size() - i);
       }
       write(members.get(i), filter).ifPresent(xml::child);

@@ -67,7 +67,7 @@ final class ResourcesSection {
     return view.has(Detail.INACTIVE) ? "No resources" : "No active resources";
   }
 
-  /** Empty if there is no resource that could be shown. */
+  /** The section as XML; empty if there is no resource to show. */
   Optional<Element> xml() {
     ResourceXml writer = new ResourceXml(view);
     Element.Builder list = Element.builder("resources");

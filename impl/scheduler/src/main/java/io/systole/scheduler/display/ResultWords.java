@@ -54,7 +54,7 @@ public final class ResultWords {
     };
   }
 
-  /** As in {@code 1m30s}. */
+  /** Formats a duration, such as {@code 1m30s}. */
   static String ofDuration(long millis) {
     StringBuilder text = new StringBuilder();
     long rest = millis;

@@ -6,17 +6,17 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * Where a status comes from, beside the CIB.
+ * The inputs of a status display besides the CIB.
  *
- * @param live whether it is that of a running cluster
- * @param node the name of the node that was asked, or the empty string
- * @param fencing the fencer's {@code <fenced>} elements, oldest first; empty if it was not asked
- * @param zone for all times that are shown
+ * @param live whether the status comes from a running cluster
+ * @param node the name of the queried node, or the empty string
+ * @param fencing the fencer's {@code <fenced>} elements, oldest first; empty if not queried
+ * @param zone the time zone of all displayed times
  */
 public record Source(
     boolean live, String node, Optional<ImmutableList<Element>> fencing, ZoneId zone) {
 
-  /** A CIB in a file: what a fencer knows may not be of the same cluster. */
+  /** The source for a CIB file. It has no fencing history, which might be another cluster's. */
   public static Source ofFile(ZoneId zone) {
     return new Source(false, "", Optional.empty(), zone);
   }

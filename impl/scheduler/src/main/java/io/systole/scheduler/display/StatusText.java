@@ -15,7 +15,7 @@ public final class StatusText {
   /**
    * Prepares a display.
    *
-   * @param pending whether is shown what is under way
+   * @param pending whether pending operations are shown
    */
   public StatusText(ClusterState cluster, Outline out, boolean pending) {
     this.cluster = cluster;
@@ -39,7 +39,7 @@ public final class StatusText {
     out.end();
   }
 
-  /** Writes what is wrong with the cluster as a whole; false if nothing is. */
+  /** Writes the cluster-wide warnings. Returns false if there are none. */
   public boolean writeWarnings() {
     boolean maintenance = cluster.options().is(ClusterOption.MAINTENANCE_MODE);
     if (maintenance) {

@@ -138,7 +138,7 @@ final class SummarySection {
     return true;
   }
 
-  /** Empty if no part of it was asked for. */
+  /** The summary as XML; empty if none of its parts was requested. */
   Optional<Element> xml() {
     Element.Builder xml = Element.builder("summary");
     if (sections.contains(Section.STACK)) {

@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** The tickets that are known, and those that constraints ask for. */
+/** Shows the tickets in the status, and the tickets that constraints name. */
 final class TicketsSection {
 
   private final ClusterState cluster;
@@ -45,7 +45,7 @@ final class TicketsSection {
     return list.end();
   }
 
-  /** Empty if there are none. */
+  /** The section as XML; empty if there are no tickets. */
   Optional<Element> xml() {
     List<Ticket> tickets = cluster.knownTickets();
     return tickets.isEmpty()

@@ -8,9 +8,9 @@ import io.systole.scheduler.state.Resource;
 import java.util.Optional;
 
 /**
- * A cluster as somebody wants to see it.
+ * A cluster's state, with the details and filters that a display has requested.
  *
- * @param nodes by name
+ * @param nodes the names of the nodes to show
  */
 record View(
     ClusterState cluster, ImmutableSet<Detail> details, Names nodes, ResourceFilter resources) {
@@ -18,7 +18,7 @@ record View(
   /** The feature set shown for a node that is too old to report one. */
   private static final String OLD_FEATURES = "<3.15.1";
 
-  /** All nodes and all resources. */
+  /** A view of all nodes and all resources. */
   static View of(ClusterState cluster, Detail... details) {
     return new View(
         cluster,
@@ -61,7 +61,7 @@ record View(
     return name.toString();
   }
 
-  /** The version of what a node that is up can do; remote nodes have none. */
+  /** The feature set of an online cluster node. Remote nodes have none. */
   static Optional<String> features(Node node) {
     return node.online() && node.expectedUp() && node.isMember()
         ? Optional.of(node.attribute("#feature-set").orElse(OLD_FEATURES))

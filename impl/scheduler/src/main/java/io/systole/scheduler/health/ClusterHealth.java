@@ -22,18 +22,16 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The model of health. Status, console, incidents, metrics and waiting commands all ask it. */
+/** Computes resource health for status, console, incidents, metrics and waiting commands. */
 public final class ClusterHealth {
   private final ClusterState cluster;
   private final WantedInstances wanted;
   private final BiPredicate<Resource, Node> lost;
 
-  /** By the id in the configuration: a resource, or all its instances. */
+  /** The resource, or all its instances, for each id in the configuration. */
   private final Supplier<ImmutableListMultimap<String, Resource>> byId;
 
-  /**
-   * @param cluster with its running operations as pending ones
-   */
+  /** @param cluster the cluster's state, with running operations recorded as pending */
   public ClusterHealth(ClusterState cluster) {
     this(cluster, (_, _) -> false);
   }
@@ -56,9 +54,7 @@ public final class ClusterHealth {
     return of(byId.get().get(id));
   }
 
-  /**
-   * The state of any resource by its id in the configuration. One that does not exist is stopped.
-   */
+  /** The state of the resource with this configured id. An unknown id counts as stopped. */
   public HealthState state(String id) {
     List<Resource> instances = byId.get().get(id);
     HealthState worst =
@@ -79,7 +75,7 @@ public final class ClusterHealth {
         : HealthState.DOWN;
   }
 
-  /** Whether the configuration asks that no part of a resource runs. */
+  /** Whether the configuration requires all parts of a resource to be stopped. */
   public boolean isDisabled(Resource resource) {
     return resource.isPrimitive()
         ? wanted.role(resource) == Role.STOPPED
@@ -87,8 +83,7 @@ public final class ClusterHealth {
   }
 
   /**
-   * Whether {@link #works} counts a primitive for its service. The connection to a guest is no
-   * service.
+   * Whether {@link #works} counts a primitive for its service. A guest's connection does not count.
    */
   public boolean isNeeded(Resource primitive) {
     Resource top = primitive.outermost();
@@ -96,13 +91,14 @@ public final class ClusterHealth {
         && (top.isBundle() ? serving(top).contains(primitive.top()) : !primitive.implicit());
   }
 
-  /** Whether the service of a primitive needs a promoted instance of it. */
+  /** Whether the primitive's service needs a promoted instance. */
   public boolean needsPromotion(Resource primitive) {
     return wanted.role(primitive) == Role.PROMOTED;
   }
 
   /**
-   * A group needs all enabled members, a clone one instance, and a promotable one a promoted one.
+   * Whether a resource provides its service. A group needs all enabled members, a clone one
+   * instance, and a promotable clone one promoted instance.
    */
   public boolean works(Resource resource) {
     return switch (resource.kind()) {
@@ -119,7 +115,7 @@ public final class ClusterHealth {
     };
   }
 
-  /** The containers of a bundle count only if it runs no resource in them. */
+  /** The parts that provide the service: a bundle's content if it has any, else the instances. */
   private static List<Resource> serving(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     return content == null ? collective.instances() : List.of(content);
@@ -172,7 +168,7 @@ public final class ClusterHealth {
         : HealthState.HEALTHY;
   }
 
-  /** A limit of 0 asks for a stop or a demotion, and raises no alarm. */
+  /** Whether too many instances are active or promoted. A limit of 0 raises no alarm. */
   private static boolean isTooMany(List<Resource> instances, int limit) {
     List<Resource> active = instances.stream().filter(one -> copies(one) > 0).toList();
     int promotedMax = instances.getFirst().top().promotedMax();
@@ -183,7 +179,7 @@ public final class ClusterHealth {
                 > promotedMax);
   }
 
-  /** The online nodes of an instance. The two ends of a live migration count as one. */
+  /** The number of online nodes that run an instance. A live migration counts as one node. */
   private static long copies(Resource instance) {
     ResourceStatus status = instance.status();
     long nodes = status.running().stream().filter(Node::online).count();
@@ -202,7 +198,7 @@ public final class ClusterHealth {
                 isLost(instance, node) ? Condition.LOST : condition(status, node)));
   }
 
-  /** A guest node is lost with its container. */
+  /** Whether an instance on a node is lost. A guest node is lost with its container. */
   private boolean isLost(Resource instance, Node node) {
     Optional<Resource> container = Optional.ofNullable(node.connection()).map(Resource::container);
     return !node.online()
@@ -214,7 +210,7 @@ public final class ClusterHealth {
             .isPresent();
   }
 
-  /** The pending start of a connection hides that its node has not answered since a failure. */
+  /** Whether a failed connection is starting again. The pending start hides the node's silence. */
   private boolean isReconnecting(Node node) {
     Resource connection = node.connection();
     return connection != null

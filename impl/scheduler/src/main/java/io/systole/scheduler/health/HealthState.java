@@ -4,18 +4,18 @@ package io.systole.scheduler.health;
 public enum HealthState {
   /** An instance is active on several nodes, or more are active or promoted than allowed. */
   TOO_MANY,
-  /** It should work and does not. */
+  /** The resource should work and does not. */
   DOWN,
-  /** It does not work, and this site lacks its ticket. */
+  /** The resource does not work, and this site lacks its ticket. */
   NO_TICKET,
-  /** It works with fewer instances than wanted. */
+  /** The resource works with fewer instances than wanted. */
   TOO_FEW,
-  /** It is active or promoted although an administrator has asked otherwise. */
+  /** The resource is active or promoted although an administrator has asked otherwise. */
   UNWANTED,
   HEALTHY,
-  /** It is stopped, as an administrator has asked. */
+  /** The resource is stopped, as an administrator has asked. */
   STOPPED,
-  /** Access lists hide its state. */
+  /** Access lists hide the resource's state. */
   UNKNOWN;
 
   /** Whether the state is known to differ from the wanted one. */

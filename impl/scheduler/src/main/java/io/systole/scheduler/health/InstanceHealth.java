@@ -6,10 +6,10 @@ import java.util.stream.Collectors;
 /**
  * The wanted and the actual instances of one primitive.
  *
- * @param service the resource around it that is part of no other one, or the primitive itself
+ * @param service the id of the outermost enclosing resource, or of the primitive itself
  * @param limit how many instances the configuration allows
  * @param wanted how many instances should run
- * @param wantedPromoted how many of them should be promoted
+ * @param wantedPromoted how many instances should be promoted
  * @param instances one entry per instance and node on which it is or may be active
  */
 public record InstanceHealth(
@@ -24,10 +24,10 @@ public record InstanceHealth(
   /** The condition of an instance on its node. */
   public enum Condition {
     WORKS,
-    /** It is being started, stopped, promoted or demoted. */
+    /** The instance is being started, stopped, promoted or demoted. */
     CHANGING,
     FAILED,
-    /** Its node is offline or has to be fenced. */
+    /** The instance's node is offline or has to be fenced. */
     LOST
   }
 
@@ -45,7 +45,7 @@ public record InstanceHealth(
         instances.stream().filter(one -> one.promoted && one.condition == Condition.WORKS).count();
   }
 
-  /** Such as "running with 2 of 3 instances, 1 of 1 promoted". */
+  /** The state as text, such as "running with 2 of 3 instances, 1 of 1 promoted". */
   public String text() {
     return switch (state) {
       case TOO_MANY -> "active too often: on " + places();
@@ -68,7 +68,7 @@ public record InstanceHealth(
     };
   }
 
-  /** Such as "web is down". */
+  /** The state as a sentence, such as "web is down". */
   public String sentence() {
     return resource + " is " + text();
   }

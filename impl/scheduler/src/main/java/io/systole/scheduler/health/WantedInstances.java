@@ -27,7 +27,7 @@ final class WantedInstances {
   private final ClusterState cluster;
   private final boolean stopsAll;
 
-  /** By the outermost resource. */
+  /** The location scores, by the outermost resource. */
   private final Supplier<ImmutableListMultimap<Resource, LocationScores.Entry>> locations;
 
   private final Supplier<Preferences> preferences;
@@ -41,7 +41,7 @@ final class WantedInstances {
     preferences = Suppliers.memoize(() -> Preferences.of(cluster));
   }
 
-  /** Stopped, started, or promoted if some instance of the primitive should be. */
+  /** The wanted role: stopped, started, or promoted if any instance should be promoted. */
   Role role(Resource primitive) {
     Role asked = primitive.meta("target-role").flatMap(Role::parse).orElse(Role.STARTED);
     if (stopsAll || primitive.orphan() || asked == Role.STOPPED) {
@@ -53,9 +53,9 @@ final class WantedInstances {
   }
 
   /**
-   * A clone wants its {@code clone-max}, as far as the nodes outside standby have room. Without
-   * that option it wants only the nodes that its constraints allow, but a promotable one at least
-   * one replica.
+   * The wanted number of instances. For a clone this is {@code clone-max}, as far as the nodes
+   * outside standby have room. Without that option only the nodes that the constraints allow count,
+   * but a promotable clone wants at least one unpromoted instance.
    */
   int count(Resource primitive) {
     Resource clone = primitive.top();
@@ -102,7 +102,7 @@ final class WantedInstances {
         .filter(one -> one.mandatory() && one.dependentRole() != Role.PROMOTED);
   }
 
-  /** On how many nodes the primaries of a resource can be at most. */
+  /** The most nodes on which the primaries of a resource can run. */
   private long mostNodes(Resource dependent) {
     return mandatory(dependent)
         .filter(one -> one.score() > 0 && one.byName())
@@ -120,7 +120,7 @@ final class WantedInstances {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Whether the node runs a resource that this one has to avoid. */
+  /** Whether the node runs a resource that the dependent has to avoid. */
   private boolean isTaken(Resource dependent, Node node) {
     return mandatory(dependent)
         .filter(one -> one.score() < 0)
@@ -132,7 +132,7 @@ final class WantedInstances {
                 .anyMatch(part -> part.status().running().contains(node)));
   }
 
-  /** A ban by hand is no part of the design, so its instance counts as missing. */
+  /** Whether constraints allow the node. Manual bans are ignored: their instances are missing. */
   private boolean allows(Resource service, Node node) {
     DiscoveryTable discovery = preferences.get().discovery();
     if (discovery.isExclusive(service)

@@ -3,9 +3,9 @@ package io.systole.scheduler.preferences;
 import java.util.Set;
 
 /**
- * Where some resources have to end up.
+ * The nodes and roles that some resources have to reach.
  *
- * @param subjects their names on the nodes, and those of the collectives that contain them. A clone
- *     stands for all its parts
+ * @param subjects the resources' names on the nodes, and the names of the collectives that contain
+ *     them. A clone stands for all its parts
  */
 public record Aim(Set<String> subjects, Outcome outcome) {}

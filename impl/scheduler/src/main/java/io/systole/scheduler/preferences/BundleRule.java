@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BundleRule {
 
-  /** How much an instance is drawn to its own replica. */
+  /** The score of an instance on the node of its own replica. */
   private static final int OWN = 500;
 
   private final PreferenceBuilder builder;

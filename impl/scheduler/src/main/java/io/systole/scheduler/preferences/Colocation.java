@@ -5,11 +5,11 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
 /**
- * Where {@code dependent} goes depends on where {@code primary} is.
+ * A colocation: the node of {@code dependent} depends on the node of {@code primary}.
  *
  * @param attribute the node attribute that must be equal, {@code #uname} for the same node
- * @param influence whether the dependent's wishes count for an active primary
- * @param explicit whether the administrator wrote it
+ * @param influence whether the dependent's preferences count for an active primary
+ * @param explicit whether the administrator wrote the constraint
  */
 public record Colocation(
     String id,

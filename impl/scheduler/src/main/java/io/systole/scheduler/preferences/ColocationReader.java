@@ -104,10 +104,10 @@ final class ColocationReader {
       Member one = members.get(i - 1);
       Member next = members.get(i);
       if (score > 0) {
-        // Like a group, each is where the one before it is; a listed set is the other way round.
+        // As in a group, each member depends on the previous member. A listed set is reversed.
         add(constraint, reversed ? one : next, reversed ? next : one, score);
       } else {
-        // That no two be together takes a constraint for each two.
+        // Keeping all members apart needs one constraint per pair.
         for (int j = 0; j < i; j++) {
           add(constraint, members.get(i), members.get(j), score);
         }
@@ -115,7 +115,7 @@ final class ColocationReader {
     }
   }
 
-  /** The first set depends on the second one. */
+  /** Colocates two sets: the first set depends on the second. */
   private void join(Element constraint, Element first, Element second, int score) {
     List<Member> dependents = members(first);
     List<Member> primaries = members(second);

@@ -41,7 +41,7 @@ final class ContainerRule {
     }
   }
 
-  /** A guest's machine does not run on a node that is a guest itself. */
+  /** Bans a guest node's container from all remote and guest nodes. */
   private void keepOffRemoteNodes(Resource container) {
     for (Node node : builder.cluster.nodes()) {
       if (node.connection() != null && builder.scores.get(container.index()).has(node.index())) {
@@ -50,7 +50,7 @@ final class ContainerRule {
     }
   }
 
-  /** The connection to the node that a container is, if it is one. */
+  /** The connection resource of a container that is a node; else null. */
   private static @Nullable Resource connection(Resource container) {
     if (container.isConnection()) {
       return container;
@@ -77,7 +77,7 @@ final class ContainerRule {
     }
   }
 
-  /** The connection to a container on a remote node is on that node's own host. */
+  /** Optional for a nested connection, which runs on the host of the remote node's connection. */
   private static int score(Resource resource) {
     return resource.maybeNested() ? NESTED : Score.INFINITY;
   }

@@ -7,12 +7,12 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Where resources are looked for. */
+/** The {@code resource-discovery} mode of each resource on each node: where to probe. */
 public final class DiscoveryTable {
 
   private final Map<Resource, Map<Node, Discovery>> modes = new LinkedHashMap<>();
 
-  /** By the resource's index. */
+  /** Marks the resources with exclusive discovery, by the resource's index. */
   private final BitSet exclusive = new BitSet();
 
   DiscoveryTable() {}

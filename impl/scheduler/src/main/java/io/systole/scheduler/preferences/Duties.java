@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored duties that bind a live plan. They hold for a family until all are done, or until its
- * {@link Grounds} change. Meanwhile its resources go where the first plan has sent them.
+ * The stored duties that bind a live plan. They bind a family until all are done, or until the
+ * family's {@link Grounds} change. Meanwhile its resources go where the first plan has sent them.
  *
  * <p>Spec: {@code Binding} of Duties.
  */
@@ -40,7 +40,7 @@ public final class Duties {
 
   private final SetMultimap<String, Duty> binding = LinkedHashMultimap.create();
 
-  /** By the member that stands for their family. */
+  /** The open duties, by the member that represents their family. */
   private final ListMultimap<Resource, Duty> open =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -57,7 +57,7 @@ public final class Duties {
   private final Set<String> cleanups = new LinkedHashSet<>();
   private final Map<String, Integer> places = new LinkedHashMap<>();
 
-  /** A duty with its subjects. */
+  /** A duty with its resource and node resolved. */
   public record Step(Resource resource, Duty.Kind task, Node node) {}
 
   private Duties() {}
@@ -84,7 +84,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The same duties, and goals as if there were some for the subjects of an aim. */
+  /** The stored duties, plus goals for the subjects of an aim, as if these had duties too. */
   static Duties towards(ClusterState cluster, Preferences preferences, Aim aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
@@ -98,7 +98,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The names of the resources in the families of these steps, unless duties bind them. */
+  /** The names of the resources in these steps' families, except families bound by duties. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -117,7 +117,7 @@ public final class Duties {
         .orElse(ImmutableList.of());
   }
 
-  /** Whether the last plan has ended, and has asked for this one. */
+  /** Whether this plan is a review: the last plan has ended, and has requested a new plan. */
   public static boolean isReview(ClusterState cluster) {
     return stored(cluster).stream()
         .anyMatch(one -> one.task() == Duty.Kind.REVIEW && one.grounds().isEmpty());
@@ -174,7 +174,7 @@ public final class Duties {
     return !open.isEmpty();
   }
 
-  /** The {@link #family families} whose open starts and promotions are all part of a result. */
+  /** The {@link #family families} whose open starts and promotions {@code planned} includes. */
   public Set<Resource> servedBy(Outcome planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
@@ -192,7 +192,7 @@ public final class Duties {
         && openIds.contains(Duty.id(primitive.nameOnNodes(), task.word(), node.name()));
   }
 
-  /** Whether an earlier plan has put off clearing the failures of a primitive on a node. */
+  /** Whether an earlier plan has postponed clearing the failures of a primitive on a node. */
   public boolean owesCleanup(Resource primitive, Node node) {
     return !cleanups.isEmpty()
         && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Kind.CLEAR.word(), node.name()));
@@ -208,12 +208,12 @@ public final class Duties {
     return families.containsKey(resource);
   }
 
-  /** One member that stands for the family of a resource. */
+  /** The member that represents the family of a resource. */
   public Resource family(Resource resource) {
     return families.getOrDefault(resource, resource);
   }
 
-  /** Whether the recovery has started a primitive where it runs, and goes on with others. */
+  /** Whether a still unfinished recovery has started the primitive on its current node. */
   public boolean hasStarted(Resource primitive) {
     Node node = primitive.status().onlyRunning();
     return node != null
@@ -231,7 +231,7 @@ public final class Duties {
     return families.containsKey(primitive) && place(primitive, task, node) >= 0;
   }
 
-  /** Whether the recovery has a stop of a resource or of a part of it. */
+  /** Whether the recovery includes a stop of the resource or of any of its parts. */
   public boolean stops(Resource resource) {
     return resource
         .primitives()
@@ -240,8 +240,8 @@ public final class Duties {
   }
 
   /**
-   * The place of a duty among the stored ones, or -1. Those of a clone are in the order of the
-   * numbers that its instances had in the first plan.
+   * The index of a duty among the stored duties, or -1. A clone's duties are sorted by the numbers
+   * that its instances had in the first plan.
    */
   public int place(Resource primitive, Duty.Kind task, Node node) {
     return places.isEmpty()
@@ -253,7 +253,7 @@ public final class Duties {
     return places.getOrDefault(duty.id(), -1);
   }
 
-  /** The node to which a primitive, or an instance that is a group, has been sent. */
+  /** The node to which a recovery sends a primitive, or an instance that is a group. */
   public Optional<Node> goal(Resource resource) {
     return goals.getOrDefault(resource, Optional.empty());
   }
@@ -276,7 +276,7 @@ public final class Duties {
             .isPresent();
   }
 
-  /** Whether a stop or demotion was owed, and is the last call on its node by now. */
+  /** Whether an owed stop or demotion has succeeded, and is the last call on its node. */
   public boolean hasDone(Resource primitive, Task task, Node node) {
     return binding.get(primitive.nameOnNodes()).stream()
         .filter(duty -> duty.task().word().equals(task.word()))
@@ -287,12 +287,12 @@ public final class Duties {
                 .isPresent());
   }
 
-  /** The stops whose place a fencing has taken. */
+  /** The owed stops that a fencing has replaced. */
   public List<Step> fenced() {
     return fenced;
   }
 
-  /** Whether a stop is owed, and no start. */
+  /** Whether the resource is owed a stop, and no start. */
   public boolean ends(Resource resource) {
     return goals.containsKey(resource) && goal(resource).isEmpty();
   }
@@ -310,7 +310,7 @@ public final class Duties {
     return undoing.containsEntry(primitive, task);
   }
 
-  /** Names the last call on a node that was not a recurring one; empty if there is none. */
+  /** Identifies the last non-recurring call on a node; empty if there is none. */
   public static String lastCall(Resource primitive, Node node) {
     return primitive.status().lastCall(node).map(HistoryEntry::call).orElse("");
   }
@@ -368,7 +368,8 @@ public final class Duties {
   }
 
   /**
-   * A call after the planned one shows that the instance has been restarted or promoted again.
+   * Whether a duty is still open. A call after the planned call shows that the instance has been
+   * restarted or promoted again.
    *
    * @param owner the instance that has the history on the duty's node
    */
@@ -405,7 +406,7 @@ public final class Duties {
     return primitive.status().role() == Role.PROMOTED;
   }
 
-  /** The resource in a replica has no choice of a node. */
+  /** Sets the goal of a family member. A replica's parts get none: their node is fixed. */
   private void send(ClusterState cluster, Resource member, Outcome outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
@@ -423,7 +424,7 @@ public final class Duties {
     }
   }
 
-  /** An instance keeps its node if it can. Those that migrate take their targets first. */
+  /** Distributes nodes among instances. Each keeps its node if it can; migrating ones pick next. */
   private void share(Collection<Resource> instances, List<Node> nodes, Outcome outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
@@ -450,7 +451,7 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // It must not take the place of an instance that the recovery or an aim stops.
+        // The instance must not take the node of an instance that the recovery or an aim stops.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -460,7 +461,7 @@ public final class Duties {
     return running(instance).anyMatch(node -> binds(instance, Duty.Kind.MIGRATE, node));
   }
 
-  /** An inactive resource without duties is left to the assignment. */
+  /** Records a goal. An inactive resource without duties is left to the assignment. */
   private void sendTo(Resource resource, Optional<Node> node, Outcome outcome) {
     Optional<Node> goal =
         node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
@@ -471,7 +472,7 @@ public final class Duties {
     }
   }
 
-  /** The starts of an ordered clone keep their order, since their nodes come in that order. */
+  /** A resource's goal nodes, in the order of the owed starts, as an ordered clone needs. */
   private List<Node> nodes(ClusterState cluster, Resource resource, Outcome outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(

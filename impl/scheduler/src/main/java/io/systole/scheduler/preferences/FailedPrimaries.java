@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 
 /**
  * Finds the instances with {@code hold-failed-primary} that have failed in the promoted role. A
- * fencing erases that role from the history, so each such primary has the duty to resign. It has
- * failed if it ends without that.
+ * fencing erases that role from the history, so each such promoted instance has a duty to resign.
+ * An instance that ends without resigning has failed.
  *
  * <p>Spec: {@code Plan} of Holds.
  */
 public final class FailedPrimaries {
 
-  /** In place of the last call: the instance has yet to be promoted. */
+  /** Stored in place of a duty's last call while the instance has yet to be promoted. */
   private static final String PLANNED = "planned";
 
   private final ClusterState cluster;
@@ -60,14 +60,14 @@ public final class FailedPrimaries {
     return List.copyOf(found.owed.values());
   }
 
-  /** The duty that begins with a planned promotion. */
+  /** The duty to resign that begins with a planned promotion. */
   public static Optional<Duty> ofPromotion(Resource instance, Node node) {
     return Optional.of(instance)
         .filter(one -> applies(one) && NodeName.isValid(node.name()))
         .map(one -> resignation(one, node, PLANNED));
   }
 
-  /** Each hold counts at once, and later by its constraint. */
+  /** Bans a clone from each node with a hold at once. Later the hold's constraint does so. */
   static void ban(PreferenceBuilder builder) {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
@@ -80,7 +80,7 @@ public final class FailedPrimaries {
     }
   }
 
-  /** An administrator may change the role of an unmanaged instance by hand. */
+  /** Whether the option applies. Not if unmanaged: an administrator may change the role by hand. */
   private static boolean applies(Resource instance) {
     return instance.top().promotable()
         && Values.bool(instance.meta(ResourceOption.HOLD_FAILED_PRIMARY.word()), false)
@@ -93,7 +93,7 @@ public final class FailedPrimaries {
         continue;
       }
       boolean promoted = instance.status().role() == Role.PROMOTED;
-      // A cluster node may still return. No history shows the fencing of another node.
+      // A cluster node may still return. No history shows the fencing of a remote or guest node.
       boolean lost = !node.isMember() && node.unclean() && !node.unseen();
       if (hasFailed(instance, node) || (promoted && lost)) {
         hold(instance.top(), node);
@@ -155,7 +155,7 @@ public final class FailedPrimaries {
     }
   }
 
-  /** A refresh leaves the claim, and a fencing ends it. No probe may come to show that. */
+  /** Whether a fencing has ended the claim; a refresh would leave it. No probe may follow. */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)
         && cluster
@@ -171,7 +171,7 @@ public final class FailedPrimaries {
             .isPresent();
   }
 
-  /** A failed call shows no other role. */
+  /** Whether a call leaves the instance promoted. A failed call proves no other role. */
   private static boolean showsPromoted(OperationRecord call) {
     return call.task() == Task.PROMOTE
         || !call.isDone()
@@ -182,7 +182,7 @@ public final class FailedPrimaries {
     return NodeState.of(cluster.cib(), node.name());
   }
 
-  /** The scheduler skips the histories of some nodes, and those that only show an absence. */
+  /** The last call, read from XML: the scheduler skips some nodes' histories, and absences. */
   private static Optional<OperationRecord> lastCall(Optional<NodeState> state, String resource) {
     return state
         .flatMap(one -> one.element().at("lrm", "lrm_resources"))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts resources into families. Constraints, collectives and remote nodes tie the members of a
- * family together, so a cause for one of them is a cause for all.
+ * family together, so a reason to replan one member is a reason to replan all.
  */
 public final class Families {
   private final ClusterState cluster;
@@ -26,7 +26,7 @@ public final class Families {
   /**
    * One family with duties.
    *
-   * @param members with all their parts
+   * @param members the family's resources, with all their parts
    */
   record Family(List<Resource> members, List<Duty> duties) {}
 
@@ -35,14 +35,14 @@ public final class Families {
     this.heads = IntStream.range(0, cluster.resources().size()).toArray();
   }
 
-  /** The families that the configuration and the present nodes make. */
+  /** Builds the families from the configuration and from where the resources run. */
   public static Families of(ClusterState cluster, Preferences preferences) {
     Families families = new Families(cluster);
     families.tieByConfiguration(preferences);
     return families;
   }
 
-  /** The member that stands for the family of a resource. */
+  /** The member that represents the family of a resource. */
   public Resource representative(Resource member) {
     return cluster.resources().get(head(member));
   }

@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Digests the facts for which a family's recovery was planned. The steps of that recovery change
- * none of them, so a different digest means a cause to decide anew.
+ * Computes a digest of the facts on which a family's recovery was planned. The steps of that
+ * recovery change none of these facts, so a different digest is a reason to decide anew.
  */
 final class Grounds {
   private final Preferences preferences;
@@ -78,7 +78,10 @@ final class Grounds {
     return Digest.of(String.join("\n", facts).getBytes(UTF_8)).toString();
   }
 
-  /** The recovery itself fences nodes, lets them leave, and connects remote nodes. */
+  /**
+   * Whether a node counts for the digest. Skips the states that the recovery itself changes: it
+   * fences nodes, lets them leave, and connects remote nodes.
+   */
   static boolean isUsable(Node node) {
     return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
   }
@@ -92,7 +95,7 @@ final class Grounds {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // Which instance is the surplus one depends on those that run.
+    // Surplus instances add no further facts: which are surplus depends on which ones run.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -113,7 +116,7 @@ final class Grounds {
   }
 
   private void scores(Resource member, Consumer<Object> fact) {
-    // An unmanaged instance is tied to its node only while it is not a surplus one.
+    // Skip the score that pins an unmanaged instance: a surplus instance does not have it.
     scores.get(member).stream()
         .filter(one ->
             member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())
@@ -129,9 +132,7 @@ final class Grounds {
     }
   }
 
-  /**
-   * The plan itself erases the failures that it clears, and those of a remote node that it fences.
-   */
+  /** Adds the failures, except those that the plan erases by a cleanup or a remote fencing. */
   private void failures(Resource member, Consumer<Object> fact) {
     member
         .status()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Nodes whose health attributes are bad are less liked (Pacemaker Explained, "Node health"). */
+/** Adds each node's health to the resources' scores (Pacemaker Explained, "Node health"). */
 public final class HealthRule {
 
   private final Options options;

@@ -91,7 +91,7 @@ final class LocationReader {
     apply(constraint.id(), resource, role, scores, mode);
   }
 
-  /** A group's scores count for its first member; the others follow that one. */
+  /** Applies a constraint recursively. In a group only the first member gets the scores. */
   private void apply(String id, Resource resource, Role role, Scores scores, Discovery mode) {
     if (role != Role.UNKNOWN) {
       builder.roleLocations.put(resource, new Preferences.LocationForRole(id, role, scores));
@@ -126,7 +126,7 @@ final class LocationReader {
       if (!scores.has(node.index())) {
         continue;
       }
-      // In a container nothing has a place but what its bundle is for, whatever is asked.
+      // Only a bundle's own parts may run on a replica's node, whatever the constraint's score.
       boolean closed = node.isReplica() && !resource.inReplica();
       int score = closed ? -Score.INFINITY : scores.get(node.index());
       builder.scores.get(resource.index()).add(node.index(), score);
@@ -138,8 +138,8 @@ final class LocationReader {
   }
 
   /**
-   * A remote node keeps its resources when all cluster nodes lose their status. Only a probe finds
-   * them again, so a constraint that lets a resource run there does not forbid the probe.
+   * Whether a resource must be probed despite {@code resource-discovery=never}. A remote node keeps
+   * its resources when all cluster nodes lose their status, and only a probe finds them again.
    */
   private boolean mayRunUnseen(Node node, int score) {
     return builder.cluster.origin() == Origin.LIVE && node.isRemote() && score >= 0;

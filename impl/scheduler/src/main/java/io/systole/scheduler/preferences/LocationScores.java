@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The scores that location constraints give, for displays. It does not add them up. */
+/** Lists the individual scores of location constraints, for displays. It does not add them up. */
 public final class LocationScores {
 
   private final ClusterState cluster;
@@ -23,8 +23,8 @@ public final class LocationScores {
   /**
    * The score of one resource on one node.
    *
-   * @param id of the constraint, or of its rule
-   * @param promoted whether it counts only for the promoted role
+   * @param id the id of the constraint, or of its rule
+   * @param promoted whether the score counts only for the promoted role
    */
   public record Entry(String id, Resource resource, Node node, int score, boolean promoted) {}
 
@@ -33,7 +33,7 @@ public final class LocationScores {
     this.lookup = new Lookup(cluster);
   }
 
-  /** In the order of the constraints. */
+  /** All entries, in the order of the constraints. */
   public static List<Entry> of(ClusterState cluster) {
     LocationScores scores = new LocationScores(cluster);
     List<Entry> entries = new ArrayList<>();

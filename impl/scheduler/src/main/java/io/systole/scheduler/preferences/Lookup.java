@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what constraints name. */
+/** Resolves the ids in constraints (resources, tags, templates) to resources. */
 public final class Lookup {
 
   private final ClusterState cluster;
@@ -22,7 +22,7 @@ public final class Lookup {
     }
   }
 
-  /** The resource of that id; what is cloned is meant as its clone. */
+  /** The resource with this id. The id of a cloned resource resolves to its clone. */
   @Nullable Resource resource(String id) {
     Resource exact = cluster.resource(id);
     if (exact != null) {
@@ -32,12 +32,12 @@ public final class Lookup {
     return cloned == null ? null : cloned.top();
   }
 
-  /** Whether an id is that of a tag or template and not of a resource. */
+  /** Whether an id names a tag or template, and not a resource. */
   boolean severalBy(String id) {
     return resource(id) == null && cluster.tags().containsKey(id);
   }
 
-  /** The resources that an id means: one, or the members of a tag or template. */
+  /** The resource with this id, or the members of the tag or template with this id. */
   public ImmutableList<Resource> resources(String id) {
     Resource one = resource(id);
     if (one != null) {

@@ -29,7 +29,7 @@ final class MembershipRule {
     }
   }
 
-  /** Each member goes where the one before it is. */
+  /** Colocates each member of a group with the previous member. */
   private void chain(Resource group) {
     Resource previous = null;
     for (Resource member : group.children()) {

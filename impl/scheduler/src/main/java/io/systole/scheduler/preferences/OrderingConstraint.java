@@ -5,14 +5,14 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
-/** That one end's action comes before the other end's, and what that means for both. */
+/** An ordering of two actions, with the relations by which each action affects the other. */
 public record OrderingConstraint(String id, End first, End then, ImmutableSet<Relation> relations) {
 
   /**
-   * One end of an ordering: a task of a resource, or a point in time that has only a name.
+   * One end of an ordering: a task of a resource, or a named point in time.
    *
-   * @param resource null for a point in time
-   * @param needed for a point in time: how many actions before it must be possible
+   * @param resource the resource; null for a point in time
+   * @param needed for a point in time: how many of the preceding actions must be runnable
    */
   public record End(@Nullable Resource resource, String operation, int needed) {
 

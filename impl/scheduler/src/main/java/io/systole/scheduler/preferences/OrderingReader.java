@@ -139,7 +139,7 @@ final class OrderingReader {
     return Values.bool(constraint.attribute("require-all"), true) ? 0 : 1;
   }
 
-  /** As many of a clone's instances as are needed make then possible. */
+  /** Makes {@code then} runnable once {@code needed} instances of the clone can do the task. */
   private void requireSome(
       Element constraint,
       Resource clone,

@@ -10,7 +10,7 @@ import io.systole.scheduler.state.Role;
 
 /**
  * The state of a family after all its duties. It is the same at each step of the recovery. Both
- * tables have the nodes in lower case, by the names of the primitives.
+ * tables map the name of a primitive to node names in lower case.
  */
 public record Outcome(SetMultimap<String, String> active, SetMultimap<String, String> promoted) {
 
@@ -48,7 +48,7 @@ public record Outcome(SetMultimap<String, String> active, SetMultimap<String, St
     }
   }
 
-  /** False for a start or promotion whose result is missing here. */
+  /** Whether this outcome has the result of a start or promotion. True for other duties. */
   boolean includes(Duty duty) {
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());

@@ -29,7 +29,7 @@ final class PreferenceBuilder {
   final List<OrderingConstraint> orderings = new ArrayList<>();
   final DiscoveryTable discovery = new DiscoveryTable();
 
-  /** The places of the contributions that the steps of a plan may change. */
+  /** The indices of the contributions that the steps of a plan may change. */
   final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
@@ -88,7 +88,7 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // It was a node as others are before it turned out that it is in a container.
+      // The node counted as an ordinary node until the bundle showed it to be in a container.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);
@@ -111,12 +111,12 @@ final class PreferenceBuilder {
     return bundle != null && resource.index() < bundle.index();
   }
 
-  /** The connection to a guest is wherever the guest is, which alone has to be allowed there. */
+  /** A guest's connection follows its container, so only the container must be allowed. */
   private static boolean goesWithContainer(Resource resource) {
     return resource.isConnection() && resource.container() != null;
   }
 
-  /** Adds to a score of a resource and of all that it contains. */
+  /** Adds to the score of a resource and of all its parts on a node. */
   void add(Resource resource, Node node, int score, String element, String reason) {
     scores.get(resource.index()).add(node.index(), score);
     contributions.add(new Contribution(resource, node, score, element, reason));

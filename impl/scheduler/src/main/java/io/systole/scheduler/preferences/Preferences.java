@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 public final class Preferences {
 
-  /** Whether a resource is looked for on a node where it is not known to be. */
+  /** The {@code resource-discovery} mode: whether a resource is probed on a node. */
   public enum Discovery {
     ALWAYS,
     NEVER,
@@ -66,12 +66,12 @@ public final class Preferences {
     return new PreferenceBuilder(cluster).build(Optional.empty());
   }
 
-  /** The same, but resources go to the nodes of an outcome wherever they may run there. */
+  /** Like {@code of}, but resources go to the aim's nodes wherever they may run there. */
   public static Preferences towards(ClusterState cluster, Aim aim) {
     return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
 
-  /** A resource's own scores, of which the caller gets a copy. */
+  /** A copy of a resource's own scores. */
   public Scores scores(Resource resource) {
     return scores.get(resource.index()).copy();
   }
@@ -85,8 +85,8 @@ public final class Preferences {
   }
 
   /**
-   * A resource's own scores, to which for a later member of a group what is asked of the whole
-   * group is added, which otherwise only the first member knows.
+   * A resource's own scores. For a later member of a group, adds the location scores of the whole
+   * group, which otherwise only the first member has.
    */
   public Scores withGroupLocations(Resource member, Scores own) {
     Resource group = member.parent();
@@ -140,7 +140,7 @@ public final class Preferences {
     return ofPrimaries;
   }
 
-  /** When, in seconds since the epoch, time alone will change what is asked for; 0 if never. */
+  /** When time alone next changes the preferences, in seconds since the epoch; 0 if never. */
   public long recheckBy() {
     return recheckBy;
   }

@@ -9,8 +9,8 @@ import io.systole.xml.Element;
 import java.util.Arrays;
 
 /**
- * The next moment at which time alone will make something else of the configuration (Pacemaker
- * Explained, "Time-based rules"), so that all has to be decided anew.
+ * Finds the next moment at which time alone changes the meaning of the configuration (Pacemaker
+ * Explained, "Time-based rules"). A new plan is needed then.
  */
 final class RecheckTime {
 
@@ -37,7 +37,7 @@ final class RecheckTime {
     }
   }
 
-  /** Notes the rules of all sets of attributes, and the pauses of monitors. */
+  /** Records the next changes of the rules in attribute sets, and the ends of monitor pauses. */
   void noteSets() {
     cluster.resources().forEach(resource -> note(resource.pausedUntil()));
     if (dated) {
@@ -59,7 +59,7 @@ final class RecheckTime {
     }
   }
 
-  /** In seconds since the epoch; 0 if nothing will change by itself. */
+  /** The next moment in seconds since the epoch; 0 if time alone changes nothing. */
   long epochSeconds() {
     return earliest;
   }

@@ -1,51 +1,48 @@
 package io.systole.scheduler.preferences;
 
-/**
- * The ways in which an ordering of two actions, first and then, passes a change of one to the
- * other.
- */
+/** How an ordering passes a change between its actions {@code first} and {@code then}. */
 public enum Relation {
-  /** Only an order: neither action is made necessary or impossible. */
+  /** Only a sequence: neither action becomes necessary or impossible. */
   ORDERED(0),
-  /** Holds only if first cannot be part of a live migration. */
+  /** Applies only if {@code first} cannot be part of a live migration. */
   IF_FIRST_UNMIGRATABLE(1),
-  /** If then must run, so must first. */
+  /** If {@code then} must run, so must {@code first}. */
   THEN_IMPLIES_FIRST(2),
-  /** If first must run, so must then. */
+  /** If {@code first} must run, so must {@code then}. */
   FIRST_IMPLIES_THEN(3),
-  /** If then must run for a promoted instance, so must first. */
+  /** If {@code then} must run for a promoted instance, so must {@code first}. */
   PROMOTED_THEN_IMPLIES_FIRST(4),
-  /** First can run only if then can, and can be part of a live migration. */
+  /** {@code first} can run only if {@code then} can run and be part of a live migration. */
   UNMIGRATABLE_THEN_BLOCKS(5),
-  /** Then can run only if first can. */
+  /** {@code then} can run only if {@code first} can. */
   UNRUNNABLE_FIRST_BLOCKS(6),
-  /** If first cannot run, then is a real action and no mere notion. */
+  /** If {@code first} cannot run, {@code then} is a real action instead of a pseudo-action. */
   FIRST_ELSE_THEN(7),
-  /** If first must run, then is shown in the graph. */
+  /** If {@code first} must run, {@code then} is shown in the graph. */
   FIRST_IMPLIES_THEN_GRAPHED(8),
-  /** If then must run, first is shown in the graph. */
+  /** If {@code then} must run, {@code first} is shown in the graph. */
   THEN_IMPLIES_FIRST_GRAPHED(9),
-  /** First is the probe of a connection inside of what then probes. */
+  /** {@code first} starts a bundle's container, and {@code then} probes its connection. */
   NESTED_REMOTE_PROBE(10),
-  /** If first must run, so must then on the same node. */
+  /** If {@code first} must run, so must {@code then} on the same node. */
   FIRST_IMPLIES_SAME_NODE_THEN(11),
-  /** First is the stop in the middle of a restart that ends with then. */
+  /** {@code first} is the stop in the middle of a restart that ends with {@code then}. */
   INTERMEDIATE_STOP(12),
-  /** Holds only on one and the same node. */
+  /** Applies only if both actions are on the same node. */
   IF_ON_SAME_NODE(13),
-  /** Holds only on one node or towards one migration target. */
+  /** Applies only if both actions have the same node or migration target. */
   IF_ON_SAME_NODE_OR_TARGET(14),
-  /** Holds only if first must run on the node of then. */
+  /** Applies only if {@code first} must run on the node of {@code then}. */
   IF_REQUIRED_ON_SAME_NODE(15),
-  /** Holds also between a guest and its host. */
+  /** Applies also between a guest and its host. */
   GUEST_ALLOWED(16),
-  /** If then must run, first is dropped. */
+  /** If {@code then} must run, {@code first} is dropped. */
   THEN_CANCELS_FIRST(17),
-  /** Then needs a number of actions like first. */
+  /** {@code then} needs a minimum number of runnable actions like {@code first}. */
   MIN_RUNNABLE(18),
-  /** One at a time, in any order. */
+  /** The actions run one at a time, in any order. */
   SERIALIZE(19),
-  /** The constraint has no inverse for the way down. */
+  /** The constraint has no inverse ordering for stops and demotions. */
   ASYMMETRIC(20),
   /** Makes {@code then} wait for {@code first} unconditionally. Both are in the graph. */
   AWAITED(21);
@@ -56,7 +53,7 @@ public enum Relation {
     this.bit = 1 << position;
   }
 
-  /** This relation in a set of bits. */
+  /** The bit of this relation in a bit mask. */
   public int bit() {
     return bit;
   }

@@ -9,12 +9,12 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 
 /**
- * Estimates whether a family could start or promote more after its duties. Only a fresh plan knows,
- * so such a family gets its review without waiting for other families.
+ * Estimates whether a family could start or promote more instances after its duties. Only a fresh
+ * plan can decide that, so the family then gets its review without waiting for other families.
  */
 record Room(ClusterState cluster, Preferences preferences, Outcome outcome) {
   boolean isLeftIn(Families.Family family) {
-    // A stop frees a place. An unmanaged member blocks a start only during a restart.
+    // A stop frees capacity. An unmanaged member blocks a start only during a restart.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

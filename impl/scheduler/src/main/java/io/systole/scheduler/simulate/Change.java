@@ -6,20 +6,20 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Locale;
 
-/** One line of the transition summary: what becomes of a resource, or of a node. */
+/** One line of the transition summary: the planned change of a resource or a node. */
 public sealed interface Change {
 
   /** The line of a text display. */
   String text(Widths widths);
 
-  /** A sentence for people. The reason of a resource's change is a clause, and not a phrase. */
+  /** The change as a sentence. A resource's reason follows "because", so it must be a clause. */
   default String plainText() {
     return text(new Widths(0, 0));
   }
 
   Element xml();
 
-  /** Columns that hold the longest entry. */
+  /** The column widths that fit the longest entries. */
   record Widths(int resource, int details) {
 
     private static final int LEAST = 5;
@@ -42,7 +42,7 @@ public sealed interface Change {
   /**
    * The fencing of a node.
    *
-   * @param action such as {@code reboot}
+   * @param action the fencing action, such as {@code reboot}
    * @param container the resource that runs a guest node, or the empty string
    */
   record OfNode(String action, String node, String container, String reason) implements Change {
@@ -71,10 +71,10 @@ public sealed interface Change {
   /**
    * A planned change of a resource.
    *
-   * @param name the resource without the number of an anonymous instance
-   * @param from the node on which it is, or the empty string
-   * @param to the node on which it shall be, or the empty string
-   * @param reason in plain words, or the empty string
+   * @param name the resource's id without the number of an anonymous instance
+   * @param from the current node, or the empty string
+   * @param to the planned node, or the empty string
+   * @param reason the reason in plain words, or the empty string
    */
   record OfResource(
       String verb,
@@ -88,7 +88,7 @@ public sealed interface Change {
       boolean blocked)
       implements Change {
 
-    /** Where and in which role, before and after, as far as these differ. */
+    /** The nodes and roles before and after the change, as far as they differ. */
     String details() {
       boolean sameRole = role == nextRole;
       boolean sameNode = !from.isEmpty() && from.equals(to);
@@ -129,7 +129,7 @@ public sealed interface Change {
           + (blocked ? " (blocked)" : "");
     }
 
-    /** Such as "Move web from node1 to node2", or "Recover db on node1 (promoted)". */
+    /** The change as text: "Move web from node1 to node2", "Recover db on node1 (promoted)". */
     public String deed() {
       boolean moves = !from.isEmpty() && !to.isEmpty() && !from.equals(to);
       boolean promoted =
@@ -141,7 +141,7 @@ public sealed interface Change {
           + (promoted ? " (promoted)" : "");
     }
 
-    /** The same change for another reason. */
+    /** A copy with another reason. */
     public OfResource because(String other) {
       return new OfResource(verb, resource, name, from, to, role, nextRole, other, blocked);
     }

@@ -15,14 +15,14 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sums a plan up: what becomes of each node and resource, and in a word why. */
+/** Summarizes a plan: the change of each node and resource, with a short reason. */
 public final class Changes {
 
   private final Plan plan;
   private final OrderedActions ordered;
   private final List<Reasoned> changes = new ArrayList<>();
 
-  /** A change with the reason that its text has in Pacemaker's words. */
+  /** A change with its structured reason. The change's text has Pacemaker's wording of it. */
   public record Reasoned(Change change, ActionReason reason) {}
 
   private Changes(Plan plan) {
@@ -197,7 +197,7 @@ public final class Changes {
       add(verb, from, to, action, action);
     }
 
-    /** Adds a change that one action makes, for the reason that another may have. */
+    /** Adds the change that {@code action} makes, with the reason of {@code source}. */
     private void add(
         String verb,
         @Nullable Node from,

@@ -11,7 +11,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** A graph in the language of Graphviz, with what was considered and is not done. */
+/** Writes a transition graph for Graphviz, including actions that were planned but do not run. */
 final class Dot {
 
   private final OrderedActions ordered;
@@ -29,7 +29,7 @@ final class Dot {
   /**
    * Draws a plan.
    *
-   * @param all whether actions are drawn as well that nothing asks for
+   * @param all whether optional actions and those of unmanaged resources are drawn too
    */
   static String of(Plan plan, boolean all) {
     Dot dot = new Dot(plan, all);
@@ -44,7 +44,7 @@ final class Dot {
     return '"' + what(action) + (node == null ? suffix(host) : suffix(node.name())) + '"';
   }
 
-  /** A change of role that exists only to be ordered is drawn where its resource will be. */
+  /** A role change that exists only for orderings is drawn on its resource's planned node. */
   private @Nullable Node place(Action action) {
     Resource resource = action.resource();
     boolean changesRole = action.is(Task.PROMOTE) || action.is(Task.DEMOTE);
@@ -66,7 +66,7 @@ final class Dot {
       }
       return action.node() == null ? action.key() : action.operation();
     }
-    // A history's name for an instance is what its node knows it by.
+    // An instance is drawn with the name in its history, by which its node knows it.
     String known = resource.isPrimitive() ? resource.status().historyName() : "";
     String key =
         known.isEmpty() ? action.key() : known + action.key().substring(resource.id().length());

@@ -3,7 +3,7 @@ package io.systole.scheduler.simulate;
 import com.google.common.base.Strings;
 import io.systole.xml.Element;
 
-/** One line of what a simulated transition did. */
+/** One executed action of a simulated transition, as a line of the report. */
 sealed interface Executed
     permits Executed.ResourceAction,
         Executed.PseudoAction,
@@ -36,7 +36,7 @@ sealed interface Executed
     }
   }
 
-  /** A point in time. */
+  /** A pseudo-action: a point in time that runs nothing. */
   record PseudoAction(String task, String node) implements Executed {
 
     @Override
@@ -51,7 +51,7 @@ sealed interface Executed
     }
   }
 
-  /** Something that the coordinator does itself. */
+  /** An action that the DC performs itself. */
   record ClusterAction(String task, String resource, String node) implements Executed {
 
     @Override
@@ -68,7 +68,7 @@ sealed interface Executed
     }
   }
 
-  /** A node is fenced, or let back in. */
+  /** A fencing or unfencing of a node. */
   record Fencing(String target, String operation) implements Executed {
 
     @Override
@@ -82,7 +82,7 @@ sealed interface Executed
     }
   }
 
-  /** An operation was made to fail. */
+  /** A simulated failure of an operation. */
   record Pretence(int action, int rc) implements Executed {
 
     @Override

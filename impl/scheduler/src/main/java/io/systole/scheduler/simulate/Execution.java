@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Executes a plan's graph on a copy of the cluster's state: every operation succeeds at once, but
- * for those that shall fail, and leaves what a real one would leave in the status section.
+ * Executes a plan's graph on a copy of the cluster's state. Every operation succeeds at once,
+ * unless its failure was requested, and updates the status section as a real operation would.
  */
 final class Execution {
 
@@ -36,7 +36,7 @@ final class Execution {
   /**
    * The result of an execution.
    *
-   * @param cib the state that it left
+   * @param cib the CIB after the execution
    */
   record Result(Element cib, ImmutableList<Executed> executed, GraphRunner.End end) {}
 
@@ -59,10 +59,10 @@ final class Execution {
   }
 
   /**
-   * Executes one plan of a series. All their results have the same date. So the call numbers
-   * continue after the highest of all nodes, and show that an earlier migration is over.
+   * Executes one plan of a series. All results of the series have the same date. So the call
+   * numbers continue after the highest of all nodes, and show that an earlier migration is over.
    *
-   * @param possible is asked before each action; an impossible one fails without a trace
+   * @param possible tested before each action; a rejected action fails and is not recorded
    */
   static Result inSeries(
       Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
@@ -85,8 +85,8 @@ final class Execution {
   }
 
   /**
-   * A DC also erases the history of a guest that counts as fenced. A monitor there finds only what
-   * was started afterwards.
+   * Executes an action, and erases the history of a guest that counts as fenced, as a DC does. A
+   * monitor on that guest finds only the resources that were started afterwards.
    */
   private boolean executeAsDc(Synapse synapse) {
     Element action = synapse.action();
@@ -191,13 +191,13 @@ final class Execution {
     return !fails;
   }
 
-  /** Whether one failure of a task is reason enough never to try again. */
+  /** Whether one failure of a task sets the fail count to infinity. */
   private boolean fatal(String task) {
     String offset = plan.graph().attributes().getOrDefault("failed-" + task + "-offset", "");
     return offset.equals("INFINITY");
   }
 
-  /** The name that the cluster knows a resource by, which for an instance need not be its own. */
+  /** The name by which the cluster knows a resource. For an instance it may be the long id. */
   private String nameOf(Element primitive) {
     String name = primitive.id();
     String longName = primitive.attribute("long-id", "");

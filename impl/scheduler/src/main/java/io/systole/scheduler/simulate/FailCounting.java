@@ -12,10 +12,10 @@ final class FailCounting {
   private FailCounting() {}
 
   /**
-   * Counts one failure and notes when it was.
+   * Counts one failure and records its time.
    *
-   * @param fatal whether it counts for all there can be
-   * @return what was set; nothing if the result is no failure that is counted
+   * @param fatal whether the fail count becomes infinite
+   * @return the attributes that were set; empty if the result does not count as a failure
    */
   static List<Modification.OfAttribute> add(
       StatusDraft.NodeDraft node, OperationSpec failure, boolean fatal, long nowEpochSeconds) {

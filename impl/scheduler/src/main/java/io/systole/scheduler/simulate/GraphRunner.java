@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Runs through a graph as the coordinator would if every action were confirmed at once: in rounds,
- * each from the first action to the last, everything whose turn has come. The cost is that of the
- * actions and what they wait for, and not of the rounds.
+ * Runs a graph as the DC would if every action were confirmed at once. Each round goes from the
+ * first action to the last, and runs those whose inputs are complete. The cost depends on the
+ * numbers of actions and inputs, not on the number of rounds.
  */
 final class GraphRunner {
 
@@ -23,7 +23,7 @@ final class GraphRunner {
   private PriorityQueue<Integer> nextRound = new PriorityQueue<>();
   private boolean aborted;
 
-  /** Does an action; true if it succeeds. */
+  /** Executes an action, and returns true if it succeeds. */
   interface Executor {
     boolean execute(Synapse synapse);
   }
@@ -69,7 +69,7 @@ final class GraphRunner {
     return run(executor, true);
   }
 
-  /** A failed action holds only its followers back. A DC finishes the recoveries beside it. */
+  /** A failed action blocks only its followers, as a DC finishes the unrelated recoveries. */
   End runBesideFailures(Executor executor) {
     return run(executor, false);
   }

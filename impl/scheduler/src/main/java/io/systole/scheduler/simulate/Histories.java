@@ -8,11 +8,11 @@ final class Histories {
   private Histories() {}
 
   /**
-   * The history of a resource on a node: the one under the name that the node receives, else the
-   * one under the name that it is shown by, else a new one under the former.
+   * Finds a resource's history on a node: under the name that the node receives, else under the
+   * displayed name. If there is none, creates a history under the first name.
    *
-   * @param primitive has the configuration's name as its id, and {@code class}, {@code provider}
-   *     and {@code type}
+   * @param primitive the element with the configured name as its id, and with {@code class}, {@code
+   *     provider} and {@code type}
    */
   static StatusDraft.HistoryDraft of(
       StatusDraft.NodeDraft node, String resource, Element primitive) {

@@ -12,9 +12,9 @@ import java.util.List;
 /**
  * The changes made to a cluster's state before the scheduler runs.
  *
- * @param quorum whether there is one, as it stands in the CIB; the empty string leaves it
- * @param watchdog likewise
- * @param results operations with results that nodes shall have had
+ * @param quorum the new value of {@code have-quorum}; empty to keep the value
+ * @param watchdog the new value of {@code have-watchdog}; empty to keep the value
+ * @param results the operation results to add to the nodes' histories
  */
 public record Injections(
     String quorum,
@@ -23,11 +23,11 @@ public record Injections(
     ImmutableList<Modification.OfTicket> tickets,
     ImmutableList<String> results) {
 
-  /** Nothing is changed. */
+  /** No changes. */
   public static final Injections NONE =
       new Injections("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
 
-  /** A node comes, goes or is lost. */
+  /** A node comes online, goes offline or is lost. */
   public record NodeChange(Presence presence, String node) {}
 
   boolean isEmpty() {
@@ -41,7 +41,7 @@ public record Injections(
   /**
    * The state after the injections.
    *
-   * @param complaints about what could not be changed
+   * @param complaints error messages for the changes that could not be made
    */
   record Result(
       Element cib, ImmutableList<Modification> modifications, ImmutableList<String> complaints) {}
@@ -50,7 +50,7 @@ public record Injections(
     return new Applied(cluster).result(this);
   }
 
-  /** A state while it is being changed. */
+  /** Applies injections to a draft of the status. */
   private static final class Applied {
 
     private final ClusterState cluster;

@@ -2,15 +2,15 @@ package io.systole.scheduler.simulate;
 
 import io.systole.xml.Element;
 
-/** One line of what was changed before the scheduler was asked. */
+/** One change made before the scheduler ran, as a line of the report. */
 public sealed interface Modification {
 
   String text();
 
-  /** As an element, or as an attribute {@code name=value} of the list where it has no element. */
+  /** The change as XML. The report writes a setting as an attribute {@code name=value}. */
   Element xml();
 
-  /** An option of the whole cluster. */
+  /** A cluster-wide option is set. */
   record Setting(String name, String value) implements Modification {
 
     @Override
@@ -24,7 +24,7 @@ public sealed interface Modification {
     }
   }
 
-  /** A node comes, goes, or is lost. */
+  /** A node comes online, goes offline or is lost. */
   record OfNode(Presence presence, String node) implements Modification {
 
     @Override
@@ -48,7 +48,7 @@ public sealed interface Modification {
     }
   }
 
-  /** Something is done to a ticket. */
+  /** A ticket is granted, revoked, put in standby or activated. */
   record OfTicket(TicketChange change, String ticket) implements Modification {
 
     @Override

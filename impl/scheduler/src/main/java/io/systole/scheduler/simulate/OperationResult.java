@@ -15,10 +15,10 @@ import java.util.Map;
 /**
  * The outcome of a simulated operation, and the entries of the history that it leaves.
  *
- * @param parameters what the agent was given
+ * @param parameters the parameters that the agent received
  * @param expectedRc the result that means success
  * @param migration names of the source and the target of a migration; empty for anything else
- * @param notified what a notification is about, such as {@code pre_notify_start}; else empty
+ * @param notified the subject of a notification, such as {@code pre_notify_start}; else empty
  */
 record OperationResult(
     String task,
@@ -33,7 +33,7 @@ record OperationResult(
   private static final String FEATURES = "3.20.5";
   private static final String NOBODY = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
-  /** The result that an administrator asks for, of an operation that should have succeeded. */
+  /** An injected result. The operation is recorded as having been expected to succeed. */
   static OperationResult injected(
       OperationSpec spec, ClusterState cluster, Resource resource, Node node) {
     boolean probe = Task.of(spec.task()) == Task.MONITOR && spec.intervalMillis() == 0;
@@ -56,7 +56,7 @@ record OperationResult(
     return entry.attribute("transition-key", "").endsWith(NOBODY);
   }
 
-  /** Writes it into a history as an executor would. */
+  /** Writes the result into a history, as an executor would. */
   void record(StatusDraft.HistoryDraft history, String node) {
     String resource = history.resource();
     int call = history.nextCall();

@@ -15,9 +15,9 @@ public record OperationSpec(
           "(.+?)_(migrate_to|migrate_from|reload-agent|[^_@]+)_(\\d{1,12})@([^=]+)=(-?\\d{1,9})");
 
   /**
-   * Reads one.
+   * Parses {@code RESOURCE_TASK_INTERVAL@NODE=RC}.
    *
-   * @throws SimulationException if it is not of that form
+   * @throws SimulationException if the text has another form
    */
   public static OperationSpec parse(String text) throws SimulationException {
     Matcher parts = FORM.matcher(text);

@@ -5,12 +5,12 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a resource is at present, if it is in several places the one that counts. */
+/** Chooses the current node of a resource, which may be active on several nodes. */
 final class Placement {
 
   private Placement() {}
 
-  /** Of several nodes the source of a migration, or one that can be trusted, or the first. */
+  /** Prefers a migration's source; then, if the resource needs no fencing, a clean node. */
   static @Nullable Node current(Resource resource) {
     List<Node> running = resource.status().running();
     Node source = resource.status().partialMigrationSource();

@@ -11,7 +11,7 @@ import java.util.List;
 public final class PlainChanges {
   private PlainChanges() {}
 
-  /** They have the order of {@link Changes#of}. */
+  /** The changes, in the order of {@link Changes#of}. */
   public static List<Change> of(Plan plan) {
     ActionCauses causes = new ActionCauses(plan);
     return Changes.withReasons(plan).stream().map(one -> plain(plan, causes, one)).toList();

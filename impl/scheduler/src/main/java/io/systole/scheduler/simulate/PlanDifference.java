@@ -29,7 +29,7 @@ public final class PlanDifference {
    *
    * @param subject a resource or a node
    * @param service the outermost resource; empty for a node
-   * @param history of the resource. An equal text after further operations is another decision
+   * @param history the resource's operations. The same text after more operations is a new decision
    */
   public record Decision(String subject, String service, String text, List<String> history) {}
 
@@ -51,7 +51,7 @@ public final class PlanDifference {
         .toList();
   }
 
-  /** One of {@link #lines}, for one of {@link PlainChanges}. */
+  /** Formats one change from {@link PlainChanges} as one of {@link #lines}. */
   public static String line(Change change) {
     return change.plainText();
   }

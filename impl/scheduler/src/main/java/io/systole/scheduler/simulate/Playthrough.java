@@ -19,16 +19,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Plans and executes, again and again, until the cluster is at rest.
+ * Plans and executes repeatedly, until the cluster is at rest.
  *
- * @param cluster how it is then
+ * @param cluster the final state
  * @param steps all operations and fencings, each as early as its graph allows
  * @param atRest false if a graph has a cycle, or if the plans do not end
  */
 public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, boolean atRest) {
   private static final int MAX_TRANSITIONS = 16;
 
-  /** The environment in which a transition is played. */
+  /** The environment in which a transition is simulated. */
   public interface Conditions {
     /** The operations that fail each time. */
     ImmutableList<OperationSpec> failures();
@@ -52,9 +52,9 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
   public record Took(long millis, boolean measured) {}
 
   /**
-   * One action.
+   * An action with its simulated start and end times.
    *
-   * @param resource empty for a fencing
+   * @param resource the resource's id; empty for a fencing
    */
   public record Timed(
       String resource,
@@ -64,7 +64,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       long toMillis,
       boolean measured) {}
 
-  /** A state with these changes. */
+  /** The cluster's state after applying the injections. */
   public static ClusterState inject(ClusterState cluster, Injections changes) {
     return read(cluster, changes.apply(cluster).cib());
   }
@@ -90,7 +90,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     return read(plan.cluster(), execute(plan, new Faultless(), new ArrayList<>()).cib());
   }
 
-  /** The actions of some transitions that follow each other. */
+  /** The timed actions of consecutive transitions. */
   public static ImmutableList<Timed> steps(List<Plan> plans, Conditions conditions) {
     List<Timed> steps = new ArrayList<>();
     plans.forEach(plan -> {
@@ -170,7 +170,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
         recorded(plan.cluster(), result.cib(), done), result.executed(), result.end());
   }
 
-  /** Adds the controller's records of fencings and starts that one transition's display omits. */
+  /** Adds the controller's records of fencings and starts, which {@code Execution} omits. */
   private static Element recorded(ClusterState cluster, Element cib, List<Element> done) {
     StatusDraft draft = new StatusDraft(cib);
     for (Element action : done) {

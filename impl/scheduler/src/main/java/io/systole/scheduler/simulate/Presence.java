@@ -4,7 +4,7 @@ package io.systole.scheduler.simulate;
 public enum Presence {
   UP("true", "online", "member", "member"),
   DOWN("false", "offline", "down", "down"),
-  /** It was there and is lost. */
+  /** The node was a member and is lost unexpectedly. */
   LOST("false", "online", "member", "member");
 
   private final String member;

@@ -6,7 +6,7 @@ import java.util.List;
 /** Receives the results of a simulation, in the order of its stages. */
 interface Report {
 
-  /** The time that the simulation takes to be now, if it is not the clock's. */
+  /** Shows the simulated time, if it is not the clock's time. */
   void time(String words);
 
   void before(ClusterState cluster);
@@ -16,7 +16,7 @@ interface Report {
   /**
    * Shows the scores or capacities on which the assignment is based.
    *
-   * @param title what kind of figures these are; the empty string if nothing else is shown
+   * @param title the heading; the empty string if the report shows nothing else
    */
   void figures(String title, List<ScoreLine> figures);
 
@@ -26,6 +26,6 @@ interface Report {
 
   void after(ClusterState cluster);
 
-  /** All of it. */
+  /** Returns the complete report. */
   String finish();
 }

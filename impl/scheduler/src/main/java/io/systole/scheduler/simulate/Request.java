@@ -11,14 +11,14 @@ import java.util.OptionalLong;
  * The steps and output of a simulation.
  *
  * @param plan whether a transition is planned
- * @param execute whether it is executed as well
- * @param quiet whether nothing is shown but what was asked for by name
+ * @param execute whether the transition is executed as well
+ * @param quiet whether only explicitly requested output is shown
  * @param scores whether the scores are shown
- * @param utilization whether is shown what nodes have and resources take
+ * @param utilization whether the nodes' capacities and the resources' utilization are shown
  * @param extras the sections that each status has beside nodes and resources
- * @param xmlFor the command line that asks, if the report shall be XML; else the empty string
+ * @param xmlFor the caller's command line, for an XML report; empty for a text report
  * @param time the time at which rules are evaluated, instead of the CIB's own or the clock's
- * @param timeText that time as it was given
+ * @param timeText {@code time} as the user wrote it
  * @param origin where the CIB comes from
  * @param clock the current time, in seconds since the epoch
  * @param failures operations that shall fail
@@ -40,7 +40,7 @@ public record Request(
     ImmutableList<OperationSpec> failures)
     implements RequestBuilder.With {
 
-  /** Plans and executes a saved CIB, and shows everything but figures. */
+  /** A request to plan and execute a saved CIB, and show all but scores and utilization. */
   public static Request execution(long clock) {
     return new Request(
         true,

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A failed stop with {@code on-fail=ignore} counts again when its resource is not configured. That
- * can have its node fenced.
+ * A failed stop with {@code on-fail=ignore} that counts again because its resource was removed from
+ * the configuration. This can cause a fencing of the node.
  *
  * @param orphan the resource after its removal
  */
 public record RevivedFailure(Resource orphan, Node node) {
 
-  /** Those that a change of the configuration causes. Both CIBs have the same status. */
+  /** The failures that a change of the configuration revives. Both CIBs have the same status. */
   public static List<RevivedFailure> between(Element before, Element after) {
     List<RevivedFailure> failed =
         Services.present(after).resources().stream()

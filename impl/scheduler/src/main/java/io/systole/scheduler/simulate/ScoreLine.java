@@ -4,7 +4,7 @@ import io.systole.cib.values.Score;
 import io.systole.xml.Element;
 import java.util.Map;
 
-/** One line of the figures that an assignment was made from. */
+/** One line of the scores or capacities on which an assignment is based. */
 sealed interface ScoreLine {
 
   String text();
@@ -14,7 +14,7 @@ sealed interface ScoreLine {
   /**
    * A resource's score on a node.
    *
-   * @param step the step of the assignment that it was taken at, by Pacemaker's name
+   * @param step Pacemaker's name for the step of the assignment that recorded the score
    */
   record NodeScore(String step, String resource, String node, int score) implements ScoreLine {
 
@@ -38,7 +38,7 @@ sealed interface ScoreLine {
     }
   }
 
-  /** An instance's claim to be promoted; {@code node} is empty if it does not run. */
+  /** An instance's promotion score; {@code node} is empty if the instance does not run. */
   record PromotionScore(String resource, String node, int score) implements ScoreLine {
 
     @Override

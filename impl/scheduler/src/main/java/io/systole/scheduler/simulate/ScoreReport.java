@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gathers the figures that an assignment was made from. */
+/** Gathers the scores and capacities on which an assignment is based. */
 final class ScoreReport {
 
   static final String SCORES = "Assignment Scores";

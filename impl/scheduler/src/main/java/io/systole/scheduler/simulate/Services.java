@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The services of a cluster: its configured resources that are part of no other one. */
+/** Queries about a cluster's services, which are its outermost configured resources. */
 public final class Services {
   private Services() {}
 
@@ -28,7 +28,7 @@ public final class Services {
         Origin.LIVE);
   }
 
-  /** Whether each service works, of those that an administrator has not stopped. */
+  /** For each service that an administrator has not stopped: whether it works. */
   public static ImmutableSortedMap<String, Boolean> working(ClusterState cluster) {
     ClusterHealth health = new ClusterHealth(cluster);
     return cluster.topLevel().stream()

@@ -44,10 +44,10 @@ public final class Simulation {
   /**
    * The result of a simulation.
    *
-   * @param report what is to be shown
-   * @param complaints about what could not be done as asked, for standard error
+   * @param report the text to show
+   * @param complaints messages about requests that could not be met, for standard error
    * @param input the CIB that was scheduled, changes included
-   * @param plan what was planned, if that was asked for
+   * @param plan the plan, if one was requested
    * @param output the CIB after the transition, if it was executed
    */
   public record Outcome(
@@ -58,13 +58,13 @@ public final class Simulation {
       @Nullable Plan plan,
       @Nullable Element output) {
 
-    /** The graph as a drawing. */
+    /** The transition graph in the language of Graphviz. */
     public String dot(boolean allActions) {
       return plan == null ? "" : Dot.of(plan, allActions);
     }
   }
 
-  /** Simulates as asked. */
+  /** Runs the requested steps on a CIB. */
   public static Outcome run(Element cib, Request request) {
     Report report =
         request.xmlFor().isEmpty()
@@ -126,7 +126,7 @@ public final class Simulation {
     return outcome(end, cib, plan, result.cib());
   }
 
-  /** The state as it is to be shown, for which what tickets demand does not count yet. */
+  /** The state for the display, which does not include the effects of tickets yet. */
   private ClusterState present(ClusterState cluster) {
     boolean tickets =
         cluster

@@ -1,6 +1,6 @@
 package io.systole.scheduler.simulate;
 
-/** Something that was asked of a simulation cannot be done. */
+/** A request to a simulation cannot be carried out. */
 public final class SimulationException extends Exception {
 
   private static final long serialVersionUID = 1L;

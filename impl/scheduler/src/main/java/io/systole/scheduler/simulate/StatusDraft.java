@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CIB whose status section is being changed. Each node's state is taken apart once, when it is
- * first touched, so that a change costs the same however large the status is.
+ * A CIB whose status section is being changed. Each node's state is parsed once, at its first
+ * change, so the cost of a change does not depend on the size of the status.
  */
 final class StatusDraft {
 
@@ -31,7 +31,7 @@ final class StatusDraft {
             if (child.is(NodeState.TAG)) {
               nodes.put(NodeName.key(child.attribute("uname", child.id())), new NodeDraft(child));
             } else if (!child.is("ledger")) {
-              // No DC would end the entries of the ledger here.
+              // The ledger is dropped, because no DC would end its entries in a simulation.
               others.add(child);
             }
           }
@@ -62,7 +62,7 @@ final class StatusDraft {
         cib.with(part, Long.toString(Values.leadingNumber(cib.attribute(part, "")).orElse(0) + 1));
   }
 
-  /** The state of a node, for one update. Making a state that is missing is another update. */
+  /** A node's state to change. Counts as one update, or as two if the state must be created. */
   NodeDraft node(String name, String id) {
     count("num_updates");
     if (!nodes.containsKey(NodeName.key(name))) {
@@ -120,7 +120,7 @@ final class StatusDraft {
       state = state.withoutChildren(c -> c.is("lrm") || c.is(NodeState.TRANSIENT));
     }
 
-    /** Puts a child in the place of one of the same name. */
+    /** Replaces the child that has the same element name. */
     void replace(Element child) {
       state = state.withoutChildren(c -> c.is(child.name())).plus(child);
     }
@@ -186,7 +186,7 @@ final class StatusDraft {
     }
   }
 
-  /** One node's histories. Where a status has two of one resource, the last one is added to. */
+  /** One node's histories. If a resource has two, new entries go to the last history. */
   private static final class NodeHistories {
 
     private final List<HistoryDraft> all = new ArrayList<>();
@@ -218,7 +218,7 @@ final class StatusDraft {
       return history.id();
     }
 
-    /** The history belongs to the agent of this {@code <primitive>} from now on. */
+    /** Sets the history's agent to the agent of this {@code <primitive>}. */
     void takeAgent(Element primitive) {
       for (String part : List.of("class", "provider", "type")) {
         history =
@@ -228,7 +228,7 @@ final class StatusDraft {
       }
     }
 
-    /** The next operations get higher numbers than this one. */
+    /** Makes the next operations get call numbers above {@code call}. */
     void numberAfter(int call) {
       lastCall = Math.max(lastCall, call);
     }
@@ -239,8 +239,8 @@ final class StatusDraft {
     }
 
     /**
-     * Adds an entry, in the place of one with the same id. In Pacemaker's status a pending
-     * operation has the id of its result. Systole's has another one, and is replaced too.
+     * Adds an entry, replacing any with the same id. In Pacemaker's status a pending operation has
+     * the id of its result. Systole's pending entry has another id, and is removed too.
      */
     void put(Element entry) {
       if (new OperationRecord(entry).intervalMillis() == 0) {

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A folder of cases for the scheduler: {@code manifest.tsv} names them, {@code xml/NAME.xml} is a
- * CIB. The results go to another folder: {@code exp/NAME.exp} is the transition graph, {@code
- * summary/NAME.summary} what a simulation shows, {@code scores/NAME.scores} the sorted scores, and
- * {@code dot/NAME.dot} the drawing of the graph, its lines sorted.
+ * A folder of test cases for the scheduler. {@code manifest.tsv} lists them, and {@code
+ * xml/NAME.xml} is a case's CIB. The results go to another folder: {@code exp/NAME.exp} is the
+ * transition graph, {@code summary/NAME.summary} the simulation's report, {@code
+ * scores/NAME.scores} the sorted scores, and {@code dot/NAME.dot} the Graphviz graph with sorted
+ * lines.
  */
 public final class Suite {
 
@@ -38,7 +39,7 @@ public final class Suite {
   /**
    * One case.
    *
-   * @param arguments what Pacemaker's tool is given beside the input
+   * @param arguments the arguments for Pacemaker's tool, besides the input file
    */
   public record Case(String name, String group, ImmutableList<String> arguments) {}
 
@@ -96,7 +97,7 @@ public final class Suite {
     return request.at(time, text);
   }
 
-  /** A drawing with the lines between the first and the last sorted, each once. */
+  /** Sorts a Graphviz graph's lines, except the first and the last, and drops duplicates. */
   private static String sorted(String dot) {
     List<String> lines = dot.lines().toList();
     StringBuilder text = new StringBuilder(lines.getFirst()).append('\n');
@@ -107,7 +108,7 @@ public final class Suite {
     return text.append(lines.getLast()).append('\n').toString();
   }
 
-  /** Plans and executes every case and writes what results. Returns how many there were. */
+  /** Plans and executes every case, and writes the results. Returns the number of cases. */
   public int run(Path out) throws IOException, XmlException {
     Path graphs = Files.createDirectories(out.resolve("exp"));
     Path summaries = Files.createDirectories(out.resolve("summary"));

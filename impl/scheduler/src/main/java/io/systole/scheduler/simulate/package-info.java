@@ -1,4 +1,4 @@
-/** Plans, executes and reports on copies of a cluster's state: what {@code crm_simulate} does. */
+/** Plans, executes and reports on copies of a cluster's state, as {@code crm_simulate} does. */
 @NullMarked
 package io.systole.scheduler.simulate;
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Passes over {@linkplain NodeHistories absences} that are no news. After one was read, the next of
- * the same resource adds only that its node knows the resource.
+ * Skips redundant {@linkplain NodeHistories absences}. Once an absence of a resource was read, each
+ * further absence only adds a node on which the resource's state is known.
  */
 final class Absences {
 
@@ -17,22 +17,22 @@ final class Absences {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** By the number of the absence: the index of its resource, once that has been absent. */
+  /** Maps an absence's number to the index of its resource, once one such absence was read. */
   private int[] subjects = new int[0];
 
   /** The indices of the resources for which one more absence would change nothing. */
   private final BitSet absent = new BitSet();
 
-  /** The absences that were passed over: a row per number, a column per node. */
+  /** The skipped absences: a row per absence number, a column per node. */
   private final BitSet passed = new BitSet();
 
-  /** Both lists are the reader's, which fills them before it reads histories. */
+  /** The {@code ClusterReader} owns both lists, and fills them before it reads histories. */
   Absences(List<Resource> resources, List<Node> nodes) {
     this.resources = resources;
     this.nodes = nodes;
   }
 
-  /** An absence was read in full. */
+  /** Records that an absence was read in full, so that equal absences may be skipped. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -56,7 +56,7 @@ final class Absences {
     subjects[number] = resource.index;
   }
 
-  /** Something has happened to a resource, so that its next absence has to be read. */
+  /** Records that a resource's state has changed, so its next absence has to be read. */
   void changed(Resource resource) {
     absent.clear(resource.index);
   }
@@ -64,7 +64,7 @@ final class Absences {
   /**
    * Records an absence if it needs no further processing. Returns whether it did.
    *
-   * @param failures whether the node has fail counts, which any history of theirs may let expire
+   * @param failures whether the node has fail counts, which may expire when a history is read
    */
   boolean passOver(int number, Node node, boolean failures) {
     int subject = number < subjects.length ? subjects[number] : NONE;
@@ -78,8 +78,8 @@ final class Absences {
   }
 
   /**
-   * Records for each resource the nodes on which its state is known. If a migration has made it
-   * active where it was absent, that history is read after all.
+   * Records for each resource the nodes on which its state is known. If a migration has made a
+   * resource active on a node with a skipped absence, that history is read after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

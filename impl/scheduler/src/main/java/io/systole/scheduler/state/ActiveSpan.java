@@ -6,11 +6,11 @@ import io.systole.kernel.OcfResult;
 import java.util.List;
 
 /**
- * Which part of a history belongs to the present time of activity.
+ * The part of a history that belongs to the resource's current period of activity.
  *
- * @param start the index of the last start or of what implies one, or -1
+ * @param start the index of the last start, or of an entry that implies a start; else -1
  * @param stop the index of the last successful stop, or -1
- * @param recurring the recurring operations that have begun since both
+ * @param recurring the recurring operations that have begun since that start and that stop
  */
 public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurring) {
 

@@ -3,7 +3,7 @@ package io.systole.scheduler.state;
 import io.systole.cib.values.Score;
 import java.util.List;
 
-/** Concludes from a resource's history on a node what it does there and what must follow. */
+/** Derives a resource's state on a node, and the recovery it needs, from its history there. */
 final class Activity {
 
   private final ClusterReader cluster;
@@ -12,7 +12,7 @@ final class Activity {
     this.cluster = cluster;
   }
 
-  /** Draws the conclusion when all of a history has been read. */
+  /** Updates the state of the resource and the node after a whole history has been read. */
   void conclude(Resource resource, Node node, OnFail severest) {
     ResourceStatus status = resource.status;
     if (status.role != Role.UNKNOWN) {
@@ -42,7 +42,7 @@ final class Activity {
         status.stopFirst = true;
       }
     } else if (status.historyName.indexOf(':') >= 0) {
-      // An old history's number means nothing once the instance has stopped.
+      // The instance number in the history's name is void once the instance has stopped.
       status.historyName = "";
     } else {
       status.waiveStop(node);
@@ -54,7 +54,7 @@ final class Activity {
     }
   }
 
-  /** A standby or ban whose failure the plan itself clears would end in the middle of that plan. */
+  /** Turns a standby or ban into a restart if the plan clears its failure and so ends it midway. */
   private OnFail lasting(Resource resource, Node node, OnFail onFail) {
     return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
             && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
@@ -93,7 +93,7 @@ final class Activity {
     }
   }
 
-  /** The recovery of a guest's connection restarts its machine, and ends all resources in it. */
+  /** Whether recovering a guest's connection restarts its machine, and so ends its resources. */
   private boolean isRestarted(Node node) {
     return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         && node.machine()
@@ -120,7 +120,7 @@ final class Activity {
     boolean active = status.role.compareTo(Role.STOPPED) > 0;
     switch (onFail) {
       case IGNORE -> {
-        // Nothing follows.
+        // No recovery is needed.
       }
       case DEMOTE -> {
         status.failed = true;
@@ -155,7 +155,8 @@ final class Activity {
         status.failed = true;
         status.stopFirst = true;
         if (container != null && resource.isReplicaConnection()) {
-          // It need not be on the container's node, which may not be known yet.
+          // The connection may be on another node than the container, whose node may be unknown
+          // yet.
           container.status.mustStop = true;
         } else if (container != null) {
           container.status.requireStop(node);
@@ -235,7 +236,7 @@ final class Activity {
     }
   }
 
-  /** A guest node is worth as much to the nodes on which it runs as to itself. */
+  /** The nodes that host a guest node. The guest's priority counts for them too. */
   private static List<Node> hosts(Node node) {
     Resource connection = node.isGuest() ? node.connection : null;
     Resource container = connection == null ? null : connection.container;

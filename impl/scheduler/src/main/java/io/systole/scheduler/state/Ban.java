@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A change of a resource's score that follows from its history.
  *
- * @param node null for all nodes
+ * @param node the affected node; null for all nodes
  * @param byResults whether results of operations are the cause. A step of a plan may end such a
  *     ban: a stop, or the shutdown of a node
  */

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what is read while it is read; {@link ClusterState} is its result. */
+/** The mutable state while a CIB is read. {@link ClusterState} is its result. */
 final class ClusterReader {
 
   final Element cib;
@@ -42,7 +42,7 @@ final class ClusterReader {
   /** The number of configured nodes, without those that appear only in histories. */
   int configuredNodes;
 
-  /** By the bundle's id: the nodes that are known by the bundle alone. */
+  /** For each bundle's id: the replica nodes that only the bundle itself defines. */
   final ListMultimap<String, String> newReplicas =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -79,7 +79,7 @@ final class ClusterReader {
     this(cib, now, origin, Recollection.fresh(FailureAges.BY_DATE));
   }
 
-  /** A reader that takes over what is known from the CIB before. */
+  /** A reader that reuses the cached results from the previous CIB. */
   ClusterReader(Element cib, long now, Origin origin, Recollection earlier) {
     this.origin = origin;
     this.cib = cib;
@@ -122,7 +122,10 @@ final class ClusterReader {
     return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
   }
 
-  /** A fencing erases the failures of its node, so the next plan would start the resource again. */
+  /**
+   * Applies {@code on-fail=stop}, unless all failed nodes will be fenced. A fencing erases the
+   * failures of its node, so the next plan would start the resource again.
+   */
   private void applyHalts() {
     halts
         .asMap()
@@ -162,13 +165,13 @@ final class ClusterReader {
     if (noQuorumPolicy == Options.NoQuorumPolicy.FENCE) {
       boolean panic = Values.isTrue(cib.attribute("no-quorum-panic", "false"));
       if (!options.fencing() || !(panic || quorate)) {
-        // Fencing oneself is for those who once were part of a whole cluster.
+        // Only a node that has had quorum before may fence itself.
         noQuorumPolicy = Options.NoQuorumPolicy.STOP;
       }
     }
   }
 
-  /** By name, in any letter case. */
+  /** Finds a node by name, in any letter case. */
   @Nullable Node node(String name) {
     Node exact = nodesByName.get(name);
     return exact != null ? exact : nodesByKey.get(NodeName.key(name));
@@ -178,14 +181,14 @@ final class ClusterReader {
     return sets.at(now);
   }
 
-  /** Notes a moment at which what was read will mean something else. */
+  /** Records a moment at which time alone changes the meaning of the CIB. */
   void recheckAt(long epochSeconds) {
     if (epochSeconds > now && (recheckBy == 0 || epochSeconds < recheckBy)) {
       recheckBy = epochSeconds;
     }
   }
 
-  /** Whether a node of which nothing has been seen yet must be fenced to be sure of it. */
+  /** Whether nodes that have not been seen yet must be fenced (startup fencing). */
   boolean fencesStrangers() {
     return options.fencing() && options.is(ClusterOption.STARTUP_FENCING);
   }
@@ -198,7 +201,7 @@ final class ClusterReader {
     fence(node, cause, "");
   }
 
-  /** Marks a node as one whose state is not known for sure, so that it must be fenced. */
+  /** Marks a node as unclean: its state is uncertain, so it must be fenced. */
   void fence(Node node, FenceCause cause, String resource) {
     if (node.isGuest()) {
       fenceGuest(node);
@@ -230,16 +233,16 @@ final class ClusterReader {
     }
   }
 
-  /** Notes that an operation failed, whatever follows from that. */
+  /** Records a failed operation, regardless of its consequences. */
   void noteFailure(Resource resource, Node node, HistoryEntry entry) {
     if (node.online && notedFailures.put(node, entry.key())) {
-      // As the node has reported it, and not as it is judged.
+      // Record the entry as the node reported it, not as the scheduler has interpreted it.
       failedOperations.add(
           new ClusterState.FailedOperation(resource, node, HistoryEntry.of(entry.xml())));
     }
   }
 
-  /** The next plan may give an anonymous instance another number, so a ban is for all of them. */
+  /** The resource to ban: for an anonymous instance the clone, as instance numbers may change. */
   Resource namesakes(Resource failed) {
     return failed.anonymousInstance()
             && failed.top().isClone()

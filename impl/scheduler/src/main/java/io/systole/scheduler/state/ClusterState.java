@@ -16,21 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The parsed content of the CIB. The result of the first phase. */
 public final class ClusterState {
-  /**
-   * An attribute of a CIB: a guest whose connection was stopped in order is not fenced for that.
-   */
+  /** CIB attribute: a guest is not fenced merely because its connection stopped cleanly. */
   public static final String SPARES_GUESTS = "spares-guests";
 
   /**
-   * An attribute of a CIB: its plan is for a DC that plans anew on each event. Pacemaker's graphs
-   * rely on a DC that lets a transition end, and on a further plan after it.
+   * CIB attribute: the plan is for a DC that plans anew on each event. Pacemaker's graphs rely on a
+   * DC that lets a transition end, and on a further plan after it.
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 
-  /**
-   * An attribute of a CIB: the names of the guests whose machines may not be stopped, separated by
-   * spaces.
-   */
+  /** CIB attribute: the space-separated names of guests whose machines may not be stopped. */
   public static final String HELD_GUESTS = "held-guests";
 
   /**
@@ -67,13 +62,13 @@ public final class ClusterState {
   final Options.NoQuorumPolicy noQuorumPolicy;
   final boolean hasFenceDevice;
 
-  /** A ticket: whether it is granted here. */
+  /** A ticket and its state at this site. */
   public record Ticket(String id, boolean granted, boolean standby) {}
 
   /** A resource on a node. */
   public record Whereabouts(Resource resource, Node node) {}
 
-  /** A failure with parameters that cannot be compared before it is known where containers are. */
+  /** A failure whose parameters can be compared only after the containers are placed. */
   public record UnresolvedFailure(Resource resource, Node node, HistoryEntry entry) {}
 
   /** An operation that failed on a node that is online. */
@@ -112,17 +107,17 @@ public final class ClusterState {
     this.hasFenceDevice = r.hasFenceDevice;
   }
 
-  /** Reads a CIB at a moment. */
+  /** Reads a live cluster's CIB as of the given time. */
   public static ClusterState read(Element cib, long nowEpochSeconds) {
     return read(cib, nowEpochSeconds, Origin.LIVE);
   }
 
-  /** Reads a CIB at a moment. */
+  /** Reads a CIB of the given origin as of the given time. */
   public static ClusterState read(Element cib, long nowEpochSeconds, Origin origin) {
     return new ClusterReader(cib, nowEpochSeconds, origin).read();
   }
 
-  /** Reads a live cluster's CIB, with what was read from the one before. */
+  /** Reads a live cluster's CIB, reusing the cached results from the previous CIB. */
   public static ClusterState read(Element cib, long nowEpochSeconds, Recollection earlier) {
     return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE, earlier).read();
   }
@@ -132,8 +127,8 @@ public final class ClusterState {
   }
 
   /**
-   * Reads what is so at a moment, without what tickets demand: a display shows what is, and a node
-   * that is about to be fenced for a ticket that was lost is none the worse yet.
+   * Reads a CIB without applying the effects of tickets. A display shows the present state, in
+   * which a node that will be fenced for a lost ticket is still healthy.
    */
   public static ClusterState readPresent(Element cib, long nowEpochSeconds, Origin origin) {
     return new ClusterReader(cib, nowEpochSeconds, origin).withoutTickets().read();
@@ -148,12 +143,12 @@ public final class ClusterState {
     return cib;
   }
 
-  /** The moment in seconds since the epoch. */
+  /** The time as of which the CIB was read, in seconds since the epoch. */
   public long now() {
     return now;
   }
 
-  /** The input for rules at that time. */
+  /** The input for evaluating rules at the time {@code now}. */
   public RuleInput ruleInput() {
     return sets.at(now);
   }
@@ -172,28 +167,28 @@ public final class ClusterState {
     return references;
   }
 
-  /** By name; a node's index is its place. */
+  /** All nodes, sorted by name. A node's index is its position in this list. */
   public ImmutableList<Node> nodes() {
     return nodes;
   }
 
-  /** By name, in any letter case. */
+  /** Finds a node by name, in any letter case. */
   public @Nullable Node node(String name) {
     Node exact = nodesByName.get(name);
     return exact != null ? exact : nodesByKey.get(NodeName.key(name));
   }
 
-  /** All of them, each before what it contains; a resource's index is its place. */
+  /** All resources, each before its parts. A resource's index is its position in this list. */
   public ImmutableList<Resource> resources() {
     return resources;
   }
 
-  /** The outermost resources in the order in which they are treated. */
+  /** The outermost resources in processing order: the highest priority first. */
   public ImmutableList<Resource> topLevel() {
     return topLevel;
   }
 
-  /** By id, whether of an instance or of the configuration. */
+  /** Finds a resource by its instance id or its configured id. */
   public @Nullable Resource resource(String id) {
     return resourcesById.get(id);
   }
@@ -202,7 +197,7 @@ public final class ClusterState {
     return tickets;
   }
 
-  /** The tickets of the status and those that constraints ask for, sorted by name. */
+  /** The tickets in the status and in constraints, sorted by name. */
   public ImmutableList<Ticket> knownTickets() {
     Map<String, Ticket> known = new TreeMap<>();
     cib.at("configuration", "constraints").stream()
@@ -226,7 +221,7 @@ public final class ClusterState {
     return clearedFailCounts.values();
   }
 
-  /** Histories that mean nothing any more, which the coordinator takes from the status. */
+  /** The obsolete histories, which the DC removes from the status. */
   public ImmutableList<Whereabouts> clearedHistories() {
     return clearedHistories;
   }
@@ -239,7 +234,7 @@ public final class ClusterState {
     return unresolvedFailures;
   }
 
-  /** In the order of the status, each once per node. */
+  /** The failed operations in the order of the status, each once per node. */
   public ImmutableList<FailedOperation> failedOperations() {
     return failedOperations;
   }
@@ -252,17 +247,17 @@ public final class ClusterState {
     return failCounts;
   }
 
-  /** Whether a rule of the configuration asks for the date. */
+  /** Whether a rule of the configuration depends on the date. */
   public boolean dated() {
     return dated;
   }
 
-  /** The next moment at which the status will mean something else; 0 if there is none. */
+  /** The next moment at which time alone changes the meaning of the status; 0 if never. */
   public long recheckBy() {
     return recheckBy;
   }
 
-  /** Clones that may not be promoted for want of a ticket. */
+  /** The clones that may not be promoted because a ticket is missing. */
   public ImmutableSet<Resource> promotionForbidden() {
     return promotionForbidden;
   }
@@ -284,12 +279,12 @@ public final class ClusterState {
     return hasFenceDevice;
   }
 
-  /** Whether a node can be fenced from here. */
+  /** Whether this partition can fence the node. */
   public boolean canFence(Node node) {
     return Fencing.possible(node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
   }
 
-  /** The same state, in which the resources with these ids cannot migrate. */
+  /** A copy of this state in which the resources with these ids cannot migrate. */
   public ClusterState withoutMigration(Set<String> ids) {
     ClusterState fresh =
         new ClusterReader(cib, now, origin, Recollection.fresh(failCounts.ages)).read();

@@ -15,13 +15,13 @@ public final class ContainerHost {
 
   private ContainerHost() {}
 
-  /** Where containers will be; null for one that will be nowhere. */
+  /** Returns the planned node of a container; null if it will not run. */
   @FunctionalInterface
   public interface Places {
     @Nullable Node of(Resource container);
   }
 
-  /** Whether a connection's parameters lack the host's name. */
+  /** Whether a connection's address is still the placeholder for the host's name. */
   static boolean awaited(Map<String, String> parameters) {
     return BundleElements.HOST.equals(parameters.get(ADDRESS));
   }
@@ -31,7 +31,7 @@ public final class ContainerHost {
     return resource.container != null;
   }
 
-  /** Puts the host's name into a connection's parameters where it is meant. */
+  /** Replaces the placeholder in a connection's address with the name of the container's host. */
   public static void resolve(Map<String, String> parameters, Resource connection, Places places) {
     Resource container = connection.container;
     if (container == null || !awaited(parameters)) {

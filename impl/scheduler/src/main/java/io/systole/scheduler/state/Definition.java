@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Definition {
 
-  /** With its template applied. */
+  /** The resource's element, with its template applied. */
   final Element xml;
 
   final Resource.Kind kind;
@@ -31,7 +31,7 @@ final class Definition {
   final int stickiness;
   final long failureTimeoutSeconds;
 
-  /** The end of the pause of its monitors, in seconds since 1970; 0 without one. */
+  /** When the pause of the resource's monitors ends, in seconds since 1970; 0 if not paused. */
   long pausedUntil;
 
   /** The members of a group, or the content of a clone. */
@@ -56,10 +56,10 @@ final class Definition {
     /** See {@link OperationMeta#of}. */
     @Nullable ImmutableMap<String, String> options;
 
-    /** Whether no set of options disables it. */
+    /** Whether the task is enabled: no set of options disables it. */
     @Nullable Boolean enabled;
 
-    /** If it is the same for all instances on all nodes. */
+    /** The expected parameters and digest, if they are equal for all instances and nodes. */
     Digests.@Nullable Expected expected;
 
     private Task(String name, long interval) {

@@ -33,7 +33,7 @@ final class DefinitionReader {
     this.zone = configuration.sets().zone();
   }
 
-  /** The outermost resources, and then the connections to guests that follow from them. */
+  /** The outermost resources, followed by the implicit connections to their guest nodes. */
   ImmutableList<Definition> configured() {
     ImmutableList.Builder<Definition> all = ImmutableList.builder();
     for (Element child : section.children()) {
@@ -48,9 +48,9 @@ final class DefinitionReader {
   }
 
   /**
-   * Reads one resource with its parts. Those of a bundle are made when it is laid out.
+   * Reads one resource with its parts. A bundle's parts are created later, when it is laid out.
    *
-   * @param around the options of the resource that contains it
+   * @param around the options of the enclosing resource
    */
   Definition read(Element written, Map<String, String> around) {
     Element xml = references.withTemplate(written);
@@ -62,7 +62,7 @@ final class DefinitionReader {
       madeAnonymous = forbidUniqueServices(xml, meta);
     }
     if (references.missingTemplate(written).isPresent()) {
-      // Its template is none, so there is no agent that could start or stop it.
+      // The template is missing, so no agent could start or stop the resource.
       meta.put("is-managed", "false");
     }
     Definition definition = new Definition(xml, OptionValues.of(meta), operations(xml));
@@ -100,8 +100,8 @@ final class DefinitionReader {
   }
 
   /**
-   * Services have no parameters, so that two of them on one node would be the same one. Returns
-   * whether the clone asked for that.
+   * Makes a clone of system services anonymous: they have no parameters, so two instances on one
+   * node would be the same service. Returns whether the clone was configured as unique.
    */
   private boolean forbidUniqueServices(Element clone, Map<String, String> meta) {
     boolean service =

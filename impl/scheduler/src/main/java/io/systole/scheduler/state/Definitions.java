@@ -19,8 +19,8 @@ public final class Definitions {
   /**
    * The results that require a walk through the whole configuration.
    *
-   * @param dated whether it has a {@code date_expression}
-   * @param timed whether anything in it depends on the time
+   * @param dated whether the configuration has a {@code date_expression}
+   * @param timed whether anything in the configuration depends on the time
    */
   record Known(
       Element from,

@@ -21,15 +21,15 @@ public final class Digests {
   private final OperationMeta metas;
   private final ContainerHost.Places places;
 
-  /** Most operations of a resource, and all instances of a clone, have the same parameters. */
+  /** Caches digests: most operations of a resource, and all instances, have equal parameters. */
   private final Map<Map<String, String>, String> computed = new LinkedHashMap<>();
 
   /** How the parameters of an operation compare with those that it ran with. */
   public enum Change {
     SAME,
-    /** A recurring operation is begun anew, which is all that its parameters need. */
+    /** The parameters of a recurring operation differ, so it only has to be rescheduled. */
     RESCHEDULED,
-    /** Only parameters differ that an agent can take over while it runs. */
+    /** Only parameters differ that the agent can reload without a restart. */
     RELOADABLE,
     RESTART
   }
@@ -38,9 +38,9 @@ public final class Digests {
   record Expected(Map<String, String> parameters, String digest) {}
 
   /**
-   * Digests of a cluster.
+   * Prepares comparisons for a cluster.
    *
-   * @param places where containers will be
+   * @param places the planned nodes of containers
    */
   public Digests(ClusterState cluster, ContainerHost.Places places) {
     this.places = places;
@@ -64,8 +64,8 @@ public final class Digests {
   }
 
   /**
-   * Compares an entry of the history with the present configuration. Without a digest nothing is
-   * known of the parameters it ran with, so that they must be taken to be others.
+   * Compares an entry of the history with the present configuration. An entry without a digest has
+   * unknown parameters, so they count as changed.
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
     if (entry.xml().has(HistoryEntry.PROJECTED) && !known(entry)) {
@@ -142,8 +142,8 @@ public final class Digests {
   }
 
   /**
-   * Returns the parameters without secrets and meta-attributes. For a device it also omits those
-   * meant for the fencer.
+   * Returns the parameters without secrets and meta-attributes. For a fence device it also omits
+   * the fencer's own parameters.
    */
   public static Map<String, String> withoutSecrets(
       Map<String, String> parameters, List<String> secrets, Resource resource) {
@@ -156,14 +156,12 @@ public final class Digests {
     return open;
   }
 
-  /** Parameters of fence devices that the fencer itself uses and no agent is given. */
+  /** Whether a fence device's parameter is for the fencer itself, and not for the agent. */
   private static boolean isForFencer(String name) {
     return name.startsWith("pcmk_") || name.equals("provides") || name.equals("stonith-timeout");
   }
 
-  /**
-   * The parameters a change of which no reload can take over: all, unless the history lists them.
-   */
+  /** The parameters whose change forces a restart: those that the entry lists, or else all. */
   public static Map<String, String> strict(Map<String, String> all, HistoryEntry entry) {
     Optional<String> listed = entry.xml().attribute("op-force-restart");
     if (listed.isEmpty()) {
@@ -175,7 +173,7 @@ public final class Digests {
     return strict;
   }
 
-  /** All that an operation is given, as far as a digest covers it. */
+  /** The parameters of an operation that a digest covers. */
   public Map<String, String> parameters(Resource resource, Node node, String task, long interval) {
     Map<String, String> all = new TreeMap<>(Parameters.of(sets, now, resource, node));
     all.putAll(own(resource, node, task, interval));

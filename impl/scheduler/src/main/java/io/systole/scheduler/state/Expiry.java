@@ -16,7 +16,7 @@ final class Expiry {
   }
 
   /**
-   * Whether the entry has expired. A fail count that is to be cleared on that account is noted.
+   * Whether the entry has expired. Also records any fail count that has to be cleared.
    *
    * @param unrecovered whether the recovery from any failure of this history is still due. A live
    *     plan would drop that recovery with the fail count
@@ -61,7 +61,7 @@ final class Expiry {
     return expired && !(entry.isProbe() && entry.isClean());
   }
 
-  /** The failure of a connection counts until the node behind it has been fenced. */
+  /** A connection's failure does not expire until its remote node has been fenced. */
   private boolean awaitsFencing(Resource resource, HistoryEntry entry) {
     Node remote = cluster.nodesByName.get(resource.id);
     return resource.reconnectMillis > 0

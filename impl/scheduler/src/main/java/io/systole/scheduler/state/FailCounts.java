@@ -16,9 +16,9 @@ final class FailCounts {
   /**
    * The recorded failures of a resource.
    *
-   * @param count may be infinite
+   * @param count the fail count; may be infinite
    * @param last the latest date, in seconds since the epoch; 0 if unknown
-   * @param age of the youngest, in seconds
+   * @param age the age of the latest failure, in seconds
    */
   record Tally(int count, long last, long age) {
     static final Tally NONE = new Tally(0, 0, Long.MAX_VALUE);

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ages of the failures in a live CIB, by a clock that never jumps.
+ * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
  * <p>The CIB dates a failure by the clock of its node, which may be wrong. So a failure that still
- * awaits its recovery begins to age when the scheduler first sees it. Any other begins with the age
- * that its date gives: an error there changes only when the resource may return to the node.
+ * awaits its recovery begins to age when the scheduler first sees it. Any other failure begins with
+ * the age that its date gives: a wrong date then changes only when the resource may return to the
+ * node.
  */
 public final class FailureAges {
 
@@ -28,16 +29,16 @@ public final class FailureAges {
   /** The name of the element in which ages pass from one scheduler to the next. */
   public static final String ELEMENT = "failure-ages";
 
-  /** The only attribute of its children that changes while a failure lasts. */
+  /** The attribute with a failure's age. No other attribute changes while a failure lasts. */
   public static final String AGE = "age-millis";
 
-  /** The age of the failures that have one date on a node. */
+  /** The age of all failures that share one date on one node. */
   public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
 
   /** A failure's entries and its attribute {@code last-failure} have the same date. */
   private record Date(String nodeId, long seconds) {}
 
-  /** An attribute has no resource and no call. */
+  /** Identifies a failure. For a {@code last-failure} attribute, resource and call are blank. */
   private record Failure(Date date, String resource, int call) {}
 
   private final ImmutableMap<Failure, Duration> failedAt;
@@ -50,7 +51,7 @@ public final class FailureAges {
     failedAt.forEach((failure, at) -> latest.merge(failure.date(), at, Comparators::max));
   }
 
-  /** The ages that {@link #all} has given, for planning the same CIB again. */
+  /** Restores the ages that {@link #all} has returned, to plan the same CIB again. */
   public static FailureAges of(List<Age> ages) {
     Map<Failure, Duration> failedAt = new LinkedHashMap<>();
     for (Age age : ages) {
@@ -61,7 +62,7 @@ public final class FailureAges {
     return new FailureAges(failedAt, Duration.ZERO);
   }
 
-  /** All that a plan reads of these ages. */
+  /** The age per node and date, which is all that a plan reads. */
   public List<Age> all() {
     return latest.entrySet().stream()
         .map(one ->
@@ -105,8 +106,8 @@ public final class FailureAges {
   /**
    * The ages for a later CIB of the same cluster.
    *
-   * @param nowSeconds the time of day
-   * @param newElapsed the time by a clock that never jumps
+   * @param nowSeconds the wall-clock time
+   * @param newElapsed the time by a monotonic clock
    */
   public FailureAges updated(Element cib, long nowSeconds, Duration newElapsed) {
     Update update = new Update(nowSeconds, newElapsed);
@@ -157,7 +158,7 @@ public final class FailureAges {
       }
     }
 
-    /** The attribute outlasts its entry if another operation of the resource fails. */
+    /** Keeps the age of a {@code last-failure} attribute, which may outlast its history entry. */
     private void attribute(Date date) {
       Duration known = latest.get(date);
       found.put(new Failure(date, "", 0), known == null ? byDate(date) : known);
@@ -176,7 +177,7 @@ public final class FailureAges {
     return !entry.isPending() && !entry.isAsExpected();
   }
 
-  /** The entry of the last failure is removed when the failure has expired. */
+  /** Whether a last-failure entry has no recovery yet. The entry is removed when it expires. */
   private static boolean awaitsRecovery(OperationRecord failure, List<OperationRecord> entries) {
     return failure.element().id().endsWith("_last_failure_0")
         && entries.stream()

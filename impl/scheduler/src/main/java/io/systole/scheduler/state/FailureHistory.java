@@ -24,20 +24,20 @@ public final class FailureHistory {
     this.ages = ages;
   }
 
-  /** Whether anything is remembered to have failed on a node. */
+  /** Whether any failure is recorded on a node. */
   public boolean anyOn(Node node) {
     return !of(node).isEmpty();
   }
 
-  /** The failures that count, those left out that are older than the resource's time limit. */
+  /** The fail count; 0 if the last failure is older than the resource's failure timeout. */
   public int effective(Resource resource, Node node) {
     return effective(resource, node, null);
   }
 
   /**
-   * The failures that count.
+   * The fail count, unless it has expired.
    *
-   * @param entry what is being judged, or null for all that the node remembers
+   * @param entry the history entry that is being evaluated; null for the node's whole history
    */
   int effective(Resource resource, Node node, @Nullable HistoryEntry entry) {
     int count = total(resource, node, entry);
@@ -47,7 +47,7 @@ public final class FailureHistory {
     return timeout > 0 && tally.last() > 0 && tally.age() > timeout ? 0 : count;
   }
 
-  /** The failures remembered, old or not. */
+  /** The recorded fail count, expired or not. */
   int total(Resource resource, Node node, @Nullable HistoryEntry entry) {
     int count = of(node).of(resource).count();
     if (count > 0 && timeoutSeconds(resource) > 0 && blocks(resource, node, entry)) {
@@ -56,18 +56,18 @@ public final class FailureHistory {
     return count;
   }
 
-  /** How often it failed, whether that still counts or not. */
+  /** How often a resource failed on a node, including expired failures. */
   public int remembered(Resource resource, Node node) {
     return of(node).of(resource).count();
   }
 
-  /** How often one operation failed, whether that still counts or not. */
+  /** How often one operation failed on a node, including expired failures. */
   public int ofOperation(Resource resource, Node node, String task, long interval) {
     FailCountKey key = FailCountKey.of(resource.nameOnNodes(), task, interval);
     return Score.parse(node.attributes.getOrDefault(key.countAttribute(), "0"), 0);
   }
 
-  /** When it last failed, in seconds since the epoch, or 0. */
+  /** When a resource last failed on a node, in seconds since the epoch, or 0. */
   public long last(Resource resource, Node node) {
     return of(node).of(resource).last();
   }
@@ -88,7 +88,7 @@ public final class FailureHistory {
     return unforgotten.contains(resource) ? 0 : resource.failureTimeoutSeconds();
   }
 
-  /** A failure after which nothing may be done is never forgotten by itself. */
+  /** Whether an operation with {@code on-fail=block} has failed. Such a failure never expires. */
   private static boolean blocks(Resource resource, Node node, @Nullable HistoryEntry entry) {
     for (Operation operation : resource.operations) {
       if (!operation.xml().attribute("on-fail", "").equals("block")) {

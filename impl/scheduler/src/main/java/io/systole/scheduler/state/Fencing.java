@@ -5,7 +5,7 @@ import com.google.common.collect.Sets;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** When a node can be fenced at all. */
+/** Decides whether a node can be fenced at all. */
 final class Fencing {
 
   private Fencing() {}
@@ -18,9 +18,9 @@ final class Fencing {
   }
 
   /**
-   * A guest is fenced through its hosts. One that a history has inside itself has no such host.
+   * A guest is fenced through its hosts. A guest that the history nests in itself has no host.
    *
-   * @param inside the guests that are on the node
+   * @param inside the guests that run on the node, to detect such a cycle
    */
   private static boolean possible(Node node, Predicate<Node> byDevice, Set<Node> inside) {
     if (!node.isGuest()) {

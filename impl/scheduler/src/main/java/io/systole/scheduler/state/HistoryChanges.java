@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class HistoryChanges {
 
-  /** The paths of one change have a common budget. */
+  /** The most paths in one change of the CIB. The paths of a change share one budget. */
   private static final int PATHS_PER_CHANGE = 50;
 
   private static final String REPORTED = "asyncmon";
@@ -37,17 +37,17 @@ public final class HistoryChanges {
     return state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of());
   }
 
-  /** The id under which histories and fail counts have a primitive. */
+  /** The id that identifies a primitive in histories and fail counts. */
   public static String id(Resource resource) {
     return resource.uniqueInstance() ? resource.id() : resource.configId();
   }
 
-  /** Nothing would probe, and so stop, a resource that still runs and is not configured. */
+  /** A running orphan keeps its history. Otherwise nothing would probe it, and so stop it. */
   public static boolean mustStay(Resource resource) {
     return resource.orphan() && !resource.status().running().isEmpty();
   }
 
-  /** The history of a lost node is the only record of what it may still run. */
+  /** A lost node keeps its history, which is the only record of what it may still run. */
   public static boolean mustStay(Node node) {
     return !node.online() && node.unclean();
   }
@@ -58,11 +58,11 @@ public final class HistoryChanges {
   }
 
   /**
-   * Divides removals into changes. Those of one resource stay together. Otherwise the cluster could
-   * start it before it has probed the node where somebody has started it by hand.
+   * Splits removals into changes of the CIB. The removals of one resource stay together. Otherwise
+   * the cluster could start the resource before probing a node where it was started by hand.
    *
-   * @param removals by their resources
-   * @param nodes how many nodes they are about
+   * @param removals the removals, by resource
+   * @param nodes the number of affected nodes
    */
   public static ImmutableList<List<Element>> changes(
       ListMultimap<String, Element> removals, int nodes) {

@@ -35,13 +35,13 @@ public record HistoryEntry(
   /** The value of {@link #PROJECTED} if the resource may be in any state. */
   public static final String POSSIBLY_ACTIVE = "doubt";
 
-  /** An attribute of a projected entry: the transition key that the real one will have. */
+  /** An attribute of a projected entry: the transition key that the real entry will have. */
   public static final String AWAITED = "awaited";
 
-  /** The transition of an entry without a readable key. A key itself may have the number -1. */
+  /** The transition number of an entry without a readable key. A real key may have -1. */
   private static final long NO_TRANSITION = -2;
 
-  /** Reads an entry. One that is done and has no result has succeeded. */
+  /** Reads an entry. An entry that is done and has no result counts as successful. */
   public static HistoryEntry of(Element xml) {
     OperationRecord entry = new OperationRecord(xml);
     return new HistoryEntry(
@@ -82,8 +82,8 @@ public record HistoryEntry(
   }
 
   /**
-   * Whether a probe found that the resource cannot run on this node, and so does not: its software
-   * is missing, or a parameter is invalid there.
+   * Whether a probe found the resource unable to run on this node: its software is missing, or a
+   * parameter is invalid there.
    */
   public boolean foundUnusable() {
     return isProbe()
@@ -92,7 +92,7 @@ public record HistoryEntry(
             || status == OperationRecord.NOT_INSTALLED);
   }
 
-  /** Whether a look at the resource gave one of the answers that are no failure. */
+  /** Whether the result is a regular state (running, stopped, promoted) and not an error. */
   public boolean isClean() {
     return switch (rc) {
       case OcfResult.OK,
@@ -105,7 +105,7 @@ public record HistoryEntry(
     };
   }
 
-  /** The coordinator's name that gave the order, or the empty string. */
+  /** The name of the DC that sent the order, or the empty string. */
   String coordinator() {
     return key(xml).map(TransitionKey::coordinator).orElse("");
   }
@@ -136,10 +136,9 @@ public record HistoryEntry(
   }
 
   /**
-   * Which of two entries of one resource is newer: negative if {@code a} is older.
+   * Compares two entries of one resource by age: negative if {@code a} is older.
    *
-   * <p>A result has a call number. An order that is still pending has none, and is put by the
-   * transition that it belongs to.
+   * <p>A result has a call number. A pending order has none, and is sorted by its transition.
    */
   public static int compareAge(HistoryEntry a, HistoryEntry b) {
     if (a.id.equals(b.id)) {
@@ -160,14 +159,14 @@ public record HistoryEntry(
     return Long.compare(a.transition(), b.transition());
   }
 
-  /** The last of these entries that is not of a recurring call. */
+  /** The last non-recurring call among the entries. */
   static Optional<HistoryEntry> lastCall(List<HistoryEntry> entries) {
     return entries.stream()
         .filter(entry -> entry.intervalMillis() == 0)
         .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
-  /** Names the call, also while the entry is a projected one. */
+  /** Identifies the call. A projected entry and its real result have the same identifier. */
   public String call() {
     String key = xml().attribute("transition-key", Integer.toString(callId()));
     return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));

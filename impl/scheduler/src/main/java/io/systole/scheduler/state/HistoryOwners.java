@@ -19,21 +19,21 @@ final class HistoryOwners {
   private final Map<Resource, Progress> clones = new LinkedHashMap<>();
 
   /**
-   * How far the instances of an anonymous clone are used up. Without it each node's history would
-   * take a look at all of them.
+   * Tracks which instances of an anonymous clone are in use, so that reading a node's history need
+   * not scan all instances.
    */
   private static final class Progress {
 
-    /** The nodes for which the first instances are kept. */
+    /** The nodes for which the first instances are reserved. */
     final List<Node> reserved;
 
-    /** The first so many are active. Reading more does not change their places. */
+    /** The number of leading instances that are active. Their nodes no longer change. */
     int active;
 
-    /** Those places, by the node's index. */
+    /** The nodes of the leading active instances, by the node's index. */
     final BitSet places = new BitSet();
 
-    /** Only the first so many have been given a history, so no later one has a place. */
+    /** The number of leading instances that have a history. No later instance has a node. */
     int used;
 
     Progress(List<Node> reserved) {
@@ -60,7 +60,7 @@ final class HistoryOwners {
         || cluster.resourcesById.containsKey(NUMBER.matcher(name).replaceFirst("") + ":0");
   }
 
-  /** Null if no primitive of that name is known. */
+  /** The owner of a node's history; null if no primitive of that name is known. */
   @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);
     // The history of another node may have made an orphan of the resource in a bundle.
@@ -97,7 +97,7 @@ final class HistoryOwners {
     return null;
   }
 
-  /** The instance of an anonymous clone that a node's history is best laid to. */
+  /** Chooses the instance of an anonymous clone that gets a node's history. */
   private Resource instance(Node node, Resource named) {
     Resource clone = named.top();
     Progress progress = progress(clone);
@@ -137,8 +137,8 @@ final class HistoryOwners {
   }
 
   /**
-   * A node that cannot be trusted shall not use up one of few instances, if they may be started
-   * elsewhere before it is fenced.
+   * Gives a lost node's history to an orphan instance if the resource needs no fencing. The clone's
+   * few regular instances can then start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

@@ -53,7 +53,7 @@ final class HistoryReader {
     contained.forEach(this::linkRemovedGuest);
   }
 
-  /** All nodes have been read. */
+  /** Finishes the reading after the last node's histories. */
   void conclude() {
     absences.conclude(byNode);
   }
@@ -106,7 +106,7 @@ final class HistoryReader {
     }
   }
 
-  /** The configuration's limit holds unless the history asks for less. */
+  /** Applies {@code target-role}, unless the history already requires a lower role. */
   private static void limitRole(Resource resource) {
     Optional<Role> target = ResourceReader.targetRole(resource);
     ResourceStatus status = resource.status;

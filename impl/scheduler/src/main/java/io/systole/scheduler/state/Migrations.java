@@ -81,7 +81,7 @@ final class Migrations {
     resource.status.unmigratable = true;
   }
 
-  /** {@code migrate_to} failed: it may be on either node. */
+  /** {@code migrate_to} failed: the resource may be on either node. */
   void notSent(ResultReader.Outcome outcome, HistoryEntry to) {
     Node source = node(to, "migrate_source");
     Node target = node(to, "migrate_target");
@@ -90,7 +90,7 @@ final class Migrations {
     }
     outcome.role(Role.STARTED);
     if (!changedSince(outcome.resource, target, to)) {
-      // If its state on the target is unknown, a probe will find it.
+      // If the resource's state on the target is unknown, a probe will find it.
       if (target.online && !unknown(outcome.resource, target)) {
         activity.addRunning(outcome.resource, target, false);
       }
@@ -101,14 +101,14 @@ final class Migrations {
     }
   }
 
-  /** {@code migrate_from} failed: it may still be on the source. */
+  /** {@code migrate_from} failed: the resource may still be on the source. */
   void notReceived(ResultReader.Outcome outcome, HistoryEntry from) {
     Node source = node(from, "migrate_source");
     if (source == null) {
       return;
     }
     outcome.role(Role.STARTED);
-    // A source that was restarted or cleaned up since has no history. A probe will tell.
+    // A source that was restarted or cleaned up since has no history, so it will be probed.
     if (source.online
         && !unknown(outcome.resource, source)
         && !changedSince(outcome.resource, source, from)) {
@@ -136,7 +136,7 @@ final class Migrations {
     }
   }
 
-  /** Whether any node has had more than a stop or a monitor of the connection since. */
+  /** Whether any node ran a later operation on the connection, besides stops and monitors. */
   private boolean wentOnSince(Resource connection, HistoryEntry since) {
     return cluster.nodesByName.values().stream()
         .anyMatch(node ->
@@ -168,7 +168,7 @@ final class Migrations {
     return entries;
   }
 
-  /** Whether the node has no word of the resource but, at best, that an answer is awaited. */
+  /** Whether the node has no result for the resource, at most pending operations. */
   private boolean unknown(Resource resource, Node node) {
     return entries(resource, node).stream().allMatch(e -> e.rc() == OcfResult.PENDING);
   }
@@ -183,7 +183,7 @@ final class Migrations {
     return null;
   }
 
-  /** Whether more than a look was taken on the node since. */
+  /** Whether the node has run an operation other than a monitor after {@code since}. */
   private boolean actedSince(Resource resource, Node node, HistoryEntry since) {
     return entries(resource, node).stream()
         .anyMatch(e -> e.task() != Task.MONITOR && newer(e, since, node));

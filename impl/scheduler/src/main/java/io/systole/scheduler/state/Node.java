@@ -57,7 +57,7 @@ public final class Node {
   /**
    * Why a node must be fenced.
    *
-   * @param resource the resource that causes it, or the empty string
+   * @param resource the resource that causes the fencing, or the empty string
    */
   public record FenceReason(FenceCause cause, String resource) {
 
@@ -65,7 +65,7 @@ public final class Node {
       return cause.text(resource);
     }
 
-    /** Whether {@code priority-fencing-delay} may count. */
+    /** Whether {@code priority-fencing-delay} may apply. */
     public boolean delayed() {
       return cause == FenceCause.LEFT;
     }
@@ -111,17 +111,17 @@ public final class Node {
     return kind == NodeKind.REMOTE;
   }
 
-  /** Whether it is in a container of a bundle, where nothing runs but the bundle's content. */
+  /** Whether the node is a bundle's container, which runs only the bundle's content. */
   public boolean isReplica() {
     return replica;
   }
 
-  /** Whether the nodes section has it, and it does not only follow from a resource. */
+  /** Whether the node is listed in the nodes section, and not only implied by a resource. */
   public boolean listed() {
     return listed;
   }
 
-  /** Whether the configuration knows it, and not only what is left of a removed connection. */
+  /** Whether the node is configured, and not just left over from a removed connection. */
   public boolean configured() {
     return configured;
   }
@@ -147,7 +147,7 @@ public final class Node {
     return unseen;
   }
 
-  /** Why the node is sick, on one line. The scheduler decides nothing by it. */
+  /** Why the node is sick, on one line. This does not affect the scheduler's decisions. */
   public Optional<String> fault() {
     return Optional.of(recordedFault)
         .filter(fault -> !fault.isEmpty())
@@ -160,7 +160,7 @@ public final class Node {
     return standby;
   }
 
-  /** Whether it is in standby only because it was fenced too often. It is the last choice then. */
+  /** Whether the node is held back (a last choice): in standby only for repeated fencing. */
   public boolean held() {
     return standbyByHold && !standbyOnFail && !pending;
   }
@@ -194,14 +194,12 @@ public final class Node {
     return coordinator;
   }
 
-  /** Whether its executor has lost its journal. Only probes can find what it had started. */
+  /** Whether the node's executor lost its journal. Only probes can find what it had started. */
   public boolean hasForgotten() {
     return hasForgotten;
   }
 
-  /**
-   * Whether it may hold a primitive of which it has no results. Then a probe is due in any case.
-   */
+  /** Whether the node has a claim on a primitive but no results for it. A probe is then due. */
   public boolean claims(Resource primitive) {
     return !claimed.isEmpty()
         && (claimed.contains(primitive.id)
@@ -212,14 +210,14 @@ public final class Node {
     return !claimed.isEmpty();
   }
 
-  /** Whether it is a guest that goes on running its resources while its connection is stopped. */
+  /** Whether this is a guest whose resources keep running while its connection is stopped. */
   public boolean reconnects() {
     return reconnects && !remoteRequiresReset;
   }
 
   /**
-   * Whether it is an empty remote node that has not answered the last start of its connection. A
-   * live plan places nothing there before a start has succeeded.
+   * Whether this is a remote node without resources that has not answered the last start of its
+   * connection. A live plan places nothing there before a start has succeeded.
    */
   public boolean isSilent() {
     return connection != null
@@ -236,7 +234,7 @@ public final class Node {
     return expectedUp;
   }
 
-  /** The sum of the priorities of what runs on it. */
+  /** The sum of the priorities of the resources that run on the node. */
   public int priority() {
     return priority;
   }

@@ -43,8 +43,8 @@ public final class NodeConditions {
   }
 
   /**
-   * The connection to a node will be there. A node of which nothing has been seen is then no longer
-   * one that must be fenced to be sure of it.
+   * A copy in which the node's connection will run. An unseen node then no longer needs startup
+   * fencing.
    */
   public NodeConditions connected(Node node) {
     NodeConditions changed = new NodeConditions(this);
@@ -53,14 +53,14 @@ public final class NodeConditions {
     return changed;
   }
 
-  /** The connection to a node will not be there. */
+  /** A copy in which the node's connection will not run. */
   public NodeConditions disconnected(Node node) {
     NodeConditions changed = new NodeConditions(this);
     changed.shutdown[node.index] = true;
     return changed;
   }
 
-  /** The node turns out to hold what can be reached by fencing only. */
+  /** A copy in which the node is unclean, because only fencing can stop its resources. */
   public NodeConditions lost(Node node, FenceCause cause) {
     NodeConditions changed = new NodeConditions(this);
     changed.unclean[node.index] = true;
@@ -78,22 +78,22 @@ public final class NodeConditions {
     return unclean[node.index];
   }
 
-  /** Whether it can be reached and trusted. */
+  /** Whether the node is online and not unclean. */
   public boolean clean(Node node) {
     return online[node.index] && !unclean[node.index];
   }
 
-  /** Whether it is about to leave. */
+  /** Whether the node is about to leave. */
   public boolean shutdown(Node node) {
     return shutdown[node.index];
   }
 
-  /** Why it must be fenced, or null if nothing in particular speaks for that. */
+  /** Why the node must be fenced, or null if no specific reason is known. */
   public Node.@Nullable FenceReason fenceReason(Node node) {
     return fenceReasons[node.index];
   }
 
-  /** Whether resources may be run there at all. A node that is held back counts. */
+  /** Whether the node may run resources at all. A held-back node may. */
   public boolean available(Node node) {
     int i = node.index;
     return online[i]

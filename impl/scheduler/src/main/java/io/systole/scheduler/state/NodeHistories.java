@@ -9,12 +9,12 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories of one node. In a large cluster nearly all of that is <em>absences</em>: histories
- * that record only that a probe did not find the resource. These are read only on demand.
+ * The histories of one node. In a large cluster nearly all of them are <em>absences</em>: histories
+ * that record only that a probe did not find the resource. These are read on demand.
  */
 final class NodeHistories {
 
-  /** Replaces the number of an absence if the history has other entries. */
+  /** Used instead of an absence number for a history that is not an absence. */
   static final int EVENTFUL = -1;
 
   private final Element from;
@@ -24,10 +24,10 @@ final class NodeHistories {
   private final ImmutableList<Element> connections;
 
   /**
-   * Looks at the histories of a node.
+   * Indexes the histories of a node.
    *
-   * @param from its element {@code lrm_resources}
-   * @param numbering gives the absences of one name and agent one number on all nodes
+   * @param from the node's element {@code lrm_resources}
+   * @param numbering gives all absences with equal name and agent the same number, on all nodes
    */
   NodeHistories(Element from, ToIntFunction<Element> numbering) {
     this.from = from;
@@ -67,7 +67,7 @@ final class NodeHistories {
     return absences.length;
   }
 
-  /** The number of the absence at this place, or {@link #EVENTFUL}. */
+  /** The absence number of the history at this position, or {@link #EVENTFUL}. */
   int absence(int place) {
     return absences[place];
   }

@@ -50,7 +50,7 @@ final class NodeReader {
         xml, SetKind.UTILIZATION, cluster.ruleInput().withNode(node.attributes), node.utilization);
   }
 
-  /** Adds the nodes of which only the histories of their connections are left. */
+  /** Adds the removed remote nodes whose connections still have histories. */
   private void addRemovedNodes() {
     for (Element state : cluster.status.children(NodeState.TAG)) {
       cluster.histories.of(state).connections().forEach(this::addIfRemoved);
@@ -67,7 +67,7 @@ final class NodeReader {
     }
   }
 
-  /** Gives each node its place by name. */
+  /** Sorts the nodes by name, and gives each node its final index. */
   private void place() {
     cluster.nodes.sort(Comparator.comparing(Node::name, NodeReader::compareNames));
     for (int i = 0; i < cluster.nodes.size(); i++) {
@@ -92,7 +92,7 @@ final class NodeReader {
   private Node add(String id, String name, boolean remote) {
     Node node =
         new Node(cluster.nodes.size(), id, name, remote ? NodeKind.REMOTE : NodeKind.MEMBER);
-    // Until its status is seen a node may hold anything, unless the administrator vouches for it.
+    // A node is unclean until its status is seen, unless startup fencing is disabled.
     node.unclean = !remote && cluster.fencesStrangers();
     cluster.nodes.add(node);
     cluster.nodesById.put(id, node);
@@ -100,7 +100,7 @@ final class NodeReader {
     return node;
   }
 
-  /** Compares names so that numbers in them count by value, and case does not. */
+  /** Compares names ignoring case, with embedded numbers compared by value. */
   static int compareNames(String a, String b) {
     int i = 0;
     int j = 0;

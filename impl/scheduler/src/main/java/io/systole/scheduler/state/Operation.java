@@ -3,7 +3,7 @@ package io.systole.scheduler.state;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 
-/** An operation as a resource configures it. */
+/** An operation as configured in a resource's {@code <op>} element. */
 public record Operation(Element xml, String name, long intervalMillis, boolean enabled) {
 
   static Operation of(Element op) {

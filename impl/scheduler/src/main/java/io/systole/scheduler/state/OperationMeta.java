@@ -47,7 +47,7 @@ public final class OperationMeta {
     this.defaults = defaults;
   }
 
-  /** The operation that a resource configures for a task, if it does. */
+  /** The operation that a resource configures for a task, or null. */
   public static @Nullable Operation find(
       Resource resource, String task, long interval, boolean disabledToo) {
     for (Operation operation : resource.operations) {
@@ -102,8 +102,9 @@ public final class OperationMeta {
   }
 
   /**
-   * Source: Pacemaker Explained, "Operation Properties", the default of {@code on-fail}. But only a
-   * demotion's own {@code ignore} lets another instance be promoted after it has failed.
+   * The default {@code on-fail} of a demotion. Source: Pacemaker Explained, "Operation Properties".
+   * But {@code ignore} is not inherited: only a demotion's own {@code ignore} lets another instance
+   * be promoted after a failed demotion.
    */
   private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
     return resource.operations.stream()
@@ -148,7 +149,7 @@ public final class OperationMeta {
     return millis <= 0 ? STANDARD_TIMEOUT : millis;
   }
 
-  /** A start may be put off, or a recurring operation be tied to a moment. */
+  /** Sets {@code start-delay} in milliseconds, from its own value or {@code interval-origin}. */
   private void delay(Map<String, String> meta, long interval) {
     String delay = meta.get("start-delay");
     if (delay != null) {
@@ -188,8 +189,8 @@ public final class OperationMeta {
   }
 
   /**
-   * Whether a recurring operation is not to run now. The monitor of a connection reports its loss,
-   * and one for the role Stopped guards promise 1, so these have no pause.
+   * Whether a recurring operation is paused now. Two monitors are never paused: a connection's
+   * monitor reports its loss, and a monitor for the role Stopped guards promise 1.
    */
   public boolean isPaused(Resource resource, Operation operation) {
     if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {
@@ -199,7 +200,7 @@ public final class OperationMeta {
     return paused && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
   }
 
-  /** A set that disables an operation goes before its attribute {@code enabled="true"}. */
+  /** An attribute set that disables an operation overrides its {@code enabled="true"}. */
   private boolean isEnabled(Resource resource, Operation operation) {
     Definition.Task known = resource.definition.task(operation.name(), operation.intervalMillis());
     if (known.enabled == null) {
@@ -223,12 +224,12 @@ public final class OperationMeta {
   /**
    * Returns the response to a failure of the operation.
    *
-   * @param counted its fail count on that node
+   * @param counted the operation's fail count on the node
    */
   public OnFail onFail(Resource resource, String task, long interval, int counted) {
     FailurePolicy policy = policy(resource, task, interval);
     String value = policy.onFail(counted);
-    // Neither a start nor a probe that fails has lost a connection that was there.
+    // A failed start or probe does not mean that an established connection was lost.
     boolean losesNode =
         resource.isConnection
             && resource.container == null

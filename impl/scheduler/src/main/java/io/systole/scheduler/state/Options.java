@@ -5,13 +5,13 @@ import io.systole.cib.options.OptionValues;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The cluster's options as the scheduler asks for them, by the table of options. */
+/** The cluster options that the scheduler reads, with the defaults from the table of options. */
 public final class Options {
 
   private final OptionValues values;
   private final String placementStrategy;
 
-  /** Some are asked for once per resource. */
+  /** Caches boolean options, since some are read once per resource. */
   private final Map<ClusterOption, Boolean> flags = new EnumMap<>(ClusterOption.class);
 
   /** The treatment of resources in a partition without quorum. */
@@ -66,7 +66,7 @@ public final class Options {
     return is(ClusterOption.SYMMETRIC_CLUSTER);
   }
 
-  /** The kind of fencing that is asked for when nothing more special is. */
+  /** The default fencing action, such as {@code reboot} or {@code off}. */
   public String fencingAction() {
     String action = values.choice(ClusterOption.FENCING_ACTION);
     return action.equals("poweroff") ? "off" : action;
@@ -86,7 +86,7 @@ public final class Options {
     };
   }
 
-  /** The policy as it is written; whether fencing is possible is another matter. */
+  /** The configured policy, regardless of whether fencing is possible. */
   NoQuorumPolicy configuredPolicy() {
     return switch (values.choice(ClusterOption.NO_QUORUM_POLICY)) {
       case "ignore" -> NoQuorumPolicy.IGNORE;

@@ -5,8 +5,8 @@ public enum Origin {
   /** From the cluster itself. */
   LIVE,
   /**
-   * From a file, in which passwords may have been masked. A change of those cannot be detected, so
-   * only the other parameters are compared with the history.
+   * From a file, in which passwords may have been masked. A change of a password cannot be
+   * detected, so only the other parameters are compared with the history.
    */
   SAVED
 }

@@ -5,13 +5,13 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 
 /**
- * The stop of a failed connection hides the failure for which its guest has to be fenced. A duty
- * keeps that reason, whatever runs in the guest.
+ * Reads the duties to fence guest nodes. The stop of a failed connection hides the failure for
+ * which its guest has to be fenced. A duty keeps that reason, whatever runs in the guest.
  */
 final class OwedFencings {
   private OwedFencings() {}
 
-  /** Needs the histories of the hosts, and comes before those of unreachable guests. */
+  /** Must run after reading the hosts' histories, and before reading unreachable guests'. */
   static void read(ClusterReader cluster) {
     if (!cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         || cluster.nodes.stream().noneMatch(Node::isGuest)) {

@@ -14,13 +14,13 @@ public final class Parameters {
 
   private Parameters() {}
 
-  /** The parameters on a node, or those that do not depend on one. */
+  /** The parameters on a node; for a null node, the parameters that depend on no node. */
   public static Map<String, String> of(
       ClusterState cluster, Resource resource, @Nullable Node node) {
     return of(cluster.sets, cluster.now, resource, node);
   }
 
-  /** For the connection to a remote node: how long to wait before it is tried again. */
+  /** How long to wait before retrying the connection to a remote node. */
   static long reconnectMillis(AttributeSets sets, long now, Resource connection) {
     String value = of(sets, now, connection, null).get("reconnect_interval");
     return value == null ? 0 : Values.millis(value).orElse(0);
@@ -62,7 +62,7 @@ public final class Parameters {
     return parameters;
   }
 
-  /** Whether they are the same on every node. */
+  /** Whether a resource's parameters are the same on every node. */
   public static boolean fixed(ClusterState cluster, Resource resource) {
     return !ruled(cluster.sets, resource);
   }

@@ -1,9 +1,9 @@
 package io.systole.scheduler.state;
 
-/** The knowledge that a reader takes over from earlier CIBs of the same cluster. */
+/** The cached results that a reader reuses from earlier CIBs of the same cluster. */
 public record Recollection(Definitions definitions, RecordedHistories histories, FailureAges ages) {
 
-  /** Has no definitions and no histories yet. */
+  /** Empty caches of definitions and histories, with the given failure ages. */
   public static Recollection fresh(FailureAges ages) {
     return new Recollection(new Definitions(), new RecordedHistories(), ages);
   }

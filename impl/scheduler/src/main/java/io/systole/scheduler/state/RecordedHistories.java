@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The histories that were read from one CIB, node by node. A changed CIB shares most elements with
- * the one before, and what was read from those is taken over. For one thread.
+ * Caches the histories that were read from a CIB, node by node. A changed CIB shares most elements
+ * with the previous CIB, and their histories are reused. Not thread-safe.
  */
 public final class RecordedHistories {
 
   private static final Element NONE = Element.of("lrm_resources");
 
-  /** Numbers of resources that are gone may add up to this before all is read anew. */
+  /** How many absence numbers of removed resources may pile up before the cache is cleared. */
   private static final int SPARE_NUMBERS = 10_000;
 
   private Map<String, NodeHistories> before = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ public final class RecordedHistories {
   /** The resource that an absence refers to. */
   private record Subject(String name, RuleInput.Agent agent) {}
 
-  /** Another CIB is read from now on. What it does not have is forgotten at the next call. */
+  /** Begins the reading of another CIB. Histories that it lacks are dropped at the next call. */
   void begin() {
     before = present;
     present = new LinkedHashMap<>();

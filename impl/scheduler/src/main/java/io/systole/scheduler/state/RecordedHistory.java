@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * The history of one resource on one node ({@code lrm_resource}). It depends on nothing else in the
  * CIB, nor on the time.
  *
- * @param entries oldest first
- * @param lockedSince when the node was shut down, if the resource is kept for it; else 0
- * @param contained whether it ran in a container
+ * @param entries the history's entries, oldest first
+ * @param lockedSince when the node was shut down, if the resource is locked to the node; else 0
+ * @param contained whether the resource ran in a container
  */
 public record RecordedHistory(
     Element xml,
@@ -44,7 +44,7 @@ public record RecordedHistory(
         history.has("container"));
   }
 
-  /** Whether it is the failure of a monitor that has been cancelled since. */
+  /** Whether the entry is the failure of a monitor that has been cancelled since. */
   public boolean isCancelled(HistoryEntry entry) {
     return entry.isLastFailure()
         && xml.attribute(OperationRecord.CANCELLED_CALL, "")
@@ -52,8 +52,8 @@ public record RecordedHistory(
   }
 
   /**
-   * Whether a later call shows what runs. A failure stays beside later results, and the last good
-   * result of a monitor stays beside later failures.
+   * Whether a later call supersedes the entry. A history keeps a failure beside later results, and
+   * the last good result of a monitor beside later failures.
    */
   public boolean isSuperseded(HistoryEntry entry) {
     Stream<HistoryEntry> later =

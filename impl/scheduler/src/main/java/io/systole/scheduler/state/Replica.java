@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One of a bundle's replicas.
  *
- * @param container what is started and stopped as a whole
- * @param address what takes the address that it has for itself, or null
- * @param connection to the node that the container is, or null if nothing is run in it
- * @param instance what runs in it, or null
+ * @param container the resource that starts and stops the container
+ * @param address the resource for the replica's own IP address, or null
+ * @param connection the connection to the container's node, or null without a resource inside
+ * @param instance the instance that runs in the container, or null
  */
 public record Replica(
     Resource container,
@@ -17,7 +17,7 @@ public record Replica(
     @Nullable Resource connection,
     @Nullable Resource instance) {
 
-  /** All that is not in the container, in the order in which it comes up. */
+  /** The parts outside the container, in the order in which they start. */
   public ImmutableList<Resource> outside() {
     ImmutableList.Builder<Resource> parts = ImmutableList.builder();
     if (address != null) {

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource as it is configured: a primitive, a group, a clone, or one instance of what is cloned.
- * What it does at present stands in {@link ResourceStatus}. Only this package's readers change one.
+ * A configured resource: a primitive, a group, a clone, a bundle, or one instance of a clone. Its
+ * current state is in {@link ResourceStatus}. Only this package's readers change a resource.
  */
 public final class Resource {
 
-  /** The shapes of resources. */
+  /** The kinds of resources. */
   public enum Kind {
     PRIMITIVE,
     GROUP,
@@ -66,7 +66,7 @@ public final class Resource {
 
   final ResourceStatus status = new ResourceStatus();
 
-  /** Parameters that follow from where it is, beside those that are configured. */
+  /** Parameters that follow from the resource's replica, besides the configured parameters. */
   ImmutableMap<String, String> given = ImmutableMap.of();
 
   Requires requires = Requires.NOTHING;
@@ -106,7 +106,7 @@ public final class Resource {
   /** The inputs from which a resource is built. */
   record Draft(Definition definition, @Nullable Resource parent, int instance, boolean orphan) {}
 
-  /** All has been read. */
+  /** Makes the resource immutable after the CIB has been read. */
   void freeze() {
     children = ImmutableList.copyOf(children);
     status.freeze();
@@ -116,7 +116,7 @@ public final class Resource {
     return index;
   }
 
-  /** The name by which actions and scores call it; an instance's has its number. */
+  /** The name in actions and scores. An instance's name includes its number. */
   public String id() {
     return id;
   }
@@ -163,9 +163,9 @@ public final class Resource {
   }
 
   /**
-   * The value of an option whose default depends on more than the table.
+   * The value of a flag whose default is not fixed by the table of options.
    *
-   * @param otherwise the default here
+   * @param otherwise the default to use
    */
   public boolean metaIs(ResourceOption option, boolean otherwise) {
     return metaUsable(option).isPresent() ? definition.flag(option) : otherwise;
@@ -185,7 +185,7 @@ public final class Resource {
     return instance;
   }
 
-  /** Whether it runs or ran without being configured (any more). */
+  /** Whether the resource runs or ran, but is not (or no longer) configured. */
   public boolean orphan() {
     return orphan;
   }
@@ -227,7 +227,7 @@ public final class Resource {
     return isBundle() ? replicas.stream().map(Replica::container).toList() : children();
   }
 
-  /** The parts that go where the whole is asked to be: of a bundle the containers with theirs. */
+  /** The parts that location scores pass to. For a bundle: its containers and addresses. */
   public List<Resource> located() {
     return isBundle()
         ? children.stream().filter(c -> !c.isConnection && !c.isClone()).toList()
@@ -244,7 +244,7 @@ public final class Resource {
     return replicas;
   }
 
-  /** A bundle's clone of what runs in its containers, or null. */
+  /** A bundle's clone of the resource that runs in its containers, or null. */
   public @Nullable Resource content() {
     return children.stream().filter(Resource::isClone).findFirst().orElse(null);
   }
@@ -265,18 +265,18 @@ public final class Resource {
     return inReplica() ? top() : this;
   }
 
-  /** Whether it runs in replicas of a bundle, as one instance or the clone of all. */
+  /** Whether this runs in a bundle's replicas: an instance, or the clone of all instances. */
   public boolean inReplica() {
     Resource top = top();
     return top.isClone() && top.parent != null;
   }
 
-  /** Whether it is the connection to a replica of a bundle. */
+  /** Whether this is the connection to a replica of a bundle. */
   public boolean isReplicaConnection() {
     return isConnection && parent != null && parent.isBundle();
   }
 
-  /** Whether it is a bundle's connection, whose container may run on a remote node. */
+  /** Whether this is a bundle's connection, whose container may run on a remote node. */
   public boolean maybeNested() {
     return nestable;
   }
@@ -286,17 +286,17 @@ public final class Resource {
     return Collections.unmodifiableList(contents);
   }
 
-  /** Whether nobody configured it: it follows from another resource. */
+  /** Whether this resource is not configured, but implied by another resource. */
   public boolean implicit() {
     return Values.bool(meta("internal_rsc"), false);
   }
 
-  /** Whether it is the connection to a remote or guest node. */
+  /** Whether this is the connection to a remote or guest node. */
   public boolean isConnection() {
     return isConnection;
   }
 
-  /** For a connection: how long to wait before it is tried again; 0 if it is tried at once. */
+  /** For a connection: how long to wait before a retry; 0 to retry at once. */
   public long reconnectMillis() {
     return reconnectMillis;
   }
@@ -326,7 +326,7 @@ public final class Resource {
     return threshold < 0 ? Score.INFINITY : threshold;
   }
 
-  /** Whether its start has failed, and neither that nor further failures will ban it. */
+  /** Whether a start has failed, and no failure of a start will ever ban the resource. */
   public boolean retriesStartForEver(Options options) {
     return !options.is(ClusterOption.START_FAILURE_IS_FATAL)
         && (migrationThreshold() == 0 || migrationThreshold() >= Score.INFINITY)
@@ -336,7 +336,7 @@ public final class Resource {
   /** After how many seconds a failure is forgotten; 0 if never. */
   public long failureTimeoutSeconds() {
     if (reconnectMillis > 0) {
-      // A connection is tried again then, as if it had not failed.
+      // After the reconnect interval a connection is retried as if it had not failed.
       return reconnectMillis / 1000;
     }
     return definition.failureTimeoutSeconds;
@@ -391,7 +391,7 @@ public final class Resource {
     return promotable;
   }
 
-  /** The resource itself if it is a primitive, or else those among its parts. */
+  /** The resource itself if it is a primitive, or else all primitives among its parts. */
   public Stream<Resource> primitives() {
     return isPrimitive() ? Stream.of(this) : children().stream().flatMap(Resource::primitives);
   }
@@ -408,29 +408,29 @@ public final class Resource {
     return kind == Kind.CLONE && asksForNotifications();
   }
 
-  /** Whether it has or inherits the option {@code notify}, which only a clone obeys in full. */
+  /** Whether the option {@code notify} is set or inherited. Only a clone obeys it in full. */
   public boolean asksForNotifications() {
     return metaIs(ResourceOption.NOTIFY);
   }
 
-  /** Whether an instance of an anonymous clone, or a member of such an instance. */
+  /** Whether this is an instance of an anonymous clone, or a member of such an instance. */
   public boolean anonymousInstance() {
     Resource top = top();
     return top != this && top.isClone() && !top.unique() && !keepsNumber;
   }
 
-  /** The id under which nodes know it. Instances of an anonymous clone share one. */
+  /** The id by which nodes know the resource. Instances of an anonymous clone share one. */
   public String nameOnNodes() {
     return anonymousInstance() ? configId() : id();
   }
 
-  /** Whether an instance of a unique clone, or a member of such an instance, or the clone. */
+  /** True for every resource except an anonymous clone and its parts. */
   public boolean uniqueInstance() {
     Resource top = top();
     return top.isClone() ? top.unique() : true;
   }
 
-  /** The outermost resource that this one is part of. A bundle's inner resource stops below it. */
+  /** The outermost enclosing resource, or this resource. It never ascends to a bundle. */
   public Resource top() {
     Resource here = this;
     while (here.parent != null && here.parent.kind != Kind.BUNDLE) {
@@ -439,13 +439,13 @@ public final class Resource {
     return here;
   }
 
-  /** As {@link #top}, but the parts of a bundle have the bundle. */
+  /** Like {@link #top}, but returns the bundle for the parts of a bundle. */
   public Resource outermost() {
     Resource bundle = top().parent;
     return bundle == null ? top() : bundle;
   }
 
-  /** Whether {@code other} is this resource or around it. */
+  /** Whether {@code other} is this resource or encloses it. */
   public boolean isWithin(Resource other) {
     Resource here = this;
     while (here != null) {
@@ -469,7 +469,7 @@ public final class Resource {
     return id;
   }
 
-  /** The end of the pause of its monitors, in seconds since 1970; 0 if none was set. */
+  /** When the pause of the resource's monitors ends, in seconds since 1970; 0 if none is set. */
   public long pausedUntil() {
     return definition.pausedUntil;
   }

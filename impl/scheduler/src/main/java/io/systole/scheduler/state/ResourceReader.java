@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the resources that are configured, templates applied and clones laid out in instances. */
+/** Reads the configured resources, applies their templates, and creates the clones' instances. */
 final class ResourceReader {
 
-  /** How many instances of an anonymous clone are made, and shown, that no node can take. */
+  /** The most instances of an anonymous clone to create and show beyond the number of nodes. */
   private static final int SPARE = 64;
 
   private final ClusterReader cluster;
@@ -95,14 +95,14 @@ final class ResourceReader {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
-      // One instance that nothing may run on gives the history something to be matched against.
+      // One orphan instance, which runs nowhere, is needed to match histories against.
       read(content, clone, 0, true);
     }
   }
 
   /**
-   * A clone becomes anonymous as its services are met, each time for the instances that stand there
-   * by then. What stands beside a service in the last one has its number for a name, as before.
+   * In the last instance of a clone that was made anonymous, members other than system services
+   * keep their numbered names. Reading a service affects only the instances that exist by then.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -137,7 +137,7 @@ final class ResourceReader {
     bundle.replicasPerHost = spec.perHost();
   }
 
-  /** Adds an instance beyond those that are wanted, for what was found active. */
+  /** Adds a surplus instance to a clone, for an instance that was found active. */
   Resource addOrphanInstance(Resource clone) {
     int next = clone.children.stream().mapToInt(Resource::instance).max().orElse(-1) + 1;
     int from = cluster.resources.size();
@@ -174,11 +174,11 @@ final class ResourceReader {
       return Math.max(1, cluster.configuredNodes);
     }
     int max = clone.metaNumber(ResourceOption.CLONE_MAX);
-    // One per node is left of what was to be several, so more than nodes there cannot be.
+    // A clone that was made anonymous has at most one instance per node.
     return clone.definition.madeAnonymous ? Math.min(max, cluster.configuredNodes) : max;
   }
 
-  // --- what follows when all is read ----------------------------------------------------------
+  // Steps after all resources have been read
 
   private void linkNode(Resource resource) {
     if (!resource.isPrimitive()) {
@@ -206,7 +206,7 @@ final class ResourceReader {
     }
   }
 
-  /** Notes that a resource runs in another one, if there is one of that id. */
+  /** Records that a resource runs in the container with this id, if that container exists. */
   void putInto(Resource resource, String id) {
     Resource container = cluster.resourcesById.get(id);
     if (container != null && container != resource && resource.container == null) {
@@ -255,7 +255,7 @@ final class ResourceReader {
     };
   }
 
-  /** The role that the configuration limits a resource to, if it does. */
+  /** The role to which {@code target-role} limits a resource; empty without a limit. */
   static Optional<Role> targetRole(Resource resource) {
     Optional<String> value = resource.meta("target-role");
     Optional<Role> role = value.flatMap(Role::parse);

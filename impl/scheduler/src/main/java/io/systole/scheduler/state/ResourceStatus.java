@@ -33,7 +33,7 @@ public final class ResourceStatus {
   boolean ignoresFailure;
   boolean unmigratable;
 
-  /** Whether it is to be stopped wherever it turns out to be. */
+  /** Whether the resource has to be stopped on whichever node it turns out to run. */
   boolean mustStop;
 
   private String heldFor = "";
@@ -46,12 +46,12 @@ public final class ResourceStatus {
   @Nullable Node partialMigrationSource;
   List<Node> running = new ArrayList<>();
 
-  /** By the node's index. */
+  /** Marks the nodes on which the resource's state is known, by the node's index. */
   final BitSet known = new BitSet();
 
   Map<Node, History> histories = new LinkedHashMap<>();
 
-  // Nearly all resources have none of these, so each is made for its first element.
+  // These are empty for nearly all resources, so each is allocated on first use.
   private List<Node> danglingMigrations = ImmutableList.of();
   private Map<Node, Unusable> unusableOn = ImmutableMap.of();
   private Set<Node> mustStopOn = ImmutableSet.of();
@@ -67,12 +67,12 @@ public final class ResourceStatus {
    */
   public record History(RecordedHistory recorded, List<HistoryEntry> recurring) {
 
-    /** The resource's name there. */
+    /** The resource's name on the node. */
     public String name() {
       return recorded.name();
     }
 
-    /** Oldest first. */
+    /** The history's entries, oldest first. */
     public List<HistoryEntry> entries() {
       return recorded.entries();
     }
@@ -80,7 +80,7 @@ public final class ResourceStatus {
 
   ResourceStatus() {}
 
-  /** All has been read. */
+  /** Makes the status immutable after the CIB has been read. */
   void freeze() {
     running = ImmutableList.copyOf(running);
     danglingMigrations = ImmutableList.copyOf(danglingMigrations);
@@ -141,7 +141,7 @@ public final class ResourceStatus {
     return role;
   }
 
-  /** The role that status and configuration ask for; unknown if nothing special. */
+  /** The role that status and configuration require; {@code UNKNOWN} if they require none. */
   public Role nextRole() {
     return nextRole;
   }
@@ -161,12 +161,12 @@ public final class ResourceStatus {
     return heldFor;
   }
 
-  /** Whether only the resources of its guest keep the cluster from managing it. */
+  /** Whether this is blocked only because of the unmanaged resources in its guest. */
   public boolean isHeld() {
     return !heldFor.isEmpty();
   }
 
-  /** Whether it is blocked, and nothing may rely on it. A held machine works. */
+  /** Whether the resource is blocked, so nothing may rely on it. A held machine still works. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -176,7 +176,7 @@ public final class ResourceStatus {
     return possiblyActive;
   }
 
-  /** Whether a failure that may not be touched keeps the cluster's hands off. */
+  /** Whether the cluster must not touch the resource, as after a failure that blocks it. */
   public boolean blocked() {
     return blocked;
   }
@@ -186,7 +186,7 @@ public final class ResourceStatus {
     return expiresAfterRecovery;
   }
 
-  /** The last call on a node that was not a recurring one. */
+  /** The last non-recurring call on a node. */
   public Optional<HistoryEntry> lastCall(Node node) {
     return Optional.ofNullable(histories.get(node))
         .flatMap(history -> HistoryEntry.lastCall(history.entries()));
@@ -205,8 +205,8 @@ public final class ResourceStatus {
   }
 
   /**
-   * Whether the resource may lack this role although it counts as active: the last call that leads
-   * there has failed or lost its result, or its remote node is to be fenced.
+   * Whether the resource may lack this role although it counts as active: the last call towards the
+   * role has failed or lost its result, or the resource's remote node is to be fenced.
    */
   public boolean mayLack(Role goal) {
     if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
@@ -223,7 +223,7 @@ public final class ResourceStatus {
                     || (task == Task.PROMOTE && goal == Role.PROMOTED));
   }
 
-  /** Whether it counts as active on a node only because its probe has failed there. */
+  /** Whether the resource counts as active on a node only because its probe failed there. */
   public boolean hasFailedProbe() {
     return failed
         && running.stream()
@@ -240,7 +240,7 @@ public final class ResourceStatus {
     return failed;
   }
 
-  /** Whether it must be stopped before anything else, because it failed. */
+  /** Whether the resource must be stopped before anything else, because it failed. */
   public boolean stopFirst() {
     return stopFirst;
   }
@@ -253,7 +253,7 @@ public final class ResourceStatus {
     return ignoresFailure;
   }
 
-  /** The name that the history calls an instance of an anonymous clone by, or the empty string. */
+  /** The name of an anonymous clone's instance in the history, or the empty string. */
   public String historyName() {
     return historyName;
   }
@@ -266,12 +266,12 @@ public final class ResourceStatus {
     return pendingNode;
   }
 
-  /** The node that was shut down and for which it is kept, or null. */
+  /** The node that was shut down and to which the resource is locked, or null. */
   public @Nullable Node lockNode() {
     return lockNode;
   }
 
-  /** Since when, in seconds since the epoch, it is kept for {@link #lockNode}. */
+  /** Since when the resource is locked to {@link #lockNode}, in seconds since the epoch. */
   public long lockTime() {
     return lockTime;
   }
@@ -284,7 +284,7 @@ public final class ResourceStatus {
     return partialMigrationSource;
   }
 
-  /** The nodes on which it is, or must be assumed to be, active. */
+  /** The nodes on which the resource is active, or must be assumed to be active. */
   public List<Node> running() {
     return running;
   }
@@ -298,7 +298,7 @@ public final class ResourceStatus {
     return known.get(node.index);
   }
 
-  /** On how many nodes it is {@linkplain #knownOn known}. */
+  /** On how many nodes the resource's state is {@linkplain #knownOn known}. */
   public int knownCount() {
     return known.cardinality();
   }
@@ -326,10 +326,7 @@ public final class ResourceStatus {
     return mustStopOn;
   }
 
-  /**
-   * Returns the nodes on which a required stop was already reported. A restart still stops it
-   * there.
-   */
+  /** The nodes on which a required stop was already reported. A restart still stops it there. */
   public Set<Node> mayStopOn() {
     return mayStopOn;
   }
@@ -348,7 +345,7 @@ public final class ResourceStatus {
     return expiredMonitors.contains(Map.entry(node, id));
   }
 
-  /** Whether a failed migration forbids another. */
+  /** Whether a failed migration forbids another migration. */
   public boolean unmigratable() {
     return unmigratable;
   }
@@ -362,7 +359,7 @@ public final class ResourceStatus {
     return running.size() == 1 ? running.get(0) : null;
   }
 
-  /** Whether a ticket that it depends on is not granted, or is in standby. */
+  /** Whether a ticket that the resource depends on is not granted, or is in standby. */
   public boolean lacksTicket() {
     return lacksTicket;
   }

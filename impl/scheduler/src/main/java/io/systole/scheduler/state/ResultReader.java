@@ -135,7 +135,7 @@ final class ResultReader {
     return record.isPending() || record.isAsExpected();
   }
 
-  /** The resource has to be stopped, but no failure is counted. It is not multiply active. */
+  /** Marks a resource as possibly active: it gets a stop, but no failure or multiple-active. */
   private static void assumeActive(Outcome outcome, HistoryEntry entry) {
     if (entry.task() == Task.PROMOTE) {
       outcome.role(Role.PROMOTED);
@@ -200,7 +200,7 @@ final class ResultReader {
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
-      // Only an injected failure has a key that expects it.
+      // Any other code is an error, even if expected: only an injected failure's key expects it.
       default -> judged.with(OperationRecord.ERROR);
     };
   }
@@ -288,7 +288,7 @@ final class ResultReader {
     }
   }
 
-  /** Whether the entry has replaced that of a start or promotion that had ended the failure. */
+  /** Whether the entry has replaced a start or promotion that had recovered from the failure. */
   private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
     int replaced = new OperationRecord(entry.xml()).replacedCallId();
     return failure != null && replaced > failure.callId();
@@ -303,7 +303,7 @@ final class ResultReader {
   private void forget(Outcome outcome) {
     switch (outcome.onFail) {
       case STOP, BAN, STANDBY, FENCE -> {
-        // Only the administrator, or time, takes these back.
+        // Only a cleanup or the failure's expiry undoes these responses.
       }
       case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> {
         outcome.onFail = OnFail.IGNORE;
@@ -326,7 +326,10 @@ final class ResultReader {
     return entry.task() == Task.DEMOTE && own != OnFail.IGNORE ? escalated(outcome, own) : own;
   }
 
-  /** A failure in a recovery takes the place of the one that has led to it, but not its count. */
+  /**
+   * Applies the escalation of earlier failures. A failure during a recovery replaces the entry of
+   * the failure that caused the recovery, but that failure's count remains.
+   */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
     for (Operation operation : outcome.resource.operations) {
@@ -417,7 +420,7 @@ final class ResultReader {
           outcome.role(Role.PROMOTED);
           outcome.nextRole(Role.STOPPED);
         } else {
-          // To go on calling it promoted would have it demoted for ever; its stop is enough.
+          // A resource left as promoted would be demoted again and again. A stop is enough.
           outcome.role(entry.rc() == OcfResult.NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED);
         }
       }
@@ -463,7 +466,7 @@ final class ResultReader {
     cluster.bans.add(Ban.ofResults(resource, node, reason));
   }
 
-  /** Instances of an anonymous clone fail alike. Unique ones and members of a group do not. */
+  /** The resource to ban: the whole clone for an anonymous instance, since all fail alike. */
   private static Resource blamed(Resource failed) {
     return failed.uniqueInstance() ? failed : failed.top();
   }

@@ -3,12 +3,12 @@ package io.systole.scheduler.state;
 import java.util.Optional;
 
 /**
- * Decides which of two results on different nodes is the later one. Each node has its own clock and
- * counts its own calls, so the sequence of the orders decides where it is known.
+ * Decides which of two results on different nodes is the later result. Each node has its own clock
+ * and counts its own calls, so the sequence of the DC's orders decides, if it is known.
  */
 final class ResultSequence {
 
-  /** The transition of a result that a plan or a simulation assumes. It follows all real ones. */
+  /** The transition number of an assumed or simulated result. It follows all real results. */
   private static final long ASSUMED = -1;
 
   /** The transition of a result that no DC has ordered, such as an executor's own probe. */
@@ -16,7 +16,7 @@ final class ResultSequence {
 
   private ResultSequence() {}
 
-  /** In doubt the answer is no, which at worst costs a stop of a resource that does not run. */
+  /** Whether {@code entry} is later. False if unsure, which at worst costs a needless stop. */
   static boolean follows(HistoryEntry entry, HistoryEntry since) {
     Optional<Long> own = entry.epoch();
     Optional<Long> other = since.epoch();
@@ -30,7 +30,7 @@ final class ResultSequence {
         && followsWithoutEpochs(entry, since);
   }
 
-  /** For the keys of Pacemaker and of older releases. Across their DCs only the dates are left. */
+  /** For the keys of Pacemaker and of older releases. Between their DCs only dates compare. */
   private static boolean followsWithoutEpochs(HistoryEntry entry, HistoryEntry since) {
     if (isOfLaterTransition(entry, since) || isOfLaterTransition(since, entry)) {
       return entry.transition() > since.transition();

@@ -11,7 +11,7 @@ public enum Role {
   UNPROMOTED,
   PROMOTED;
 
-  /** Reads a role; the names of before 2.1 are understood. */
+  /** Parses a role. Accepts the names from before Pacemaker 2.1 too. */
   public static Optional<Role> parse(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "stopped" -> Optional.of(STOPPED);
@@ -26,7 +26,7 @@ public enum Role {
     return compareTo(other) >= 0;
   }
 
-  /** As Pacemaker writes it. */
+  /** The role's name as Pacemaker writes it. */
   public String text() {
     return switch (this) {
       case UNKNOWN -> "Unknown";

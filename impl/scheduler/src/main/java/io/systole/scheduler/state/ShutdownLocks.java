@@ -5,8 +5,8 @@ import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 
 /**
- * Keeps resources for a node that was shut down in good order, until it is back or the lock's time
- * is over (Pacemaker Explained, {@code shutdown-lock}).
+ * Locks resources to a node that was shut down cleanly, until the node returns or the lock expires
+ * (Pacemaker Explained, {@code shutdown-lock}).
  */
 final class ShutdownLocks {
 
@@ -22,7 +22,7 @@ final class ShutdownLocks {
     return cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
   }
 
-  /** Reads a lock from a node's history of a resource; what is over is to be taken from there. */
+  /** Reads a lock from a resource's history on a node. An expired lock clears that history. */
   void read(Resource resource, Node node, long since) {
     if (since == 0 || !enabled()) {
       return;
@@ -58,7 +58,7 @@ final class ShutdownLocks {
     Node locked = status.lockNode;
     if (locked != null) {
       if (!status.running.isEmpty()) {
-        // It runs after all, which must not be disturbed.
+        // The resource is running after all and must not be disturbed, so the lock ends.
         cluster.clearedHistories.add(new ClusterState.Whereabouts(resource, locked));
         status.lockNode = null;
       }

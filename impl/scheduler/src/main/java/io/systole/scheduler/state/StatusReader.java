@@ -163,8 +163,8 @@ final class StatusReader {
   }
 
   /**
-   * Reads the nodes' histories in the order of the status. What runs on remote nodes is known only
-   * when it is known from other histories that they are connected.
+   * Reads the nodes' histories in the order of the status. A remote node's history is read only
+   * after other histories show that the node is connected.
    */
   private void readHistories(Map<Node, Element> states) {
     boolean progress = true;
@@ -200,7 +200,7 @@ final class StatusReader {
   private boolean readable(Node node) {
     Resource connection = node.connection;
     if (node.isMember()) {
-      // Without fencing what is lost is stopped, so that instances are counted where they are.
+      // Without fencing, an offline node's resources count as stopped, so skip its history.
       return node.online
           || cluster.options.fencing()
           || cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
@@ -246,7 +246,7 @@ final class StatusReader {
     return Values.leadingNumber(node.attributes.getOrDefault("shutdown", "0")).orElse(0) > 0;
   }
 
-  /** A connection that is unmanaged, or on a lost host, stays started after the fencing. */
+  /** Whether a fenced node stays offline: an unmanaged or lost connection still shows started. */
   private boolean isStillFenced(Node node, Resource connection) {
     return node.remoteWasFenced
         && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
@@ -254,7 +254,7 @@ final class StatusReader {
             || connection.status.running.stream().allMatch(host -> host.unclean));
   }
 
-  /** Whether a remote node can be reached; notes it at the node. */
+  /** Computes whether a remote node can be reached, and stores the result in the node. */
   private boolean connected(Node node) {
     Resource connection = node.connection;
     node.online = false;

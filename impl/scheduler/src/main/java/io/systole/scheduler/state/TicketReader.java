@@ -15,7 +15,7 @@ final class TicketReader {
   private final boolean restricts;
   private final Map<String, Resource> byConfigId = new LinkedHashMap<>();
 
-  /** Unless it {@code restricts}, it only marks these resources. */
+  /** If {@code restricts} is false, resources without their ticket are only marked. */
   TicketReader(ClusterReader cluster, boolean restricts) {
     this.restricts = restricts;
     this.cluster = cluster;

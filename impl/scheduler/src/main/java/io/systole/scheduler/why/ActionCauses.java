@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The reason of an action as a clause that follows "because". It needs no explained plan, so each
- * preview and each recorded decision can have it.
+ * Words the reason of an action as a clause that follows "because". This needs no explained plan,
+ * so each preview and each recorded decision can include the reason.
  */
 public final class ActionCauses {
   private static final int MAX_OBSTACLES = 3;
@@ -41,7 +41,7 @@ public final class ActionCauses {
     this(plan, _ -> true);
   }
 
-  /** Names the obstacles of some nodes only. */
+  /** Names obstacles only on the nodes that {@code named} accepts. */
   public ActionCauses(Plan plan, Predicate<Node> named) {
     this.plan = plan;
     this.named = named;
@@ -58,7 +58,7 @@ public final class ActionCauses {
     return reason == ActionReason.Simple.NO_NODE ? withoutNode(resource) : ReasonText.plain(reason);
   }
 
-  /** The reason why a primitive gets no node; empty if an instance of it gets one. */
+  /** The reason why a primitive gets no node; empty if any of its instances gets a node. */
   public Optional<String> ofAbsence(String configuredId) {
     List<Resource> instances =
         plan.cluster().resources().stream()
@@ -70,8 +70,8 @@ public final class ActionCauses {
   }
 
   /**
-   * The reason why no running replica of a promotable clone could take the promoted role over;
-   * empty if one could, or if there is none.
+   * The reason why no running unpromoted instance of a clone could take over the promoted role;
+   * empty if an instance could, or if there is no such instance.
    */
   public Optional<String> ofUnfitReplicas(String cloneId) {
     List<Resource> replicas =
@@ -107,7 +107,7 @@ public final class ActionCauses {
     return plan.assignment().promotion(instance).map(Promotion::cause);
   }
 
-  /** Pacemaker has one phrase for all of these. */
+  /** Why a resource gets no node. Pacemaker has a single phrase for all these causes. */
   private String withoutNode(Resource resource) {
     if (resource.orphan()) {
       return resource.top().orphan()
@@ -126,7 +126,7 @@ public final class ActionCauses {
   }
 
   private Optional<String> missingPrimary(Resource resource) {
-    // A resource that has no node of its own accord is the cause, and not the victim.
+    // A resource with its own obstacle on every node is the cause, so blame no primary.
     if (candidates(resource).allMatch(node -> obstacle(resource, node).isPresent())) {
       return Optional.empty();
     }
@@ -166,7 +166,7 @@ public final class ActionCauses {
     return plan.assignment().location(resource) == null;
   }
 
-  /** An instance of a clone has no other node to go to, so only its own one matters. */
+  /** The nodes to explain. For a running instance of a clone only its own node matters. */
   private Stream<Node> candidates(Resource resource) {
     List<Node> running = resource.status().running();
     return !running.isEmpty() && (resource.outermost().isClone() || resource.outermost().isBundle())
@@ -187,7 +187,7 @@ public final class ActionCauses {
         + (found.size() > MAX_OBSTACLES ? "; and more" : "");
   }
 
-  /** The rules that the assignment applies. Only {@link Why} has their effect on each node. */
+  /** Lists the rules that the assignment applies. Only {@link Why} has their effect per node. */
   private String remaining(Resource resource, String nodes) {
     List<String> primaries =
         mandatory(resource).map(one -> one.primary().id()).distinct().limit(MAX_OBSTACLES).toList();

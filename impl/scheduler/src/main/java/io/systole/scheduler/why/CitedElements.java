@@ -46,7 +46,7 @@ final class CitedElements {
     }
   }
 
-  /** The meta attribute of a resource or of what is around it, or of all resources. */
+  /** Cites a meta-attribute from a resource, an enclosing resource or the resource defaults. */
   void addMeta(Resource resource, String name) {
     for (Resource here = resource; here != null; here = here.parent()) {
       if (addPair(here.xml(), SetKind.OPTIONS, name)) {

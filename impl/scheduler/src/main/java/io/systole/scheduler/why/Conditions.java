@@ -3,12 +3,12 @@ package io.systole.scheduler.why;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 
-/** Why nothing can run on a node. */
+/** Describes why a node cannot run resources. */
 final class Conditions {
 
   private Conditions() {}
 
-  /** In words that follow the node's name, or the empty string if resources can run there. */
+  /** A phrase to follow the node's name; the empty string if the node can run resources. */
   static String of(ClusterState cluster, Node node) {
     if (node.unclean()) {
       String reason = node.fenceReasons().isEmpty() ? "its state is not known" : first(node);

@@ -5,26 +5,26 @@ import io.systole.scheduler.preferences.Contribution;
 import io.systole.xml.Element;
 
 /**
- * Why something is as it is.
+ * The explanation of a plan's decision about a resource or a node.
  *
- * @param answer in plain words, a sentence each, the most important first
- * @param tables for each resource that it is about, how each node scores
+ * @param answer plain sentences, the most important first
+ * @param tables the nodes' scores for each explained resource
  * @param elements the elements of the configuration that decided, without secrets
  */
 public record Explanation(
     ImmutableList<String> answer, ImmutableList<Table> tables, ImmutableList<Element> elements) {
 
-  /** How the nodes score for one resource, the best first. */
+  /** The nodes' scores for one resource, the best node first. */
   public record Table(String resource, ImmutableList<Row> rows) {}
 
   /**
-   * How one node scores.
+   * The score of one node.
    *
    * @param total the score that counted
    * @param allowed whether the node was a candidate at all
    * @param condition why nothing can run there, or the empty string
    * @param chosen whether the resource gets this node
-   * @param contributions what the score is made of, in the order in which it was added
+   * @param contributions the parts of the score, in the order in which they were added
    */
   public record Row(
       String node,

@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Makes the tables of how nodes score for a resource. */
+/** Builds the table of the nodes' scores for a resource. */
 final class ScoreTables {
 
   /** The id of the colocation between the members of a group. No element has it. */
@@ -82,7 +82,7 @@ final class ScoreTables {
     return new Contribution(part.resource(), part.node(), part.score(), "", reason);
   }
 
-  /** The rules of clones and bundles that set a score without a record. */
+  /** Describes a part of a score that clone or bundle rules set without recording it. */
   private String unrecorded(Resource resource, Node node, int total) {
     Resource top = resource.outermost();
     if (node.isReplica() && Math.abs(total) >= Score.INFINITY) {

@@ -21,7 +21,7 @@ enum StopRequest {
     this.clause = clause;
   }
 
-  /** The requests that hold for a resource. */
+  /** The stop requests that apply to a resource. */
   static List<StopRequest> of(Plan plan, Resource resource) {
     List<StopRequest> found = new ArrayList<>();
     if (resource.meta("target-role").flatMap(Role::parse).equals(Optional.of(Role.STOPPED))) {

@@ -49,7 +49,7 @@ final class Verdict {
     actions();
   }
 
-  /** Whether the state of a primitive is the one that a running operation will leave. */
+  /** Whether a primitive's state is projected from an operation that is still running. */
   static boolean isAssumed(Resource resource) {
     return resource.status().histories().values().stream()
         .flatMap(history -> history.entries().stream())
@@ -143,7 +143,7 @@ final class Verdict {
     }
   }
 
-  /** Why something is done, or cannot be. */
+  /** Adds the reason why each action of the resource is needed or impossible. */
   private void actions() {
     for (Task task : TASKS) {
       for (Action action : ordered.actions().table().of(resource, task, 0)) {

@@ -19,12 +19,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains what a plan does with a resource or a node. The plan must be an explained one, or the
- * tables lack what the assignment itself did.
+ * Explains what a plan does with a resource or a node. The plan must be an explained plan, or the
+ * tables lack the scores that the assignment itself added.
  */
 public final class Why {
 
-  /** More nodes with the same obstacle are only counted. */
+  /** If more nodes than this share an obstacle, one is named and the rest are counted. */
   private static final int MAX_NAMED = 3;
 
   private final Plan plan;
@@ -39,28 +39,28 @@ public final class Why {
     this.tables = new ScoreTables(plan);
   }
 
-  /** The resource of a name: of an instance, or of the configuration. */
+  /** Finds a resource by its instance name or its configured id. */
   public static @Nullable Resource find(Plan plan, String name) {
     Resource named =
         Optional.ofNullable(plan.cluster().resource(name))
             .orElse(plan.cluster().resource(name + ":0"));
     if (named != null && named.instance() >= 0 && !named.id().equals(name)) {
-      // The name of what is cloned means all of its instances.
+      // The name of a cloned resource means all of its instances.
       return named.top();
     }
     return named;
   }
 
   /**
-   * Why a resource is where it is.
+   * Explains the placement of a resource.
    *
-   * @param on the node that is asked about, or null for all
+   * @param on the node that the question is about, or null for all nodes
    */
   public static Explanation of(Plan plan, Resource resource, @Nullable Node on) {
     return of(plan, resource, on, _ -> true);
   }
 
-  /** The same for those of its primitives that {@code described} accepts. */
+  /** Explains the placement of the resource's primitives that {@code described} accepts. */
   public static Explanation of(
       Plan plan, Resource resource, @Nullable Node on, Predicate<Resource> described) {
     Why why = new Why(plan);
@@ -68,7 +68,7 @@ public final class Why {
     return why.explanation();
   }
 
-  /** Why a node is treated as it is. */
+  /** Explains the state of a node, and what the plan does with it. */
   public static Explanation ofNode(Plan plan, Node node) {
     Why why = new Why(plan);
     why.node(node);
@@ -166,7 +166,7 @@ public final class Why {
     return !plan.assignment().managed(resource);
   }
 
-  /** Whether it is to be stopped wherever it could run. */
+  /** Whether an administrator has requested a stop, regardless of the node. */
   private boolean wantedStopped(Resource resource) {
     return !StopRequest.of(plan, resource).isEmpty();
   }

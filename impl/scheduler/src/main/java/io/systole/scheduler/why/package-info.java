@@ -1,4 +1,4 @@
-/** Answers why a resource is where it is, or is not where it is missed, from a plan. */
+/** Explains from a plan why a resource runs on its node, or not on an expected node. */
 @NullMarked
 package io.systole.scheduler.why;
 
