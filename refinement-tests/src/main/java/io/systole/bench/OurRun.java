@@ -2,8 +2,10 @@ package io.systole.bench;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Values;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -61,8 +63,8 @@ final class OurRun {
     Duration before = used();
     for (int i = 0; i < repeat; i++) {
       for (Element cib : cibs) {
-        Schedule schedule = Scheduler.schedule(cib, time(cib));
-        if (!schedule.graphXml().is("transition_graph")) {
+        Plan schedule = Plan.of(cib, time(cib), Origin.LIVE);
+        if (!schedule.graph().toXml().is("transition_graph")) {
           throw new IllegalStateException("the scheduler gave no graph");
         }
       }

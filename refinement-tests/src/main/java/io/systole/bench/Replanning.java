@@ -6,8 +6,10 @@ import io.systole.cib.CibException;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -78,7 +80,7 @@ final class Replanning {
       seconds.add((System.nanoTime() - begun) / 1e9);
     }
     long begun = System.nanoTime();
-    if (!graph.equals(Scheduler.schedule(overTheWire(sent.root()), NOW).graphXml())) {
+    if (!graph.equals(Plan.of(overTheWire(sent.root()), NOW, Origin.LIVE).graph().toXml())) {
       throw new IllegalStateException("the graphs differ");
     }
     whole.add((System.nanoTime() - begun) / 1e9);

@@ -44,7 +44,7 @@ final class NativeTest {
 
     public static void main(String[] args) throws Exception {
       var _ = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
-      var _ = FileAccess.of(Path.of("/"));
+      
       var _ = Signal.TERM;
       var _ = Limits.Resource.CORE;
       var _ = new Accounts.User("root", 0, 0);

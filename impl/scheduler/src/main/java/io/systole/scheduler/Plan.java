@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One run of the scheduler with the result of every phase, for code that explains the graph. Code
- * that only executes the graph takes a {@link Schedule}.
+ * One run of the scheduler, with the immutable result of each phase: cluster state, preferences,
+ * assignment, ordered actions and graph. The same CIB and time always give the same plan.
  */
 public record Plan(
     ClusterState cluster,

@@ -19,7 +19,7 @@ public final class Plans {
   }
 
   public static Function<CibBuilder, GraphWords> graphAt(long nowEpochSeconds) {
-    return cib -> new GraphWords(Scheduler.schedule(cib.build(), nowEpochSeconds).graph());
+    return cib -> new GraphWords(Plan.of(cib.build(), nowEpochSeconds, Origin.LIVE).graph());
   }
 
   /** The plan with all its phases and reasons. */

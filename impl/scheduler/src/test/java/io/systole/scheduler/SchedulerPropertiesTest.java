@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.seeds.Cases;
 import io.systole.xml.Element;
@@ -26,7 +27,7 @@ class SchedulerPropertiesTest {
   private static final int TRIES = 400;
 
   private static GraphDocument schedule(Element cib) {
-    return Scheduler.schedule(cib, 0).graph();
+    return Plan.of(cib, 0, Origin.LIVE).graph();
   }
 
   private static String name(Synapse synapse) {

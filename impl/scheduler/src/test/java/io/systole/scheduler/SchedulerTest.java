@@ -5,6 +5,7 @@ import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -16,7 +17,7 @@ class SchedulerTest {
   private final CibBuilder cib = CibBuilder.nodes("a", "b").fencing().resources(primitive("r"));
 
   private List<String> actions() {
-    return Scheduler.schedule(cib.build(), 0).graph().synapses().stream()
+    return Plan.of(cib.build(), 0, Origin.LIVE).graph().synapses().stream()
         .map(Synapse::action)
         .filter(a -> !a.attribute("operation_key", "").startsWith("dev_"))
         .map(a -> a.attribute("operation_key", "") + " " + a.attribute("on_node", "-"))
@@ -46,7 +47,7 @@ class SchedulerTest {
   void twoRunsGiveTheSameBytes() {
     Element withClone = cib.resources(cloned("c", primitive("instance"))).build();
     assertEquals(
-        Xml.write(Scheduler.schedule(withClone, 0).graphXml()),
-        Xml.write(Scheduler.schedule(withClone, 0).graphXml()));
+        Xml.write(Plan.of(withClone, 0, Origin.LIVE).graph().toXml()),
+        Xml.write(Plan.of(withClone, 0, Origin.LIVE).graph().toXml()));
   }
 }

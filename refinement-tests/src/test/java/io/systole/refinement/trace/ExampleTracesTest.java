@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Iterables;
 import io.systole.cib.CibVersion;
 import io.systole.conformance.Protocol;
-import io.systole.conformance.ProtocolSchema;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
 import io.systole.conformance.tlc.TlcException;

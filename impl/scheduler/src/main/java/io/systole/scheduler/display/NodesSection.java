@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.scheduler.preferences.HealthRule;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -59,11 +60,11 @@ final class NodesSection {
         || node.standby()
         || node.maintenance()
         || node.fault().isPresent()
-        || health(node) != ResourceDisplay.Health.GREEN;
+        || health(node) != HealthRule.Color.GREEN;
   }
 
-  private ResourceDisplay.Health health(Node node) {
-    return ResourceDisplay.health(view.cluster(), node);
+  private HealthRule.Color health(Node node) {
+    return new HealthRule(view.cluster().options()).color(node);
   }
 
   /** Writes a node on a line of its own; when grouping by node, with its resources. */
@@ -102,9 +103,9 @@ final class NodesSection {
   }
 
   private String condition(Node node) {
-    ResourceDisplay.Health health = health(node);
+    HealthRule.Color health = health(node);
     String state = state(node) + node.fault().map(fault -> " (sick: " + fault + ")").orElse("");
-    return health == ResourceDisplay.Health.GREEN ? state : state + " (health is " + health + ")";
+    return health == HealthRule.Color.GREEN ? state : state + " (health is " + health + ")";
   }
 
   private static String state(Node node) {

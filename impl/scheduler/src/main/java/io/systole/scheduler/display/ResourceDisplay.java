@@ -17,31 +17,7 @@ final class ResourceDisplay {
 
   private ResourceDisplay() {}
 
-  /** A node's health. It is always green if the cluster has no health strategy. */
-  enum Health {
-    GREEN,
-    YELLOW,
-    RED
-  }
-
-  static Health health(ClusterState cluster, Node node) {
-    Health worst = Health.GREEN;
-    if (cluster.options().health() == io.systole.scheduler.state.Options.Health.NONE) {
-      return worst;
-    }
-    for (var attribute : node.attributes().entrySet()) {
-      if (attribute.getKey().startsWith("#health")) {
-        Health found =
-            switch (attribute.getValue()) {
-              case "red" -> Health.RED;
-              case "yellow" -> Health.YELLOW;
-              default -> Health.GREEN;
-            };
-        worst = found.compareTo(worst) > 0 ? found : worst;
-      }
-    }
-    return worst;
-  }
+  
 
   /** Returns the display name of a resource. Instances of an anonymous clone share one. */
   static String name(Resource resource) {

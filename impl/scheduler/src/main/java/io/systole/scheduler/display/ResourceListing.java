@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.scheduler.preferences.HealthRule;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -42,6 +43,6 @@ public final class ResourceListing {
 
   /** Whether the cluster has a health strategy, and the node's health is red. */
   public boolean isUnhealthy(Node node) {
-    return ResourceDisplay.health(view.cluster(), node) == ResourceDisplay.Health.RED;
+    return new HealthRule(view.cluster().options()).color(node) == HealthRule.Color.RED;
   }
 }

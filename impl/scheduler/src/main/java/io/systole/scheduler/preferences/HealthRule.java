@@ -6,6 +6,7 @@ import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +35,28 @@ public final class HealthRule {
             .toList();
   }
 
-  void apply(PreferenceBuilder builder) {
+  /** A node's health as the status shows it, from the best to the worst. */
+ public enum Color { GREEN, YELLOW, RED }
+
+ /** The worst color among a node's health attributes; green if the cluster has no strategy. */
+ public Color color(Node node) {
+ return node.attributes().entrySet().stream()
+ .filter(one -> strategy != Options.Health.NONE && one.getKey().startsWith("#health"))
+ .map(one -> color(one.getValue()))
+ .max(Comparator.naturalOrder())
+ .orElse(Color.GREEN);
+ }
+
+ /** A number has the worst color whose score it does not exceed. */
+ private Color color(String text) {
+ String word = text.strip().toLowerCase(Locale.ROOT);
+ if (List.of("red", "yellow", "green").contains(word)) { return Color.valueOf(word.toUpperCase(Locale.ROOT)); }
+ int score = value(word);
+ if (score <= value("red")) { return Color.RED; }
+ return score <= value("yellow") && value("yellow") != value("green") ? Color.YELLOW : Color.GREEN;
+ }
+
+ void apply(PreferenceBuilder builder) {
     if (strategy == Options.Health.NONE) {
       return;
     }

@@ -13,6 +13,7 @@ import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Plans;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
@@ -133,7 +134,7 @@ class BundlesTest {
     }
     text =
         text.replace("provider=\"test\" type=\"plain\"", "provider=\"heartbeat\" type=\"podman\"");
-    return new GraphWords(Scheduler.schedule(Xml.parse(text), 0).graph());
+    return new GraphWords(Plan.of(Xml.parse(text), 0, Origin.LIVE).graph());
   }
 
   private static String digest(Element action) {

@@ -16,6 +16,8 @@ import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the display of {@code crm_mon} for small clusters. */
 final class ClusterDisplayTest {
@@ -63,8 +65,15 @@ final class ClusterDisplayTest {
     sections.add(section);
   }
 
-  @Test
-  void activeResourcesAreShownAndInactiveOnesCounted() {
+  @ParameterizedTest
+ @CsvSource({"none, red, ''", "migrate-on-red, RED, RED", "migrate-on-red, yellow, YELLOW", "migrate-on-red, -INFINITY, RED", "migrate-on-red, -5, ''", "progressive, -100, RED", "progressive, -10, YELLOW", "progressive, -9, ''", "progressive, green, ''"})
+ void aNumberAsHealthHasTheColorOfItsScore(String strategy, String value, String color) {
+ only(Section.NODES);
+ String text = shown(CLUSTER.option("node-health-strategy", strategy).option("node-health-red", "-100").option("node-health-yellow", "-10").status("n1", "#health-disk", value));
+ assertEquals(!color.isEmpty(), text.contains("(health is " + color), text);
+ }
+
+ @Test void activeResourcesAreShownAndInactiveOnesCounted() {
     assertEquals(
         """
         Active Resources:
