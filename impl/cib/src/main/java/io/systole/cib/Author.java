@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kind of writer from which a change of the configuration comes. A client states it, so it
+ * The kind of writer that changes the configuration. The client states its own kind, so the kind
  * grants no right. See docs/adr/0067.
  */
 public sealed interface Author {
@@ -29,13 +29,13 @@ public sealed interface Author {
   /**
    * A running command that makes a temporary change.
    *
-   * @param node has the CIB manager to which the command is connected; empty in a request
-   * @param connection differs between all connections that this node ever has; empty in a request
+   * @param node the node of the CIB manager that the command is connected to; empty in a request
+   * @param connection an id that this node never gives to another connection; empty in a request
    * @param target the node without which the change is pointless; empty if there is none
    */
   record Command(String node, String connection, String target) implements Author {}
 
-  /** The form in messages and in the CIB. */
+  /** The author as written in messages and in the CIB. */
   default String text() {
     return switch (this) {
       case Simple.ADMINISTRATOR -> "administrator";
@@ -96,7 +96,7 @@ public sealed interface Author {
         .orElse("");
   }
 
-  /** Limits the size of the record. The longest resource id and node name still fit. */
+  /** Limits the length of a word of an author. The longest resource id and node name fit. */
   private static boolean isShort(String word) {
     return word.length() <= 300;
   }

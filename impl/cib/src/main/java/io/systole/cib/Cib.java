@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cib {
 
-  /** How deep elements may lie, so that a CIB fits into every message and file. */
+  /** The maximum nesting depth of elements, so that a CIB fits into every message and file. */
   public static final int MAX_DEPTH = 128;
 
   public static final String ROOT = "cib";
@@ -34,10 +34,10 @@ public final class Cib {
   }
 
   /**
-   * Takes a tree for a CIB. Sections that every CIB has are put in where they are missing, and so
-   * are the numbers of the version, as 0.
+   * Makes a CIB from a tree. Missing mandatory sections are added, and missing version numbers are
+   * set to 0.
    *
-   * @throws CibException if {@code root} is no CIB
+   * @throws CibException if {@code root} is not a CIB
    */
   public static Cib of(Element root) throws CibException {
     if (!root.is(ROOT)) {
@@ -63,9 +63,9 @@ public final class Cib {
   }
 
   /**
-   * A CIB of version 0.0.0 with nothing in it.
+   * An empty CIB of version 0.0.0.
    *
-   * @param schema that it is to be valid by
+   * @param schema the name of the schema, for {@code validate-with}
    */
   public static Cib empty(String schema) {
     try {
@@ -106,7 +106,7 @@ public final class Cib {
 
   /** Returns the {@code <node_state>} of a node. */
   public Optional<Element> nodeState(NodeName node) {
-    // A remote node has its name as its id, and there may be thousands.
+    // Try the index first: a remote node's id is its name, and there may be thousands of nodes.
     Element status = status();
     int place = status.indexOf(NodeState.TAG, node.value());
     Stream<Element> remote =
@@ -119,22 +119,22 @@ public final class Cib {
         .findFirst();
   }
 
-  /** The cluster options at a moment. */
+  /** The cluster options, with their rules evaluated at the given time. */
   public OptionValues options(long nowEpochSeconds) {
     return ClusterOptions.of(root, nowEpochSeconds);
   }
 
-  /** Equal for equal CIBs, whatever the order of attributes; the version counts. */
+  /** The digest of the whole CIB, including its version. Attribute order does not count. */
   public Digest digest() {
     return root.digest();
   }
 
-  /** Equal where two CIBs are configured alike; neither version nor status counts. */
+  /** The digest of the configuration alone, without version and status. */
   public Digest configurationDigest() {
     return configuration().digest();
   }
 
-  /** Whether the configuration has a rule about the time. It looks at every element. */
+  /** Whether the configuration has a date rule. This method scans every element. */
   public boolean hasDateRule() {
     return configuration().descendants().anyMatch(element -> element.is("date_expression"));
   }
@@ -160,7 +160,7 @@ public final class Cib {
     return root.hashCode();
   }
 
-  /** Version, digest and the digest of the configuration: all that a trace has of a CIB. */
+  /** The version, the digest and the configuration's digest. A trace records only these. */
   @Override
   public String toString() {
     return "Cib[" + version + " " + digest() + " " + configurationDigest() + "]";

@@ -6,9 +6,9 @@ import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The parts of a CIB that can be asked for and changed by name. */
+/** The sections of a CIB that can be queried and changed by name. */
 public enum CibSection {
-  /** All of it. */
+  /** The whole CIB. */
   WHOLE(""),
   CONFIGURATION("configuration"),
   CRM_CONFIG("crm_config"),
@@ -50,7 +50,7 @@ public enum CibSection {
     return String.join(", ", BY_TAG.tailMap("a").keySet());
   }
 
-  /** This section of {@code root}; an empty one where it is not there. */
+  /** This section of {@code root}; an empty element if the section is missing. */
   public Element in(Element root) {
     return switch (this) {
       case WHOLE -> root;
@@ -69,7 +69,7 @@ public enum CibSection {
     };
   }
 
-  /** {@code root} with this section changed; the section is put in where it is not there. */
+  /** Returns {@code root} with this section changed. A missing section is added first. */
   public Element update(Element root, UnaryOperator<Element> change) {
     return switch (this) {
       case WHOLE -> change.apply(root);

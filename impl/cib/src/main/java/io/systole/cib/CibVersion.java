@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
  *
  * @param adminEpoch raised by an administrator to make one CIB win over all others
  * @param epoch raised by each change of the configuration
- * @param numUpdates raised by each change of the status, set to 0 by one of the configuration
+ * @param numUpdates raised by each change of the status, reset to 0 by a configuration change
  */
 public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     implements Comparable<CibVersion> {
 
-  /** The greatest number that is accepted from outside: far away, and safe to count on from. */
+  /** The greatest number that is accepted as input. It is far from overflowing a long. */
   public static final long MAX = 999_999_999_999L;
 
   public static final CibVersion ZERO = new CibVersion(0, 0, 0);
@@ -41,7 +41,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     }
   }
 
-  /** Reads what {@link #toString} writes. */
+  /** Parses the output of {@link #toString}. */
   public static Optional<CibVersion> parse(String text) {
     Matcher triple = TRIPLE.matcher(text);
     return triple.matches()
@@ -75,7 +75,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     return new CibVersion(adminEpoch, epoch, numUpdates + 1);
   }
 
-  /** This version as far as it is about the configuration. */
+  /** The version of the configuration alone: this version with {@code numUpdates} 0. */
   public CibVersion ofConfiguration() {
     return new CibVersion(adminEpoch, epoch, 0);
   }
@@ -85,7 +85,6 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     return ORDER.compare(this, other);
   }
 
-  /** The three numbers with dots between. */
   @Override
   public String toString() {
     return adminEpoch + "." + epoch + "." + numUpdates;

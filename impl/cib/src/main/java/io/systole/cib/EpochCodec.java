@@ -8,7 +8,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.xml.Element;
 
-/** Epochs and view ids as two attributes: a number and a node. */
+/** Writes and reads an epoch or a view id as two XML attributes: a number and a node. */
 public final class EpochCodec {
 
   private EpochCodec() {}
@@ -25,7 +25,7 @@ public final class EpochCodec {
   /**
    * Reads an epoch from two attributes of {@code element}.
    *
-   * @throws CibException if they do not name one
+   * @throws CibException if an attribute is missing or invalid
    */
   public static Epoch read(Element element, String number, String coordinator) throws CibException {
     return new Epoch(number(element, number), node(element, coordinator));
@@ -34,7 +34,7 @@ public final class EpochCodec {
   /**
    * Reads a view's id from two attributes of {@code element}.
    *
-   * @throws CibException if they do not name one
+   * @throws CibException if an attribute is missing or invalid
    */
   public static ViewId readView(Element element, String number, String creator)
       throws CibException {
@@ -46,7 +46,7 @@ public final class EpochCodec {
   /**
    * Reads a node's name.
    *
-   * @throws CibException if the attribute is missing or no name
+   * @throws CibException if the attribute is missing or not a valid node name
    */
   public static NodeName node(Element element, String attribute) throws CibException {
     String text = element.attribute(attribute, "");
@@ -62,7 +62,7 @@ public final class EpochCodec {
   /**
    * Reads a number that is not negative.
    *
-   * @throws CibException if the attribute is missing or none
+   * @throws CibException if the attribute is missing, negative or not a number
    */
   public static long number(Element element, String attribute) throws CibException {
     String text = element.attribute(attribute, "");

@@ -4,10 +4,10 @@ import java.util.Optional;
 
 /**
  * An operation of a resource whose failures are counted per node. Two transient node attributes are
- * named after it: {@code fail-count-RSC#OP_INTERVAL} and {@code last-failure-RSC#OP_INTERVAL}
+ * named after the key: {@code fail-count-RSC#OP_INTERVAL} and {@code last-failure-RSC#OP_INTERVAL}
  * (Pacemaker Explained, "Handling Resource Failure").
  *
- * @param resource its id, which may have the number of a clone's instance
+ * @param resource the id of the resource, which may have the number of a clone's instance
  * @param operation name and interval in milliseconds, as in {@code monitor_10000}; empty in the
  *     attributes of old versions, which count all operations together
  */
@@ -20,12 +20,12 @@ public record FailCountKey(String resource, String operation) {
     return new FailCountKey(resource, operation + "_" + intervalMillis);
   }
 
-  /** The key in the name of an attribute that holds a count. */
+  /** Parses the name of a {@code fail-count-} attribute; empty for any other name. */
   public static Optional<FailCountKey> ofCount(String attribute) {
     return parse(attribute, COUNT);
   }
 
-  /** The key in the name of an attribute that holds the time of the last failure. */
+  /** Parses the name of a {@code last-failure-} attribute; empty for any other name. */
   public static Optional<FailCountKey> ofTime(String attribute) {
     return parse(attribute, TIME);
   }

@@ -6,43 +6,43 @@ import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 
 /**
- * Something that is wrong with a CIB, or that an administrator should know of.
+ * An error in a CIB, or a warning about a CIB.
  *
- * @param line where the element was parsed, from 1; 0 if it was made in memory
- * @param column of its first character, from 1; 0 if it was made in memory
- * @param where the element and those around it, in words
- * @param reason what is wrong with it
- * @param remedy what to do, or what would be allowed; may be empty
+ * @param line the line of the element, from 1; 0 if the element was made in memory
+ * @param column the column of the element, from 1; 0 if the element was made in memory
+ * @param where a description of the element and its ancestors
+ * @param reason the description of the problem
+ * @param remedy the fix, or the allowed values; may be empty
  */
 public record Finding(
     Severity severity, int line, int column, String where, String reason, String remedy) {
 
-  /** Whether a CIB can be used with it. */
+  /** Whether a CIB with the finding can still be used. */
   public enum Severity {
-    /** It can't be used as it stands. */
+    /** The CIB cannot be used until the problem is fixed. */
     ERROR,
-    /** It can be used, but not all of it has the effect that one may think. */
+    /** The CIB can be used, but a part may not have the intended effect. */
     WARNING;
 
-    /** As it is written in messages. */
+    /** The severity as written in messages. */
     public String word() {
       return this == ERROR ? "error" : "warning";
     }
   }
 
   /**
-   * An error in the last of {@code path}.
+   * Creates an error about the last element of {@code path}.
    *
-   * @param path the element and all around it, the outermost first
+   * @param path the ancestors, outermost first, and then the element
    */
   public static Finding error(ImmutableList<Element> path, String reason, String remedy) {
     return at(Severity.ERROR, path, reason, remedy);
   }
 
   /**
-   * A warning of the last of {@code path}.
+   * Creates a warning about the last element of {@code path}.
    *
-   * @param path the element and all around it, the outermost first
+   * @param path the ancestors, outermost first, and then the element
    */
   public static Finding warning(ImmutableList<Element> path, String reason, String remedy) {
     return at(Severity.WARNING, path, reason, remedy);
@@ -78,7 +78,7 @@ public record Finding(
     return words.toString();
   }
 
-  /** One line for a person: severity, place, what is wrong, and what to do. */
+  /** The finding as one readable line: severity, location, reason and remedy. */
   @Override
   public String toString() {
     String place = line == 0 ? "" : lenientFormat("line %s, column %s: ", line, column);

@@ -28,10 +28,10 @@ public record NodeState(Element element) {
   /** The attribute of {@code <node_state>} that has {@link #fault}. */
   public static final String FAULT = "systole_fault";
 
-  /** An attribute of {@code <lrm_resources>}: the executor has lost a history since the boot. */
+  /** The attribute of {@code <lrm_resources>} that marks a history lost since the node's boot. */
   public static final String FORGOTTEN = "forgotten";
 
-  /** The attribute of a remote node that names the cluster node that has connected last. */
+  /** The attribute of a remote node that names the last cluster node to connect to it. */
   public static final String HOST = "connection_host";
 
   /** The transient attribute by which a node reports why it can't store the CIB. */
@@ -43,7 +43,7 @@ public record NodeState(Element element) {
   /** The transient attribute that names the configurations that a node has set aside. */
   public static final String SET_ASIDE = "#set-aside";
 
-  /** The attribute of the DC's {@code <node_state>} that explains why no change is taken. */
+  /** The attribute of the DC's {@code <node_state>} with the reason why changes are refused. */
   public static final String OBSTACLE = "systole_obstacle";
 
   /** The attribute with the remedy for the {@link #OBSTACLE}. */
@@ -74,7 +74,7 @@ public record NodeState(Element element) {
     return element.children(TRANSIENT).stream().flatMap(section -> section.children().stream());
   }
 
-  /** The node's name; empty if the element has none that can be one. */
+  /** The node's name; empty if {@code uname} is missing or not a valid name. */
   public Optional<NodeName> name() {
     return element.attribute("uname").filter(NodeName::isValid).map(NodeName::new);
   }
@@ -109,7 +109,7 @@ public record NodeState(Element element) {
     return controllerSince() > 0;
   }
 
-  /** How far the node is in joining: {@code member}, {@code pending}, {@code down} and others. */
+  /** The node's join state: {@code member}, {@code pending}, {@code down} and others. */
   public String join() {
     return element.attribute("join", "");
   }
@@ -119,12 +119,12 @@ public record NodeState(Element element) {
     return join().equals("member");
   }
 
-  /** Whether the node should be a member, so that it has to be fenced once it is none. */
+  /** Whether the node is expected to be a member, and so must be fenced if it is lost. */
   public boolean isExpectedUp() {
     return element.attribute("expected", "").equals("member");
   }
 
-  /** Whether the node left in order, or was fenced. */
+  /** Whether the node shut down cleanly, or was fenced. */
   public boolean isExpectedDown() {
     return element.attribute("expected", "").equals("down");
   }
@@ -134,17 +134,17 @@ public record NodeState(Element element) {
     return element.attribute(FAULT, "");
   }
 
-  /** Whether it is a remote or guest node. */
+  /** Whether the node is a remote or guest node. */
   public boolean isRemote() {
     return Values.isTrue(element.attribute("remote_node", ""));
   }
 
-  /** Whether it is a remote node that was fenced since the cluster has last connected to it. */
+  /** Whether this remote node was fenced since the cluster last connected to it. */
   public boolean isFencedRemote() {
     return !element.attribute("node_fenced", "0").equals("0");
   }
 
-  /** Whether resources may be active there that the cluster has started and no history shows. */
+  /** Whether the node may run resources that the cluster started but that no history shows. */
   public boolean hasForgotten() {
     return element.at("lrm", "lrm_resources").filter(all -> all.has(FORGOTTEN)).isPresent();
   }

@@ -7,10 +7,10 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Where in a tree a patchset changes something: the names of the elements from the root down, each
- * with its id where it has one, as in {@code /cib/configuration/resources/primitive[@id='web']}.
+ * The path to an element that a patchset changes: the element names from the root down, each with
+ * its id if it has an id, as in {@code /cib/configuration/resources/primitive[@id='web']}.
  *
- * @param steps from the root down; never empty
+ * @param steps the keys of the elements from the root down; never empty
  */
 public record PatchPath(ImmutableList<Key> steps) {
 
@@ -25,7 +25,7 @@ public record PatchPath(ImmutableList<Key> steps) {
       return new Key(element.name(), element.attribute("id"));
     }
 
-    /** Whether a path can name it: an id with both kinds of quotes can't be quoted. */
+    /** Whether the key can be written in a path. An id with both kinds of quotes cannot. */
     public boolean canBeWritten() {
       return id.isEmpty() || id.get().indexOf('\'') < 0 || id.get().indexOf('"') < 0;
     }
@@ -74,9 +74,9 @@ public record PatchPath(ImmutableList<Key> steps) {
   }
 
   /**
-   * Reads what {@link #toString} writes.
+   * Parses the output of {@link #toString}.
    *
-   * @throws CibException if it is anything else
+   * @throws CibException if {@code path} has another form
    */
   public static PatchPath parse(String path) throws CibException {
     ImmutableList.Builder<Key> steps = ImmutableList.builder();

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * <p>An agent sets the <i>score</i>, which is usually lost when the node's daemons stop. The DC
  * sets the <i>hold</i> if a probe finds a promoted instance without a score. The hold stands in for
- * the score until somebody sets or deletes that.
+ * the score until somebody sets or deletes the score.
  */
 public final class PromotionAttributes {
 

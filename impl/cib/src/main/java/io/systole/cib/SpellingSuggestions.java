@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Guesses what somebody meant who wrote an id or a word that is not there. */
+/** Suggests corrections for a misspelled id or word. */
 public final class SpellingSuggestions {
 
   /** Longer ids are not compared: nobody types them. */
@@ -14,12 +14,12 @@ public final class SpellingSuggestions {
   private SpellingSuggestions() {}
 
   /**
-   * The nearest of {@code known} to {@code written}, if one is near enough to be a slip: at most a
-   * third of its letters differ.
+   * The word of {@code known} that is nearest to {@code written}, if the difference could be a
+   * typo: at most a third of the letters differ.
    */
   public static Optional<String> suggest(String written, Iterable<String> known) {
     Optional<String> nearest = Optional.empty();
-    // All letters may not differ, or a short id would resemble every other.
+    // At least one letter must match, or a short id would resemble every other id.
     int least = Math.min(farthest(written) + 1, written.length());
     for (String candidate : known) {
       int distance = distance(written, candidate, least);
@@ -32,8 +32,7 @@ public final class SpellingSuggestions {
   }
 
   /**
-   * Those of {@code known} that may have been meant, the nearest first: the near ones, and those
-   * that begin with what was written.
+   * The words of {@code known} that resemble {@code written} or begin with it, the nearest first.
    *
    * @param most the maximum number of suggestions
    */
@@ -49,24 +48,24 @@ public final class SpellingSuggestions {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** How many letters of a word may differ for a slip. */
+  /** The greatest edit distance that still counts as a typo. */
   private static int farthest(String written) {
     return Math.max(1, written.length() / 3);
   }
 
-  /** How many letters to insert, drop, change or swap with the next make one word the other. */
+  /** The edit distance: the number of insertions, deletions, changes and adjacent swaps. */
   static int distance(String a, String b) {
     return new Table(a, b).fill();
   }
 
-  /** The distance, or {@code most} if it is as much or more. */
+  /** The edit distance, capped at {@code most}. */
   private static int distance(String a, String b, int most) {
     boolean far =
         Math.abs(a.length() - b.length()) >= most || Math.max(a.length(), b.length()) > LONGEST;
     return far ? most : Math.min(most, distance(a, b));
   }
 
-  /** The distances between all beginnings of two strings. */
+  /** The edit distances between all prefixes of two strings. */
   private static final class Table {
 
     private final String a;

@@ -1,8 +1,9 @@
 package io.systole.cib;
 
 /**
- * The transient attributes that are a node's utilization. The attribute managers know them by a
- * prefix; the CIB has them without it, in a {@code <utilization>} set.
+ * Names of the transient attributes that hold a node's utilization. The attribute managers mark
+ * these names with a prefix; the CIB stores them without the prefix, in a {@code <utilization>}
+ * set.
  */
 public final class UtilizationAttributes {
 
@@ -15,7 +16,7 @@ public final class UtilizationAttributes {
     return PREFIX + utilization;
   }
 
-  /** The name of the set in which the CIB has an attribute. */
+  /** The tag of the set in which the CIB stores an attribute. */
   public static String set(String attribute) {
     return attribute.startsWith(PREFIX) ? "utilization" : "instance_attributes";
   }
@@ -30,7 +31,7 @@ public final class UtilizationAttributes {
     return "status-" + nodeId + (attribute.startsWith(PREFIX) ? "-utilization" : "");
   }
 
-  /** The attribute that a pair in a set of this name stands for. */
+  /** The attribute name for an {@code <nvpair>} called {@code name} in a set with this tag. */
   public static String inSet(String set, String name) {
     return set.equals("utilization") ? attribute(name) : name;
   }

@@ -3,11 +3,11 @@ package io.systole.kernel;
 import java.util.regex.Pattern;
 
 /**
- * Which agent manages a resource: {@code class:provider:type}, or {@code class:type} where the
- * class has no providers.
+ * The name of a resource's agent: {@code class:provider:type}, or {@code class:type} if the class
+ * has no providers.
  *
- * @param standard the CIB's {@code class}; one that is not known is a result of the run, no crash
- * @param provider who made it, for OCF; else empty
+ * @param standard the CIB's {@code class}; an unknown class only makes the operation fail
+ * @param provider the provider of an OCF agent; otherwise empty
  * @param type the agent's own name
  */
 public record AgentName(String standard, String provider, String type) {
@@ -25,17 +25,17 @@ public record AgentName(String standard, String provider, String type) {
     return SAFE.matcher(type).matches() && (provider.isEmpty() || isSafe(provider));
   }
 
-  /** Whether a name is that of a file and not a path. */
+  /** Whether a name is a plain file name, and not a path. */
   public static boolean isSafe(String name) {
     return SAFE.matcher(name).matches();
   }
 
-  /** Whether it stands for the connection to a remote node, for which no program runs. */
+  /** Whether this is the agent of a connection to a remote node, for which no program runs. */
   public boolean isConnection() {
     return type.equals("remote") && provider.equals("pacemaker") && standard.equals("ocf");
   }
 
-  /** Whether it manages a fence device: such a resource runs where it is started, not elsewhere. */
+  /** Whether this is a fence agent. */
   public boolean isFenceDevice() {
     return standard.equals("stonith");
   }

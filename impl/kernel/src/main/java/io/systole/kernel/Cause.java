@@ -1,18 +1,18 @@
 package io.systole.kernel;
 
-/** The cause of a step. With {@link MessageId} it gives a trace its order without any clock. */
+/** The cause of a step. Together with {@link MessageId}, it orders a trace without a clock. */
 public sealed interface Cause {
 
   /** The message whose arrival is the event. */
   record Received(MessageId message) implements Cause {}
 
-  /** The timer that ran out. */
+  /** The timer that expired. */
   record Fired(String timer) implements Cause {}
 
   /**
-   * Something from the node itself: a view, a client's request, an agent's result.
+   * A local event: a view, a client's request or an agent's result.
    *
-   * @param what in a word or two
+   * @param what a description in a word or two
    */
   record Local(String what) implements Cause {}
 }

@@ -1,8 +1,8 @@
 package io.systole.kernel;
 
 /**
- * A machine that is made of others. One step of the whole takes steps of its parts, which the trace
- * also records, so that each part can be checked against a specification of its own.
+ * A machine that is composed of other machines. One step of the whole takes steps of its parts. The
+ * trace records these too, so that each part can be checked against its own specification.
  */
 public interface ComposedMachine<S, E, F> extends Machine<S, E, F> {
 
@@ -18,13 +18,13 @@ public interface ComposedMachine<S, E, F> extends Machine<S, E, F> {
   @FunctionalInterface
   interface Parts {
 
-    /** For steps that nobody asked to see. */
+    /** Ignores the steps of the parts. */
     Parts UNHEARD = (part, event, pre, step) -> {};
 
     /**
      * A part has taken a step.
      *
-     * @param part its name, which is that of its specification
+     * @param part the part's name, which is also the name of its specification
      */
     void stepped(String part, Object event, Object pre, Step<?, ?> step);
   }

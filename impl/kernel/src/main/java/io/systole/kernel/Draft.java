@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One step of one machine while it is being taken. It does not leave that machine. */
+/** A mutable builder for one step of a machine. It is only used inside that machine. */
 public final class Draft<S, F> {
 
   private final S before;

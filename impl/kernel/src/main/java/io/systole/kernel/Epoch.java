@@ -3,12 +3,12 @@ package io.systole.kernel;
 import java.util.Comparator;
 
 /**
- * Which coordinator acts, and in which of its rounds. One number serves as the join round's id, as
- * the term of the CIB and as the fencing token of every order: whoever has seen a greater epoch
- * refuses a lesser one, so that a coordinator that was paused and replaced can do no harm.
+ * Identifies a coordinator and one of its rounds. One number serves as the id of the join round, as
+ * the term of the CIB and as the fencing token of every order. A daemon that has seen a greater
+ * epoch refuses a lesser epoch, so a paused and replaced coordinator can do no harm.
  *
- * @param number greater than every number that the coordinator's quorum had seen; 0 is before all
- * @param coordinator the DC that opened the epoch, which distinguishes two claims of one number
+ * @param number greater than every number that the coordinator's quorum had seen; 0 is the lowest
+ * @param coordinator the DC that opened the epoch; it distinguishes two epochs with one number
  */
 public record Epoch(long number, NodeName coordinator) implements Comparable<Epoch> {
 

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The conditions that every state of a machine must meet. Each protocol keeps its own in one class,
- * one condition per line, named as in its specification.
+ * The conditions that every state of a machine must meet. Each protocol keeps its invariants in one
+ * class, one condition per line, named as in its specification.
  */
 public final class Invariants<S> {
 
@@ -30,8 +30,8 @@ public final class Invariants<S> {
   /**
    * One condition.
    *
-   * @param name as in the specification
-   * @param subject the part of a state that it reads
+   * @param name the condition's name in the specification
+   * @param subject the part of a state that the condition reads
    */
   public record Invariant<S>(String name, Function<S, ?> subject, Predicate<S> holds) {}
 
@@ -42,11 +42,11 @@ public final class Invariants<S> {
   }
 
   /**
-   * With conditions on each of many parts of a state. After a step only the changed parts are
-   * checked.
+   * Adds conditions that apply to each of many parts of a state. After a step only the changed
+   * parts are checked.
    *
-   * @param changed of the states before and after a step, the latter without the parts that cannot
-   *     have broken a condition
+   * @param changed a function of the states before and after a step; it returns the later state
+   *     without the parts that cannot have broken a condition
    */
   public Invariants<S> andOfEachPart(BinaryOperator<S> changed, List<Invariant<S>> conditions) {
     return new Invariants<>(all, ImmutableList.copyOf(conditions), changed);
@@ -56,7 +56,7 @@ public final class Invariants<S> {
     return new Invariant<>(name, Function.identity(), holds);
   }
 
-  /** A condition on one part of a state. A step that keeps that very part cannot break it. */
+  /** A condition on one part of a state. It is not checked if a step keeps the same part object. */
   public static <S, P> Invariant<S> invariant(
       String name, Function<S, P> part, Predicate<P> holds) {
     return new Invariant<>(name, part, state -> holds.test(part.apply(state)));
@@ -68,12 +68,12 @@ public final class Invariants<S> {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The names of those that {@code state} breaks; empty for a good state. */
+  /** The names of the invariants that {@code state} breaks; empty for a valid state. */
   public ImmutableList<String> broken(S state) {
     return brokenIn(all, state, state);
   }
 
-  /** The same for a state that a step has made of a good one. */
+  /** The invariants that a step from the valid state {@code good} to {@code state} has broken. */
   @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   public ImmutableList<String> brokenSince(S good, S state) {
     List<Invariant<S>> concerned = new ArrayList<>(all.size());

@@ -1,13 +1,12 @@
 package io.systole.kernel;
 
 /**
- * Something that decides: a pure function from a state and an event to the next state and the
- * effects that the world is asked for.
+ * A state machine: a pure function from a state and an event to the next state and the effects for
+ * the shell to carry out.
  *
- * <p>A machine reads no clock, no randomness, no thread, no file, no socket and no log. Time, draws
- * and results of effects come to it as events. The same state and event always give the same step,
- * which is what lets a model checker, a simulator and a trace validator run the very code that
- * decides in production.
+ * <p>A machine uses no clock, randomness, thread, file, socket or log. Time, random numbers and the
+ * results of effects reach it as events. The same state and event always give the same step. So a
+ * model checker, a simulator and a trace validator can run the same code as production.
  *
  * @param <S> the state: a record of immutable, deterministically ordered collections
  * @param <E> the events: a sealed interface of records, named in the past tense

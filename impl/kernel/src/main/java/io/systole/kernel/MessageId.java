@@ -1,12 +1,12 @@
 package io.systole.kernel;
 
 /**
- * Names a message by the step that sent it.
+ * Identifies a message by the step that sent it.
  *
- * @param node who sent it
- * @param incarnation of the sending process, so that a restarted one never repeats an id
+ * @param node the sending node
+ * @param incarnation the run of the sending process, so that a restart never repeats an id
  * @param seq the sending step's number on that node
- * @param index which of that step's messages, from 0
+ * @param index the message's position among the messages of that step, from 0
  */
 public record MessageId(NodeName node, long incarnation, long seq, int index) {
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * The name by which a node is known in the cluster and in the CIB ({@code uname}).
  *
- * @param value not empty, without white space; compared exactly. A name that a person or a
- *     configuration gives is matched by {@link #same}
+ * @param value the name: not empty, without white space, and compared exactly. Match a name from a
+ *     user or a configuration by {@link #same}
  */
 public record NodeName(String value) implements Comparable<NodeName> {
 
@@ -45,14 +45,14 @@ public record NodeName(String value) implements Comparable<NodeName> {
                 .findFirst());
   }
 
-  /** A text that is equal for all spellings of a name, as a key of maps. */
+  /** A map key that is equal for all spellings of a name. */
   public static String key(String name) {
     return Ascii.toLowerCase(name);
   }
 
   /**
-   * Whether the name can be that of a machine, and so be given to programs such as ssh. They would
-   * take {@code -x} for an option and {@code a@b} for a user.
+   * Whether the name is a valid host name, and so is safe to pass to programs such as ssh. These
+   * would take {@code -x} for an option and {@code a@b} for a user.
    */
   public boolean isHostName() {
     for (int i = 0; i < value.length(); i++) {

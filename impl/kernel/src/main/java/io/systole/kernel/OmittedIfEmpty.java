@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks an {@code Optional} or {@code long} component that was added at the end of a published
- * record. A trace leaves it out while it is empty or 0, so that older traces and their digests stay
- * valid.
+ * record. A trace omits the component while it is empty or 0, so that older traces and their
+ * digests stay valid.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -3,20 +3,20 @@ package io.systole.kernel;
 import java.util.Locale;
 
 /**
- * Shows text of others (users, agents, other machines) without letting it act on a log or terminal:
- * control characters become escapes such as {@code \n} or {@code \u001b}. All else stays as it is,
- * letters and marks of every language included.
+ * Escapes untrusted text (from users, agents or other machines) for a log or terminal: control
+ * characters become escapes such as {@code \n} or {@code \u001b}. All other characters stay,
+ * including the letters and marks of every language.
  */
 public final class PlainText {
 
   private PlainText() {}
 
-  /** The text on one line. */
+  /** Escapes all control characters, so that the text is one line. */
   public static String line(String text) {
     return escaped(text, false);
   }
 
-  /** The text with its line feeds and tabs, for what we have laid out ourselves. */
+  /** Escapes control characters except line feeds and tabs, for text that Systole has laid out. */
   public static String lines(String text) {
     return escaped(text, true);
   }
@@ -49,7 +49,7 @@ public final class PlainText {
     return c > 0x9F && !isLineOrDirection(c) && !isHalfPair(text, at);
   }
 
-  /** Separators of lines and paragraphs, and what turns the direction of the text around it. */
+  /** Whether a character separates lines or paragraphs, or changes the text direction. */
   private static boolean isLineOrDirection(char c) {
     return (c >= 0x2028 && c <= 0x202E)
         || (c >= 0x2066 && c <= 0x2069)

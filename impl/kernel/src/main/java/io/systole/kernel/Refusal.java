@@ -1,8 +1,8 @@
 package io.systole.kernel;
 
 /**
- * Why a machine did not act on an event. Each protocol has an enum of them, so that a reason can be
- * counted, traced and tested by name.
+ * The reason why a machine did not act on an event. Each protocol has an enum of refusals, so that
+ * a reason can be counted, traced and tested by name.
  */
 public interface Refusal {
 

@@ -23,8 +23,8 @@ public final class Runner<S, E, F> {
   private boolean checked;
 
   /**
-   * @param name the machine's name in traces and messages of error
-   * @param incarnation differs between two runs of the same process on the same node
+   * @param name the machine's name in traces and error messages
+   * @param incarnation a number that differs between two runs of the same process on the same node
    */
   public Runner(
       String name,
@@ -46,7 +46,7 @@ public final class Runner<S, E, F> {
   /**
    * Takes one step.
    *
-   * @throws BrokenInvariant if the state that resulted must not be
+   * @throws BrokenInvariant if the resulting state breaks an invariant
    */
   @SuppressWarnings("ReferenceEquality") // the very state that was checked is meant, no equal one
   public Result<S, F> step(E event, Cause cause) {
@@ -104,7 +104,7 @@ public final class Runner<S, E, F> {
   }
 
   /**
-   * A step and the names of its messages.
+   * A step and the ids of its messages.
    *
    * @param sends one id for each effect that is a {@link Sends}, in order
    */

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The result of one step of a {@link Machine}.
  *
  * @param state the state after the step
- * @param effects what the world is to do, in order; see {@link Durable} for what order promises
+ * @param effects the effects for the shell, in order; see {@link Durable} for the guarantees
  * @param refusal why the event was not allowed; present only if nothing else happened
  */
 public record Step<S, F>(S state, ImmutableList<F> effects, Optional<Refusal> refusal) {

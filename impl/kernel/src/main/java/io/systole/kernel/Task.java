@@ -5,8 +5,8 @@ import com.google.common.collect.Maps;
 import java.util.Arrays;
 
 /**
- * The kind of an operation, or of another action of a plan. Code decides by the task. The name is
- * text only in the CIB, in graphs, in messages and in the call of an agent.
+ * The kind of an operation, or of another action of a plan. Code uses this enum. The name as text
+ * appears only in the CIB, in graphs, in messages and in the call of an agent.
  *
  * <p>A configuration may have operations with any name. Their task is {@link #OTHER}, so a record
  * that can hold such an operation keeps the name too.
@@ -39,7 +39,7 @@ public enum Task {
   CLEAR_FAIL_COUNT("clear_failcount"),
   /** The DC erases a resource's history on a node that is down. */
   DELETE_HISTORY("lrm_delete"),
-  /** All probes of a node have ended. Only old graphs have it. */
+  /** All probes of a node have ended. Only old graphs have this task. */
   PROBES_DONE("probe_complete"),
 
   /** All parts of a group, clone or bundle have started. */
@@ -71,7 +71,7 @@ public enum Task {
     return word;
   }
 
-  /** Whether it is a half of a live migration. */
+  /** Whether the task is one half of a live migration. */
   public boolean migrates() {
     return this == MIGRATE_TO || this == MIGRATE_FROM;
   }
@@ -84,17 +84,17 @@ public enum Task {
     return this == RELOAD || this == RELOAD_AGENT;
   }
 
-  /** Whether it is a stop or a demotion. */
+  /** Whether the task is a stop or a demotion. */
   public boolean takesDown() {
     return this == STOP || this == DEMOTE;
   }
 
-  /** Whether a node holds more of the resource afterwards. */
+  /** Whether the task can activate or promote the resource on a node, also by migration. */
   public boolean activates() {
     return bringsUp() || migrates();
   }
 
-  /** Whether it is a start or a promotion. */
+  /** Whether the task is a start or a promotion. */
   public boolean bringsUp() {
     return this == START || this == PROMOTE;
   }

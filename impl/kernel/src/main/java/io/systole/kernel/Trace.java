@@ -7,17 +7,17 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Trace {
 
-  /** For machines whose steps nobody asked to see. */
+  /** A trace that discards all steps. */
   Trace NONE = step -> {};
 
   void stepped(TracedStep step);
 
   /**
-   * One step with all that is needed to check it against a specification.
+   * One step with all data needed to check it against a specification.
    *
-   * @param machine the machine's name, which is its specification's
-   * @param incarnation of the process that runs the machine
-   * @param seq from 1, per node, machine and incarnation
+   * @param machine the machine's name, which is also the name of its specification
+   * @param incarnation the run of the process that hosts the machine
+   * @param seq the step's number, from 1, per node, machine and incarnation
    * @param sends the ids of the messages among {@code effects}, in their order
    */
   record TracedStep(

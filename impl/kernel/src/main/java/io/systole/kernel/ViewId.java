@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Names a view. Two views that differ in anything have different ids, on whichever side of a
+ * Identifies a view. Two views that differ in anything have different ids, on whichever side of a
  * partition they arose.
  *
  * @param number grows from view to view within an era, as long as a process stays in its group
  * @param creator the node that formed the view, which distinguishes the sides of a partition
- * @param era how often the number has passed the range of a {@code long}. Only Corosync's ring
- *     sequence, which has 64 bits itself, gets so far
+ * @param era how often the number has overflowed a {@code long}. Only Corosync's 64-bit ring
+ *     sequence can get that large
  */
 public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
     implements Comparable<ViewId> {
@@ -24,7 +24,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
 
   private static final int NUMBER_BITS = Long.SIZE - 1;
 
-  /** An era and a number have at most so many digits together. */
+  /** The maximum number of digits of era and number together. */
   private static final int MAX_DIGITS = 37;
 
   /** An id of the first era. */
@@ -32,7 +32,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
     this(number, creator, 0);
   }
 
-  /** Reads what {@link #digits} has written; empty if the text is no such number. */
+  /** Parses the output of {@link #digits}; empty if the text is not such a number. */
   public static Optional<ViewId> parse(String digits, NodeName creator) {
     if (digits.isEmpty()
         || digits.length() > MAX_DIGITS

@@ -1,4 +1,4 @@
-/** The base of every machine: Step, time and draws as inputs, invariants, the trace. */
+/** The base of every state machine: steps, effects, invariants and the trace. */
 @NullMarked
 package io.systole.kernel;
 

@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of an element's attributes, in order. A document's elements have few different sets of
- * names, so they share them, and each element has its values alone.
+ * The names of an element's attributes, in order. A document has few distinct lists of names, so
+ * its elements share these objects and store only their own values.
  */
 final class AttributeNames {
 
   static final AttributeNames NONE = new AttributeNames(new String[0], new int[0]);
 
-  /** With fewer names a look at each is as fast as hashing. */
+  /** Up to this many names, a linear search is as fast as hashing. */
   private static final int FEW = 4;
 
-  /** The last names that were built, by their hash. Threads may overwrite each other's. */
+  /** A cache of recently built name lists, by hash. Threads may overwrite each other's entries. */
   private static final @Nullable AttributeNames[] RECENT = new AttributeNames[256];
 
   private final String[] names;
 
-  /** A hash table with places in {@code names} plus one; empty if there is none. */
+  /** A hash table of indexes into {@code names}, plus one; empty if a linear search is used. */
   private final int[] table;
 
   private AttributeNames(String[] names, int[] table) {
@@ -48,7 +48,7 @@ final class AttributeNames {
     return known;
   }
 
-  /** Names that many elements will share, so that it pays to make them quick to search. */
+  /** Names that many elements will share, so that a hash table pays off. */
   static AttributeNames shared(List<String> names) {
     String[] copy = names.toArray(new String[0]);
     return copy.length <= FEW ? of(copy) : new AttributeNames(copy, table(copy));
@@ -78,7 +78,7 @@ final class AttributeNames {
     return names.clone();
   }
 
-  /** The place of a name, or -1. */
+  /** The index of a name, or -1. */
   int indexOf(String name) {
     if (table.length > 0) {
       return hashed(name);

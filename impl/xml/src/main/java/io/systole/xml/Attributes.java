@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** An element's attributes seen as a map that no one can change, in the order of the document. */
+/** An unmodifiable map view of an element's attributes, in document order. */
 final class Attributes extends AbstractMap<String, String> {
 
   private final AttributeNames names;

@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Where among many siblings the first of each name and id is. */
+/** An index of an element's children by name and id. */
 final class ChildIndex {
 
-  /** The place of the first; the complement of it where there are more. */
+  /** The index of the first child per key; its bitwise complement if the key repeats. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
   /** Identifies a child among its siblings. */
@@ -20,7 +20,7 @@ final class ChildIndex {
     }
   }
 
-  /** Whether the index of some siblings holds for others too. */
+  /** Whether both lists have the same names and ids in order, so that one index fits both. */
   @SuppressWarnings("ReferenceEquality") // most are the very same, and need no look at their id
   static boolean alike(List<Element> some, List<Element> others) {
     if (some.size() != others.size()) {
@@ -36,13 +36,13 @@ final class ChildIndex {
     return true;
   }
 
-  /** The place of the first from 0, or -1. */
+  /** The index of the first child with this name and id, or -1. */
   int of(String name, String id) {
     Integer place = places.get(new Key(name, id));
     return place == null ? -1 : place < 0 ? ~place : place;
   }
 
-  /** The place from 0, or -1 if there is none or more than one. */
+  /** The index of the only child with this name and id; -1 if there is none or more than one. */
   int ofOnly(String name, String id) {
     Integer place = places.get(new Key(name, id));
     return place == null || place < 0 ? -1 : place;

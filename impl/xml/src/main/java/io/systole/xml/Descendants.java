@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Spliterators;
 import java.util.function.Consumer;
 
-/** An element and all below it, in the order of the document. */
+/** Iterates over an element and its descendants in document order. */
 final class Descendants extends Spliterators.AbstractSpliterator<Element> {
 
   private final Deque<Element> coming = new ArrayDeque<>();

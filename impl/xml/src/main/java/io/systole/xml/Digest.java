@@ -8,9 +8,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * 128 bits of SHA-256 that stand for a subtree: equal digests mean equal subtrees. Attributes count
- * in the order of their names, children in their own order (many of them in groups), white space
- * outside of text not at all.
+ * 128 bits of SHA-256 that identify a subtree: equal digests mean equal subtrees. Attributes are
+ * hashed sorted by name, and children in document order (in groups if there are many). White space
+ * outside of text is ignored.
  */
 public record Digest(long high, long low) {
 
@@ -36,7 +36,7 @@ public record Digest(long high, long low) {
     return input.digest();
   }
 
-  /** The digest of bytes, for what is stored or sent as a whole. */
+  /** The digest of bytes, for data that is stored or sent as a whole. */
   public static Digest of(byte[] bytes) {
     return of(bytes, bytes.length);
   }
@@ -46,7 +46,7 @@ public record Digest(long high, long low) {
     return new Digest(hash.getLong(0), hash.getLong(Long.BYTES));
   }
 
-  /** Reads what {@link #toString} writes. */
+  /** Parses the output of {@link #toString}. */
   public static Optional<Digest> parse(String text) {
     if (text.length() != 32 || !text.chars().allMatch(HexFormat::isHexDigit)) {
       return Optional.empty();

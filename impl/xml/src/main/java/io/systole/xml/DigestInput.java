@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * Collects the bytes of one digest, so that the hash function is called once. Nodes compare and
- * store digests, so the encoding is fixed: numbers begin with their lowest byte.
+ * store digests, so the encoding is fixed: numbers are little-endian.
  */
 final class DigestInput {
 
@@ -16,7 +16,7 @@ final class DigestInput {
     put(number, Integer.BYTES);
   }
 
-  /** Length before content, so that no two sequences of strings read the same. */
+  /** Writes the length first, so that different sequences of strings give different bytes. */
   void put(String text) {
     byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
     put(encoded.length);

@@ -13,15 +13,16 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An XML element as a value: never changed, shared freely between trees and threads. An edit makes
- * a new element along one path and shares everything beside it.
+ * An immutable XML element, shared freely between trees and threads. An edit copies the elements
+ * along one path and shares all others.
  *
- * <p>It drops the features that Pacemaker's documents do not use: comments, processing instructions
- * and namespaces. Character data is kept as one string, without a place among the children; white
- * space alone counts as none. Characters that can't stand in XML are U+FFFD here already.
+ * <p>The tree drops the features that Pacemaker's documents do not use: comments, processing
+ * instructions and namespaces. Character data is kept as one string, without a position among the
+ * children; text that is only white space is dropped. Characters that XML forbids are replaced by
+ * U+FFFD.
  *
  * <p>Two elements are equal when name, attributes (in any order), text and children (in order) are
- * equal. The {@link #digest()} represents the same in 128 bits and is computed once.
+ * equal. The {@link #digest()} covers the same content in 128 bits and is computed once.
  */
 public final class Element {
 
@@ -37,8 +38,8 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // Caches for elements with many children. An edit passes them to the new element, whose groups
-  // are then those of an earlier version until they are needed.
+  // Caches for elements with many children. An edit passes them to the new element, which updates
+  // the outdated group digests only when it needs them.
   private volatile @Nullable ManyChildren many;
   private volatile @Nullable ChildIndex index;
 
@@ -67,7 +68,7 @@ public final class Element {
   /**
    * An element with attributes.
    *
-   * @param attributes names and values in turn
+   * @param attributes alternating names and values
    */
   public static Element of(String name, String... attributes) {
     return builder(name).attributes(attributes).build();
@@ -86,7 +87,7 @@ public final class Element {
     return name.equals(other);
   }
 
-  /** The attributes in the order of the document; no one can change them. */
+  /** The attributes in document order, as an unmodifiable map. */
   public Map<String, String> attributes() {
     return new Attributes(names, values);
   }
@@ -119,12 +120,12 @@ public final class Element {
     return line;
   }
 
-  /** The column of its first character on that line, from 1; 0 if it was made in memory. */
+  /** The column at which the element began in its document, from 1; 0 if made in memory. */
   public int column() {
     return column;
   }
 
-  /** The value of an attribute, if it is there. An empty value is there. */
+  /** The value of an attribute, if present. An empty string counts as present. */
   public Optional<String> attribute(String attribute) {
     int index = names.indexOf(attribute);
     return index < 0 ? Optional.empty() : Optional.of(values[index]);
@@ -140,7 +141,7 @@ public final class Element {
     return names.indexOf(attribute) >= 0;
   }
 
-  /** The attribute {@code id}, or the empty string: what Pacemaker's documents name elements by. */
+  /** The attribute {@code id}, or the empty string. */
   public String id() {
     return attribute("id", "");
   }
@@ -166,7 +167,7 @@ public final class Element {
     return found.build();
   }
 
-  /** Follows first children by name. */
+  /** The descendant at a path of names. Each step takes the first child with that name. */
   public Optional<Element> at(String... path) {
     Element here = this;
     for (String step : path) {
@@ -203,8 +204,8 @@ public final class Element {
   }
 
   /**
-   * The places of the children that differ from those of another element with as many. Among many
-   * those that are alike are passed over in groups.
+   * The indexes of the children that differ from the children of {@code other}, which must have as
+   * many. With many children, equal groups are skipped.
    */
   public ImmutableList<Integer> differingChildren(Element other) {
     if (other.children.size() != children.size()) {
@@ -223,11 +224,11 @@ public final class Element {
     return places.build();
   }
 
-  /** How deep elements lie in it, 1 if it has none. */
+  /** The nesting depth of this subtree; 1 for an element without children. */
   public int height() {
     int known = height;
     if (known == 0) {
-      // The groups have digests too, which cost far more than a height. So none is made here.
+      // Use the groups only if they exist. Building them computes digests, which costs far more.
       if (many != null) {
         known = many().height();
       } else {
@@ -240,7 +241,7 @@ public final class Element {
     return known;
   }
 
-  /** The names of its attributes, in an array of the caller's own. */
+  /** A copy of the attribute names. */
   String[] attributeNames() {
     return names.toArray();
   }
@@ -254,7 +255,7 @@ public final class Element {
     return known;
   }
 
-  /** The place of the first child of that name and id, from 0; -1 if there is none. */
+  /** The index of the first child with this name and id; -1 if there is none. */
   public int indexOf(String childName, String id) {
     if (children.size() > ManyChildren.FEW) {
       return index().of(childName, id);
@@ -267,7 +268,7 @@ public final class Element {
     return -1;
   }
 
-  /** The place of the only child of that name and id; -1 if there is none or more than one. */
+  /** The index of the only child with this name and id; -1 if there is none or more than one. */
   public int indexOfOnly(String childName, String id) {
     if (children.size() > ManyChildren.FEW) {
       return index().ofOnly(childName, id);
@@ -321,7 +322,7 @@ public final class Element {
     return changed;
   }
 
-  /** This element with {@code child} as its last. */
+  /** This element with {@code child} appended. */
   public Element plus(Element child) {
     return withChildren(
         ImmutableList.<Element>builderWithExpectedSize(children.size() + 1)
@@ -341,7 +342,7 @@ public final class Element {
     return withChildren(ImmutableList.copyOf(copy));
   }
 
-  /** This element without the children that {@code unwanted} is true of. */
+  /** This element without the children that match {@code unwanted}. */
   public Element withoutChildren(Predicate<Element> unwanted) {
     ImmutableList<Element> kept =
         children.stream().filter(unwanted.negate()).collect(ImmutableList.toImmutableList());
@@ -425,7 +426,7 @@ public final class Element {
       return this;
     }
 
-    /** Sets attributes given as names and values in turn. */
+    /** Sets attributes given as alternating names and values. */
     public Builder attributes(String... namesAndValues) {
       if (namesAndValues.length % 2 != 0) {
         throw new IllegalArgumentException("names and values come in pairs");

@@ -6,9 +6,7 @@ import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stream that ends with a fault when more comes than is allowed, so that nobody has to hold it.
- */
+/** A stream that fails once it exceeds a size limit, so that oversized input is never buffered. */
 final class LimitedStream extends FilterInputStream {
 
   private final int maxBytes;
@@ -24,7 +22,7 @@ final class LimitedStream extends FilterInputStream {
     return count > maxBytes;
   }
 
-  /** Why the stream beneath could not be read, unless it could. */
+  /** The error of the underlying stream, if reading it has failed. */
   Optional<IOException> failure() {
     return Optional.ofNullable(failure);
   }

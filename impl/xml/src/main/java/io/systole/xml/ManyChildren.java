@@ -8,17 +8,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Digest and height of many children together, as a tree of groups, so that when one of ten
- * thousand siblings changes a few groups are summed up again and not all.
+ * The digest and height of many children, kept as a tree of groups (a Merkle tree). When one of ten
+ * thousand siblings changes, only a few groups are computed again.
  */
 final class ManyChildren {
 
-  /** Fewer children are summed up one by one. Also how many a group has. */
+  /** The size of a group. Up to this many children are hashed without groups. */
   static final int FEW = 32;
 
   private final List<Element> children;
 
-  /** The groups of each level, from groups of children up to one group alone. */
+  /** The groups of each level, from the groups of children up to the single top group. */
   private final Sum[][] levels;
 
   private ManyChildren(List<Element> children, Sum[][] levels) {
@@ -29,7 +29,7 @@ final class ManyChildren {
   /** The digest and height of a group of children. */
   private record Sum(Digest digest, int height) {}
 
-  /** Sums up the children. A group whose members are those of the earlier version keeps its sum. */
+  /** Computes the groups. A group whose members are unchanged since {@code earlier} is reused. */
   static ManyChildren of(List<Element> children, @Nullable ManyChildren earlier) {
     int depth = 0;
     for (int count = groups(children.size()); count > 1; count = groups(count)) {
@@ -59,7 +59,7 @@ final class ManyChildren {
     return level == 0 ? children : Arrays.asList(levels[level - 1]);
   }
 
-  /** Whether a group consists of the very objects that it has among the other members. */
+  /** Whether a group has the identical objects as the same range of {@code others}. */
   @SuppressWarnings("ReferenceEquality") // equality would compute the digests
   private boolean hasGroupOf(List<?> others, int level, int group) {
     if (level >= levels.length) {
@@ -78,7 +78,7 @@ final class ManyChildren {
     return true;
   }
 
-  /** The places of children that may differ from those of as many others; of most groups none. */
+  /** The indexes of the children in groups that differ. Both must have as many children. */
   ImmutableList<Integer> differing(ManyChildren others) {
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
     differing(others, levels.length - 1, 0, places);
@@ -104,7 +104,7 @@ final class ManyChildren {
     return IntMath.divide(members, FEW, RoundingMode.CEILING);
   }
 
-  /** The place after the last member of a group. */
+  /** The index after the last member of a group. */
   private static int end(int group, int members) {
     return Math.min((group + 1) * FEW, members);
   }

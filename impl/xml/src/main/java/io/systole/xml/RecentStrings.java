@@ -3,22 +3,22 @@ package io.systole.xml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives equal strings of one document as one. It remembers the last that was met in each of its
- * places, of which there are more the longer the document is, but never more than a fixed number: a
- * short message costs little, and a great document no more memory than it saves.
+ * Deduplicates equal strings of one document. Each slot of a hash table keeps the last string seen.
+ * The table grows with the document up to a fixed size, so a short message costs little, and a
+ * large document costs no more memory than the table saves.
  */
 final class RecentStrings {
 
   private static final int LEAST_PLACES = 1 << 6;
   private static final int MAX_PLACES = 1 << 16;
 
-  /** Longer values are rarely met twice, so they are not worth the look-up. */
+  /** Longer values rarely repeat, so they are not worth the look-up. */
   private static final int LONGEST = 64;
 
   private @Nullable String[] places = new @Nullable String[LEAST_PLACES];
   private int taken;
 
-  /** The string, cleaned of what can't stand in XML, or one that is equal to that. */
+  /** The string with forbidden XML characters replaced; a cached equal string if there is one. */
   String cleaned(String value) {
     if (value.length() > LONGEST) {
       return XmlText.cleaned(value);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes {@link Element} trees. Safe to use from any thread. */
 public final class Xml {
 
-  /** The name of an element whose text is written as a comment. No document can have the name. */
+  /** The name of a pseudo-element that is written as a comment. It is not a valid XML name. */
   public static final String COMMENT = "#comment";
 
   private static final XMLInputFactory FACTORY = factory();
@@ -94,12 +94,12 @@ public final class Xml {
     return out.toString();
   }
 
-  /** Writes the same in pieces, so that the text of a large tree is never in memory at once. */
+  /** Writes the tree on one line, in pieces, so that its whole text is never in memory. */
   public static void write(Element root, Writer out) throws IOException {
     XmlWriter.inPieces(root, out);
   }
 
-  /** The tree with a declaration, an element a line, indented by two spaces. */
+  /** The tree with a declaration, one element per line, indented by two spaces. */
   public static String writeIndented(Element root) {
     StringBuilder out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     XmlWriter.indented(root, 0, false, out);

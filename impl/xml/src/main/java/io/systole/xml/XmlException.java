@@ -1,6 +1,6 @@
 package io.systole.xml;
 
-/** A document that is not accepted, with the place and the reason. */
+/** Reports a rejected XML document, with the location and the reason. */
 public final class XmlException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -16,18 +16,18 @@ public final class XmlException extends Exception {
     this.column = column;
   }
 
-  /** Place and reason. */
+  /** The line, the column and the reason. */
   @Override
   public String getMessage() {
     return "line " + line + ", column " + column + ": " + reason;
   }
 
-  /** From 1. */
+  /** The line of the error, from 1. */
   public int line() {
     return line;
   }
 
-  /** From 1. */
+  /** The column of the error, from 1. */
   public int column() {
     return column;
   }

@@ -1,12 +1,12 @@
 package io.systole.xml;
 
 /**
- * How much of a document is accepted from outside.
+ * The size limits for a document from outside.
  *
- * @param maxBytes size of the document as UTF-8
- * @param maxDepth elements inside one another
- * @param maxAttributes of one element
- * @param maxElements of the whole document
+ * @param maxBytes the maximum size of the document as UTF-8
+ * @param maxDepth the maximum nesting depth of elements
+ * @param maxAttributes the maximum number of attributes per element
+ * @param maxElements the maximum number of elements in the document
  */
 public record XmlLimits(int maxBytes, int maxDepth, int maxAttributes, int maxElements) {
 

@@ -6,8 +6,8 @@ public final class XmlNames {
   private XmlNames() {}
 
   /**
-   * Whether a parser accepts {@code text} as an attribute's name. Parameters of agents can have any
-   * name, for example {@code 9lives}; the others have to be written in another form.
+   * Whether a parser accepts {@code text} as an attribute's name. Parameters of agents can have
+   * invalid names, for example {@code 9lives}; those must be written in another form.
    */
   public static boolean isAttributeName(String text) {
     if (text.isEmpty() || !isStart(text.charAt(0))) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses one document. */
 final class XmlParser {
 
-  /** The first elements share nothing: most documents are messages that have no more. */
+  /** Sharing of strings starts after this many elements. Most documents are smaller messages. */
   private static final int UNSHARED = 16;
 
   private final XMLStreamReader reader;
@@ -32,7 +32,7 @@ final class XmlParser {
     this.limits = limits;
   }
 
-  /** An element whose end has not come yet. */
+  /** An element whose end tag has not been read yet. */
   private static final class Open {
     final String name;
     final AttributeNames names;
@@ -134,7 +134,7 @@ final class XmlParser {
     }
   }
 
-  /** The library does not report all that it can't read in the way that it should. */
+  /** Reads the next event. The library reports some malformed input by unchecked exceptions. */
   private int next() throws XMLStreamException, XmlException {
     try {
       return reader.next();
@@ -168,7 +168,7 @@ final class XmlParser {
     return shared.computeIfAbsent(Arrays.asList(names), AttributeNames::shared);
   }
 
-  /** Reads to the end, so that what follows the root is checked as well. */
+  /** Reads to the end, so that the content after the root is checked too. */
   private void finish() throws XMLStreamException, XmlException {
     while (reader.hasNext()) {
       next();

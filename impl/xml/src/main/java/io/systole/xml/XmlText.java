@@ -1,6 +1,6 @@
 package io.systole.xml;
 
-/** The characters that can stand in XML at all, escaped or not. */
+/** Replaces the characters that XML forbids even in escaped form. */
 final class XmlText {
 
   private static final char REPLACEMENT = '\uFFFD';
@@ -8,8 +8,8 @@ final class XmlText {
   private XmlText() {}
 
   /**
-   * {@code value} with U+FFFD for each character that can't stand in XML. Elements hold nothing
-   * else, so that what is read equals what was written, to the digest.
+   * {@code value} with U+FFFD for each character that XML forbids. Elements hold only cleaned text,
+   * so that a written and parsed element keeps its digest.
    */
   static String cleaned(String value) {
     for (int i = 0; i < value.length(); i++) {

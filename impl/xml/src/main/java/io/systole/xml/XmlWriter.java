@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes elements. */
 final class XmlWriter {
 
-  /** A tree with at most so many elements is one piece. */
+  /** A tree with at most this many elements is written in one piece. */
   private static final int PIECE_ELEMENTS = 200;
 
   private XmlWriter() {}
@@ -70,7 +70,7 @@ final class XmlWriter {
     } else if (sections && isQuotableDocument(element)) {
       out.append("<![CDATA[").append(element.text()).append("]]>");
     } else {
-      // White space beside text would become part of it.
+      // No indentation here, because it would become part of the text.
       escape(element.text(), false, out);
       element.children().forEach(child -> compact(child, out));
     }
@@ -78,7 +78,7 @@ final class XmlWriter {
     out.append('\n');
   }
 
-  /** A CDATA section can hold neither its own end nor a carriage return. */
+  /** Whether the text is a document that fits in CDATA: no end marker, no carriage return. */
   private static boolean isQuotableDocument(Element element) {
     String text = element.text();
     return element.children().isEmpty()
@@ -120,7 +120,7 @@ final class XmlWriter {
     }
   }
 
-  /** How a character is written, or null if as it is. */
+  /** The escape sequence for a character, or null if the character needs none. */
   private static @Nullable String escaped(char c, boolean attribute) {
     if (c > '>') {
       return null;

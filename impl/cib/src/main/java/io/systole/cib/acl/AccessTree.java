@@ -5,10 +5,10 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * An element and all in it, with what a user may do with each.
+ * An element and its descendants, each with the access that a user has.
  *
- * @param access what the user may do with the element itself
- * @param children as they are in the element
+ * @param access the user's access to the element itself
+ * @param children the trees of the child elements, in document order
  */
 public record AccessTree(Element element, Access access, ImmutableList<AccessTree> children) {
 

@@ -31,14 +31,14 @@ public final class Acl {
   /** A permission with the XPath of the elements that it applies to. */
   private record Permission(Right right, String path) {}
 
-  /** The lists for a user, if any apply: not while they are off, and not to root and hacluster. */
+  /** The access lists for a user; empty if ACLs are disabled, and for root and hacluster. */
   public static Optional<Acl> of(Cib cib, CibUser user) {
     return !user.isFree() && ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL)
         ? asIfOn(cib, user)
         : Optional.empty();
   }
 
-  /** The lists for a user, as they would apply if they were on; not to root and hacluster. */
+  /** The access lists for a user, as if ACLs were enabled; empty for root and hacluster. */
   public static Optional<Acl> asIfOn(Cib cib, CibUser user) {
     if (user.isFree()) {
       return Optional.empty();
@@ -116,8 +116,7 @@ public final class Acl {
           rights.add(match.indexes(), permission.right());
         }
       } catch (CibException e) {
-        // A path that cannot be evaluated grants nothing. If it belongs to a denial, it denies
-        // everything.
+        // An XPath that cannot be evaluated grants nothing. In a denial, it denies everything.
         if (permission.right() == Right.DENY) {
           rights.add(ImmutableList.of(), Right.DENY);
         }
@@ -131,15 +130,13 @@ public final class Acl {
    * Returns the part of a tree that the user may see: the readable elements and their ancestors. An
    * unreadable ancestor shows only its name and id.
    *
-   * @return empty if that is nothing
+   * @return empty if no element is readable
    */
   public Optional<Element> visible(Element root) {
     return AclView.of(root, on(root));
   }
 
-  /**
-   * Whether the user may read every CIB: a permission covers the root, and none denies anything.
-   */
+  /** Whether the user may read everything: the root is readable, and no permission denies. */
   public boolean readsAll(Element root) {
     return permissions.stream().noneMatch(one -> one.right() == Right.DENY)
         && on(root).of(Right.DENY).reads();
@@ -153,21 +150,21 @@ public final class Acl {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** A copy of a tree to make the user's changes on, without the values that he may not read. */
+  /** Masks the values that the user may not read. The user's changes are made on this copy. */
   public AclMask mask(Element root) {
     return new AclMask(root, on(root));
   }
 
-  /** All of a tree with what the user may do with each element. */
+  /** The whole tree, with the user's access to each element. */
   public AccessTree marked(Element root) {
     return AccessTree.of(root, on(root), Right.DENY);
   }
 
   /**
-   * A CIB as the user sees it: with its version, and with the sections that every CIB has, be they
-   * empty.
+   * The part of a CIB that the user may see. The version and the mandatory sections are always
+   * included, even if the sections are empty.
    *
-   * @return empty if nothing of it may be seen
+   * @return empty if no element is readable
    */
   public Optional<Cib> seen(Cib cib) {
     return visible(cib.root())
@@ -183,10 +180,10 @@ public final class Acl {
   }
 
   /**
-   * Whether the user may read or write each of some elements, which need not be there.
+   * Whether the user may read or write each of some elements, which need not exist yet.
    *
-   * @param parts each a section with one element in it, and so on, down to the element in question
-   * @param write whether it is about writing
+   * @param parts chains of nested elements, each from a section down to the element to check
+   * @param write true to check the right to write, false to check the right to read
    */
   public ImmutableList<Boolean> permits(Element root, ImmutableList<Element> parts, boolean write) {
     AclParts placed = AclParts.of(root, parts);
@@ -198,9 +195,9 @@ public final class Acl {
   }
 
   /**
-   * The first element that differs between two trees and that the user may not change.
+   * Finds the first element that differs between two trees and that the user may not change.
    *
-   * @return what may not be changed, in words; empty if all that differs may be
+   * @return a description of that element; empty if all changes are allowed
    */
   public Optional<String> forbidden(Element before, Element after) {
     return new AclCheck(on(before), on(after)).forbidden(before, after);

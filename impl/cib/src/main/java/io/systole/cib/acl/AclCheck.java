@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Compares two trees and looks for a difference that may not be made. A deletion touches all that
- * goes; a change needs the right to the element as it was and as it is then, so that nobody talks a
- * permission away by the change itself.
+ * Compares two trees and looks for a forbidden change. A deletion needs write access to all deleted
+ * elements. A modification needs write access to the element both before and after, so that a user
+ * cannot escape a permission through the change itself.
  */
 final class AclCheck {
 
@@ -32,7 +32,7 @@ final class AclCheck {
     this.after = after;
   }
 
-  /** An element with what is known of the right to it. */
+  /** An element, the permissions in its subtree, and the effective right to the element. */
   private record Held(Element element, Rights rights, Right right) {
 
     static Held root(Element root, Rights rights) {

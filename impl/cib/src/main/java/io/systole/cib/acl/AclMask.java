@@ -26,7 +26,7 @@ public final class AclMask {
     this.copy = masked(real, rights, Right.DENY);
   }
 
-  /** The copy: what may not be read has its name, its id and its children alone. */
+  /** The masked copy. An unreadable element keeps only its name, its id and its children. */
   public Element copy() {
     return copy;
   }
@@ -57,7 +57,7 @@ public final class AclMask {
             .build();
   }
 
-  /** An element with its copy and the right to it. */
+  /** A real element, its masked copy, and the user's rights to the element. */
   private record Pair(Element real, Element masked, Rights rights, Right right) {
 
     Pair child(int index) {

@@ -5,18 +5,18 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Finds where elements stand in a tree, or puts them where they would stand, so that the lists can
- * be asked about what is not there yet.
+ * Locates elements in a tree and adds the missing elements, so that the access lists can be checked
+ * for elements that do not exist yet.
  *
- * @param tree with all parts in it
- * @param places of the innermost element of each part, as indexes from the root down
+ * @param tree the tree after the missing elements were added
+ * @param places the path of each part's innermost element, as child indexes from the root down
  */
 record AclParts(Element tree, ImmutableList<ImmutableList<Integer>> places) {
 
   /**
-   * A tree with the place of one element in it.
+   * A tree, and the path to one of its elements.
    *
-   * @param grown whether the element had to be put there
+   * @param grown whether the element had to be added
    */
   private record Placed(Element tree, ImmutableList<Integer> place, boolean grown) {
 
@@ -29,14 +29,14 @@ record AclParts(Element tree, ImmutableList<ImmutableList<Integer>> places) {
   }
 
   /**
-   * @param parts each a child of the root with one element in it, and so on, down to the element in
-   *     question
+   * @param parts chains of nested elements, each from a child of the root down to the element to
+   *     locate
    */
   static AclParts of(Element root, ImmutableList<Element> parts) {
     Element tree = root;
     ImmutableList.Builder<ImmutableList<Integer>> places = ImmutableList.builder();
     for (Element part : parts) {
-      // An element is only ever put behind others, so the places found before stay what they are.
+      // New elements are only appended, so the paths found earlier stay valid.
       Placed placed = place(tree, part);
       tree = placed.tree();
       places.add(placed.place());
@@ -58,7 +58,7 @@ record AclParts(Element tree, ImmutableList<ImmutableList<Integer>> places) {
     return inner.within(here.plus(bare), index);
   }
 
-  /** Goes to the element that the part is about. One with an id may lie at any depth. */
+  /** Finds the element that matches the part. An element with an id may lie at any depth. */
   private static Optional<Placed> inside(Element here, Element part) {
     for (int i = 0; i < here.children().size(); i++) {
       Element child = here.children().get(i);

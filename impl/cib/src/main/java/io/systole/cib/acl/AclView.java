@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes out of a tree what may not be read. */
+/** Removes the unreadable elements from a tree. */
 final class AclView {
 
   private AclView() {}

@@ -4,21 +4,21 @@ import com.google.common.collect.ImmutableSortedSet;
 import java.util.Collection;
 
 /**
- * Somebody whose rights are limited where access control lists hold.
+ * A user whose rights the access control lists may limit.
  *
- * @param name of the user, as the system or the protocol has it
- * @param groups that the user is a member of
+ * @param name the user name, from the operating system or the protocol
+ * @param groups the groups that the user is a member of
  */
 public record CibUser(String name, ImmutableSortedSet<String> groups) {
 
-  /** Users to whom no list applies, by Pacemaker's convention. */
+  /** The users that are exempt from access control lists, as in Pacemaker. */
   private static final ImmutableSortedSet<String> FREE = ImmutableSortedSet.of("hacluster", "root");
 
   public static CibUser of(String name, Collection<String> groups) {
     return new CibUser(name, ImmutableSortedSet.copyOf(groups));
   }
 
-  /** Whether no list applies. */
+  /** Whether the user is exempt from access control lists. */
   public boolean isFree() {
     return FREE.contains(name);
   }

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides the entries and claims of the ledger that concern a resource whose definition or history is
- * hidden, or a node whose state is. Access lists that were written for Pacemaker do not name the
- * ledger.
+ * Hides the ledger's entries and claims about a hidden resource or node. A resource counts as
+ * hidden if its definition or history is hidden, and a node if its state is hidden. This is needed
+ * because access lists written for Pacemaker do not name the ledger.
  */
 final class LedgerRights {
   private static final Pattern INSTANCE = Pattern.compile(":\\d+$");
@@ -27,7 +27,7 @@ final class LedgerRights {
 
   private LedgerRights() {}
 
-  /** Adds the denials to the rights that the permissions give. */
+  /** Adds denials for the ledger's hidden entries to {@code rights}. */
   static void restrict(Element root, Rights rights) {
     Optional<Element> ledger = root.at("status", "ledger").filter(all -> !all.children().isEmpty());
     if (ledger.isEmpty()) {
@@ -101,7 +101,7 @@ final class LedgerRights {
     return ImmutableList.<Integer>builder().addAll(path).add(child).build();
   }
 
-  /** The variables of a notification name all members of a cloned group. */
+  /** Whether no value names a hidden resource. Notification variables list whole groups. */
   private boolean allowsMeta(Element meta) {
     return meta.attributes().values().stream()
         .flatMap(Splitter.on(' ')::splitToStream)

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rights to a tree: those that permissions give to the very elements that they match, laid out
- * as the tree is. An element without one has that of the element it stands in.
+ * The rights that permissions give to the elements that they match, in a tree of the same shape as
+ * the XML tree. An element without its own right inherits the right of its parent.
  */
 final class Rights {
 
@@ -27,7 +27,7 @@ final class Rights {
     here.own = there == null ? right : Right.greater(there, right);
   }
 
-  /** The right to this element where the one it stands in has {@code inherited}. */
+  /** The right to this element, given the right {@code inherited} from its parent. */
   Right of(Right inherited) {
     return own == null ? inherited : own;
   }

@@ -10,12 +10,12 @@ import java.util.TreeMap;
  * One call of an alert agent: for one event and one recipient.
  *
  * @param alert the id of the {@code <alert>}
- * @param path the agent
+ * @param path the path of the agent
  * @param recipient the recipient's value; empty if the alert has no recipient
- * @param timeout after which the agent is killed
- * @param timestampFormat how the agent wants the time, see {@link TimestampFormat}
- * @param parameters the alert's instance attributes, which the agent finds under their own names
- * @param event what it is about
+ * @param timeout the time after which the agent is killed
+ * @param timestampFormat the format of the agent's timestamp, see {@link TimestampFormat}
+ * @param parameters the alert's instance attributes, passed as environment variables
+ * @param event the event to report
  */
 public record AlertCall(
     String alert,
@@ -27,11 +27,11 @@ public record AlertCall(
     AlertEvent event) {
 
   /**
-   * All that the agent finds in its environment because of this call.
+   * The environment variables that this call passes to the agent.
    *
    * @param sequence the number of the call on this node
-   * @param now when the event happened
-   * @param version of this program
+   * @param now the time of the event
+   * @param version the version of Systole
    */
   public ImmutableSortedMap<String, String> environment(
       long sequence, ZonedDateTime now, String version) {

@@ -18,19 +18,19 @@ public sealed interface AlertEvent {
   record NodeChanged(String node, String id, boolean member) implements AlertEvent {}
 
   /**
-   * A node was fenced or let in again, or that failed.
+   * A fencing or unfencing of a node has succeeded or failed.
    *
-   * @param rc 0 if it succeeded
-   * @param description a sentence with all that is known of it
+   * @param rc 0 on success
+   * @param description a sentence with all known details of the fencing
    */
   record FencingEnded(String target, String action, int rc, String description)
       implements AlertEvent {}
 
   /**
-   * An operation of a resource has ended, or a recurring one has a new result.
+   * An operation of a resource has ended, or a recurring operation has a new result.
    *
-   * @param node that ran it
-   * @param intervalMillis 0 if it does not recur
+   * @param node the node that ran the operation
+   * @param intervalMillis 0 if the operation does not recur
    * @param expected the exit status that the cluster had expected
    * @param status the CIB's {@code op-status}
    * @param rc the agent's exit status
@@ -50,8 +50,8 @@ public sealed interface AlertEvent {
   /**
    * An operation has failed, and is tried again.
    *
-   * @param failures how many in a row there are
-   * @param limit how many in a row are tolerated
+   * @param failures the number of consecutive failures so far
+   * @param limit the number of consecutive failures that are tolerated
    */
   record FailureTolerated(OperationEnded failure, long failures, long limit)
       implements AlertEvent {}
@@ -65,7 +65,7 @@ public sealed interface AlertEvent {
   record AttributeWritten(String node, String id, String name, String value)
       implements AlertEvent {}
 
-  /** The word for its kind, as agents know it. */
+  /** The value of {@code CRM_alert_kind} for this event. */
   default String kind() {
     return switch (this) {
       case NodeChanged _ -> "node";

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds events for alerts in what the daemons of a node report. */
+/** Derives alert events from the reports of a node's daemons. */
 public final class AlertEvents {
 
   private static final String MONITOR = "monitor";
@@ -27,9 +27,9 @@ public final class AlertEvents {
   private AlertEvents() {}
 
   /**
-   * The nodes that have come and gone between two views.
+   * The events for the nodes that joined or left between two views.
    *
-   * @param cib has the ids of the nodes
+   * @param cib the CIB in which the node ids are looked up
    */
   public static ImmutableList<AlertEvent> nodes(
       ImmutableSortedSet<NodeName> before,
@@ -51,11 +51,11 @@ public final class AlertEvents {
   }
 
   /**
-   * The end of an operation.
+   * The event for the end of an operation.
    *
-   * @param executed as the executor reports it
+   * @param executed the executor's report of the operation
    * @param node the executor's node
-   * @return empty for a probe that found what was expected, and for what no agent was called for
+   * @return empty for a probe with the expected result, and if no agent was called
    */
   public static Optional<AlertEvent> operation(Element executed, String node) {
     OperationRecord result = new OperationRecord(executed);
@@ -91,7 +91,7 @@ public final class AlertEvents {
             number(executed, "exec-time")));
   }
 
-  /** A node may learn of its own fencing when it is back. The others have reported it by then. */
+  /** Whether a report is that this node was fenced. Other nodes have already sent that alert. */
   public static boolean isOwnLoss(Element fenced, NodeName self) {
     return NodeName.same(fenced.attribute("target", ""), self.value())
         && fenced.attribute("status", "").equals("ok")
@@ -99,9 +99,9 @@ public final class AlertEvents {
   }
 
   /**
-   * The end of a fencing operation.
+   * The event for the end of a fencing operation.
    *
-   * @param fenced as the fencer reports it
+   * @param fenced the fencer's report of the operation
    */
   public static AlertEvent fencing(Element fenced) {
     boolean succeeded = fenced.attribute("status", "").equals("ok");
@@ -128,8 +128,8 @@ public final class AlertEvents {
   }
 
   /**
-   * The transient attributes that differ between two CIBs. Those of a node that has left vanish
-   * together, which is no event.
+   * The events for the transient attributes that differ between two CIBs. When a node leaves, all
+   * its attributes vanish together; that causes no event.
    */
   public static ImmutableList<AlertEvent> attributes(Cib before, Cib after, long nowEpochSeconds) {
     ImmutableList.Builder<AlertEvent> events = ImmutableList.builder();
@@ -159,7 +159,7 @@ public final class AlertEvents {
         new AlertEvent.AttributeWritten(node, id(cib, node), "test", "test"));
   }
 
-  /** The event for an executor's {@code <hiccup>}, if that reports a failure. */
+  /** The event for an executor's {@code <hiccup>} report; empty if it has no tolerated failure. */
   public static Optional<AlertEvent.FailureTolerated> tolerated(Element hiccup, String node) {
     return hiccup
         .child("executed")

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The alerts of a CIB at a moment.
+ * The alerts of a CIB, with their rules evaluated at a given time.
  *
  * <p>Source: Pacemaker Explained, chapter "Alerts".
  */
@@ -50,7 +50,7 @@ public final class Alerts {
     return alerts.stream().map(Element::id).collect(ImmutableList.toImmutableList());
   }
 
-  /** Whether any alert wants to know of attributes, which all others do not. */
+  /** Whether any alert selects attribute changes. By default, alerts do not receive them. */
   public boolean selectAttributes() {
     return alerts.stream().anyMatch(alert -> alert.at("select", SELECT_ATTRIBUTES).isPresent());
   }
@@ -67,10 +67,10 @@ public final class Alerts {
   }
 
   /**
-   * The calls of one alert for a test, even if it is disabled.
+   * The calls that test one alert, even if the alert is disabled.
    *
-   * @param events made up; the first that the alert selects is taken
-   * @return empty if there is no such alert
+   * @param events sample events; the first event that the alert selects is used
+   * @return empty if no alert has this id
    */
   public ImmutableList<AlertCall> test(String id, ImmutableList<AlertEvent> events) {
     for (Element alert : alerts) {

@@ -37,7 +37,7 @@ public final class ConfigurationLinter {
   }
 
   /**
-   * The warnings for somebody who brings a CIB from Pacemaker. Pacemaker has no such findings.
+   * Returns warnings for a user who migrates a CIB from Pacemaker. Pacemaker has no such findings.
    *
    * @param machine the time zone in which Pacemaker would read the rules
    */
@@ -55,9 +55,9 @@ public final class ConfigurationLinter {
   }
 
   /**
-   * The findings in the order of the document.
+   * Returns all findings, in document order.
    *
-   * @param cib a whole document, valid by the grammar that it asks for
+   * @param cib a whole document that is valid by its declared schema
    */
   public static ImmutableList<Finding> check(Element cib) {
     List<Finding> findings = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class ConfigurationLinter {
     return ImmutableList.copyOf(findings);
   }
 
-  /** Whether a finding is that fencing is enabled without a device. */
+  /** Whether a finding reports that fencing is enabled without a device. */
   public static boolean lacksFenceDevice(Finding finding) {
     return finding.reason().equals(FenceDeviceChecks.NO_DEVICE);
   }

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Dates that can't be, and spans that are empty (Pacemaker Explained, "Rules"). */
+/** Checks rules for invalid dates and empty time spans (Pacemaker Explained, "Rules"). */
 final class DateExpressions {
 
   /** The least and the greatest number that each part of a date may have. */
@@ -43,7 +43,7 @@ final class DateExpressions {
       case "date_expression" -> expression(place);
       case "date_spec" -> specification(place);
       default -> {
-        // Nothing else is a date.
+        // Other elements have no dates.
       }
     }
   }
@@ -90,7 +90,7 @@ final class DateExpressions {
   /** The allowed values of one date field. */
   private record Range(long least, long greatest) {
 
-    /** Whether a number or a range lies within, the lesser first. */
+    /** Whether the text is a number or an ascending range within these bounds. */
     boolean holds(String text) {
       Matcher range = RANGE.matcher(text);
       if (!range.matches()) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Nodes and resources that the grammar allows, and that can't work as they are defined. */
+/** Checks for duplicate node names and missing templates, which the grammar allows. */
 final class Definitions {
 
   private final References references;

@@ -93,7 +93,7 @@ final class FailureOptions {
     }
   }
 
-  /** Without a rule that names an operation, a default holds only where it is possible. */
+  /** Checks only operations that a rule names. Other defaults apply only where possible. */
   private void defaults(Place place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));
     values.putAll(configuration.get().sets().values(place.element()));
@@ -203,7 +203,7 @@ final class FailureOptions {
         : Optional.empty();
   }
 
-  /** The meta-attributes of a primitive, with those of the resources around it. */
+  /** The meta-attributes of a primitive, including those inherited from its parents. */
   private OptionValues options(Place place, Element primitive) {
     Map<String, String> options = ImmutableMap.of();
     for (Element around : place.path()) {

@@ -12,7 +12,7 @@ import io.systole.cib.resources.FenceDevices;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** Whether there is something to fence with (Pacemaker Explained, "Fencing"). */
+/** Checks that the required fence devices exist (Pacemaker Explained, "Fencing"). */
 final class FenceDeviceChecks {
 
   static final String NO_DEVICE = "there is no fence device, so that nothing would be started";
@@ -46,7 +46,7 @@ final class FenceDeviceChecks {
       }
       case "fencing-level" -> level(place);
       default -> {
-        // Nothing else is about devices.
+        // Other elements do not concern fence devices.
       }
     }
   }

@@ -17,7 +17,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Parts of a CIB that are valid, and that may not do what their author expects. */
+/** Finds parts of a CIB that are valid but may not do what their author expects. */
 final class Hints {
 
   private final List<Finding> findings;
@@ -64,7 +64,7 @@ final class Hints {
                 date -> !Dates.parse(date).equals(Dates.parse(date, 0, ZoneOffset.ofHours(1))));
   }
 
-  /** Agents have sets of their own. {@link OptionChecks} reports slips, wherever they are. */
+  /** Skips the sets of agents, and likely typos, which {@link OptionChecks} reports. */
   private static boolean isUnknownOption(Place place) {
     String name = place.element().attribute("name", "");
     return !name.isEmpty()

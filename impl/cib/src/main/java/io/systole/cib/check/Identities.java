@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ids: each names one element of the configuration, and what is referred to is there. Pacemaker's
- * validator holds these as part of its schemas ({@code xsd:ID} and {@code xsd:IDREF}), so a CIB
- * that breaks them is as wrong as one that breaks the grammar.
+ * Checks that the ids of a configuration are unique, and that references have a target. Pacemaker's
+ * validator enforces both through its schemas ({@code xsd:ID} and {@code xsd:IDREF}), so a
+ * violation makes a CIB invalid, as a grammar error does.
  */
 public final class Identities {
 
@@ -25,11 +25,11 @@ public final class Identities {
   private static final ImmutableSet<String> NAMED_FROM_OUTSIDE =
       ImmutableSet.of("node", "acl_target");
 
-  /** Elements whose {@code id} is that of another. */
+  /** Elements whose {@code id} refers to another element. */
   private static final ImmutableSet<String> REFERRING_BY_ID =
       ImmutableSet.of("resource_ref", "role", "role_ref", "obj_ref");
 
-  /** The other attributes that hold the id of an element, by the element that has them. */
+  /** The other attributes that refer to an id, by element name. */
   private static final ImmutableSetMultimap<String, String> REFERENCES =
       ImmutableSetMultimap.<String, String>builder()
           .put("primitive", "template")
@@ -58,8 +58,8 @@ public final class Identities {
   /**
    * Checks the ids of a configuration.
    *
-   * @param cib the whole document, or a part; of a whole the configuration alone is looked at
-   * @param tagsAreFree whether a tag may name what is not there, as it may since pacemaker-3.3
+   * @param cib a whole document or a part; the status is not checked
+   * @param tagsAreFree whether a tag may name a missing element, as allowed since pacemaker-3.3
    */
   public static ImmutableList<Finding> check(Element cib, boolean tagsAreFree) {
     Identities identities = new Identities(tagsAreFree);
@@ -80,7 +80,7 @@ public final class Identities {
     return ImmutableList.copyOf(identities.findings);
   }
 
-  /** Whether an element's {@code id} is that of another. */
+  /** Whether an element's {@code id} refers to another element. */
   static boolean isReference(Element element) {
     return REFERRING_BY_ID.contains(element.name());
   }
@@ -132,7 +132,7 @@ public final class Identities {
       return;
     }
     Optional<String> near =
-        // Near ids take time to find, and nobody reads a long list of guesses.
+        // Finding similar ids is slow, and nobody reads a long list of suggestions.
         findings.size() < MAX_GUESSES
             ? SpellingSuggestions.suggest(id, named.keySet())
             : Optional.empty();

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /** Checks a resource's operations (Pacemaker Explained, "Resource Operations"). */
 final class Operations {
 
-  /** These change what a resource is, and are done once each time. */
+  /** The operations that change the state of a resource, and so cannot recur. */
   private static final ImmutableSet<String> NEVER_RECURRING =
       ImmutableSet.of("start", "stop", "promote", "demote");
 
@@ -31,7 +31,7 @@ final class Operations {
       case "operations" -> twice(place);
       case "op" -> operation(place);
       default -> {
-        // Nothing else is an operation.
+        // Other elements are not operations.
       }
     }
   }

@@ -12,7 +12,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Options that nobody knows, and values that can't be used, with what counts instead. */
+/** Warns of unknown options, and of invalid values that fall back to the default. */
 final class OptionChecks {
 
   private static final String SPECIAL_FENCING_PARAMETER = "pcmk_";
@@ -36,7 +36,7 @@ final class OptionChecks {
                 }
               });
       default -> {
-        // Nothing else has options.
+        // Other elements have no options.
       }
     }
   }
@@ -91,10 +91,7 @@ final class OptionChecks {
             "write " + option.get().facts().allowed()));
   }
 
-  /**
-   * People and agents keep their own values among the options, so only a name that looks like a
-   * slip is reported.
-   */
+  /** Reports only likely typos, since users and agents keep own values among the options. */
   private void unknown(Place place, OptionScope scope, String name) {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =

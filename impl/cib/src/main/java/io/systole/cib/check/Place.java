@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Where a walk through a tree is: an element, and all around it. */
+/** The current position of a tree walk: an element and its ancestors. */
 final class Place {
 
   private final List<Element> path = new ArrayList<>();
 
   private Place() {}
 
-  /** Shows each element of a tree to {@code visitor}, parents before children. */
+  /** Passes each element of a tree to {@code visitor}, parents before children. */
   static void walk(Element root, Consumer<Place> visitor) {
     new Place().visit(root, visitor);
   }
@@ -30,12 +30,12 @@ final class Place {
     return path.getLast();
   }
 
-  /** The outermost first. */
+  /** The ancestors, outermost first, and then the current element. */
   ImmutableList<Element> path() {
     return ImmutableList.copyOf(path);
   }
 
-  /** Whether an element of that name is around. */
+  /** Whether the current element has an ancestor with this name. */
   boolean isIn(String name) {
     return path.subList(0, path.size() - 1).stream().anyMatch(around -> around.is(name));
   }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
 import java.util.List;
 
-/** Classes of resources that the schema allows and no node can run. */
+/** Warns of resource classes that the schema allows but no node can run. */
 final class ResourceClasses {
 
   private static final ImmutableSet<String> KNOWN =

@@ -26,10 +26,10 @@ public final class Structure {
   private static final ImmutableSortedSet<String> RESOURCES_AND_TAGS =
       ImmutableSortedSet.<String>naturalOrder().addAll(RESOURCES).add("tag").build();
 
-  /** Elements that stand for another of their name if they have {@code id-ref}. */
+  /** The attribute by which an element stands for another element of the same name. */
   private static final String REFERENCE = "id-ref";
 
-  /** Of each id what elements have it. */
+  /** For each id, the names of the elements that have the id. */
   private final ImmutableSetMultimap<String, String> kinds;
 
   private final List<Finding> findings = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class Structure {
   }
 
   /**
-   * The faults, those of ids first, and then in the order of the document. All are errors.
+   * Returns the errors: those about ids first, and then the others in document order.
    *
    * @param cib a whole document without its status
    */
@@ -82,7 +82,7 @@ public final class Structure {
     }
   }
 
-  /** A node's id is no id of the document to the schemas, but two nodes may not share one. */
+  /** Reports duplicate node ids. The schemas do not check that node ids are unique. */
   private void nodes(Place place) {
     TreeSet<String> seen = new TreeSet<>();
     for (Element node : place.element().children("node")) {
@@ -197,7 +197,7 @@ public final class Structure {
                 "write a whole number, INFINITY or -INFINITY"));
   }
 
-  /** A level may name a device that is not there: the fencer goes on with the next level. */
+  /** A level may name a missing device: the fencer then goes on with the next level. */
   private void fencingLevel(Place place) {
     Element level = place.element();
     require(place, "id", "index", "devices");
@@ -218,7 +218,7 @@ public final class Structure {
     }
   }
 
-  /** Checks that the attribute names one of the wanted elements, if it names any. */
+  /** Checks that the referenced element is of a wanted kind. A missing element is ignored. */
   private void refer(Place place, String attribute, ImmutableSortedSet<String> wanted) {
     String id = place.element().attribute(attribute, "");
     ImmutableList<String> found = kinds.get(id).asList();

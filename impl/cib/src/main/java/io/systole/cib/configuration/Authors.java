@@ -22,16 +22,17 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The record of who has written the parts of a configuration. It is a set of cluster properties, so
- * it changes atomically with those parts, and older versions store it unread. The CIB manager
- * writes it. A client's entry counts only for a part that the same change adds.
+ * The record of the author of each part of a configuration. The record is a set of cluster
+ * properties, so it changes atomically with the parts, and older versions store it unread. The CIB
+ * manager writes the record. An entry from a client counts only for a part that the same change
+ * adds.
  *
- * <p>A part of an administrator is listed only if its name suggests another author. So a cluster
- * whose agents write nothing usually has no record. See docs/adr/0067.
+ * <p>An administrator's part is listed only if its name suggests another author. So a cluster whose
+ * agents write nothing usually has no record. See docs/adr/0067.
  */
 public final class Authors {
 
-  /** The id of the set. */
+  /** The id of the property set that holds the record. */
   static final String SET = "systole-authors";
 
   private static final String SET_TAG = "cluster_property_set";
@@ -57,9 +58,9 @@ public final class Authors {
   }
 
   /**
-   * The edits that bring the record up to date after a change.
+   * The edits that bring the record of authors up to date after a change.
    *
-   * @param author empty for a client that states none
+   * @param author the author of the change; empty if the client states no author
    */
   public static ImmutableList<CibEdit> edits(
       Element oldCib, Element newCib, Optional<Author> author) {
@@ -78,7 +79,7 @@ public final class Authors {
             : new CibEdit.Replace(Parts.PROPERTIES, wanted.get()));
   }
 
-  /** Whether a user's view of a CIB has a part, and lacks the entry with its author. */
+  /** Whether a user's view of a CIB shows a part, but hides the entry with the part's author. */
   public static boolean areHidden(Element wholeCib, Element seenCib) {
     Element seen = ConfigurationFile.configuration(seenCib);
     Set<String> hidden =
@@ -96,7 +97,7 @@ public final class Authors {
     return ImmutableSortedMap.copyOfSorted(authors);
   }
 
-  /** A configuration without the record. */
+  /** A configuration without the record of authors. */
   static Element without(Element configuration) {
     return set(configuration).isEmpty()
         ? configuration
@@ -133,8 +134,8 @@ public final class Authors {
   }
 
   /**
-   * An older copy of the configuration, such as a shadow, brings a part back with its author. So a
-   * temporary change in that copy ends again.
+   * The author of a part that returns with an older copy of the configuration, such as a shadow
+   * CIB. The part keeps its author, so a temporary change in that copy is undone again.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -142,12 +143,12 @@ public final class Authors {
         : Optional.empty();
   }
 
-  /** Members whose group has gone stay in its copy. That is left to an administrator. */
+  /** False for the copy of a group that no longer exists. An administrator must resolve that. */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
 
-  /** The author of a part that a change has written; empty if the change does not show that. */
+  /** The author to record for a part that {@code author} wrote; empty to keep the earlier one. */
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
@@ -167,14 +168,14 @@ public final class Authors {
     };
   }
 
-  /** The settings with which a program creates a resource are exported, as that resource is. */
+  /** Whether the part belongs to a new element. Such settings are exported with the element. */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
     String id = part.holder().substring(slash + 1);
     return slash >= 0 && !part.isOfNode() && !oldIds.get().contains(id);
   }
 
-  /** An administrator's part stays so when a new resource makes its name look like an agent's. */
+  /** The part's author before the change, even if a new resource makes its name an agent's. */
   private Optional<Author> earlier(String key) {
     return oldParts.get(key).stream()
         .findFirst()

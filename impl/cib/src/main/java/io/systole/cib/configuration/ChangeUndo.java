@@ -14,15 +14,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Takes one change of administrators out of a configuration, and keeps the later ones.
+ * Undoes one change by an administrator in a configuration, and keeps the later changes.
  *
- * @param cib a file of {@link ConfigurationFile#exported}, without the change
+ * @param cib the result, in the form of {@link ConfigurationFile#exported}
  * @param conflicts the elements that a later change has altered again; they stay as they are
  */
 public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
 
   /**
-   * Takes the change out of the present CIB.
+   * Undoes the change in the current CIB {@code now}.
    *
    * @param before the CIB just before the change
    * @param after the CIB just after the change
@@ -90,7 +90,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
       return before;
     }
     Element any = now.or(() -> before).orElseThrow();
-    // A set comes with its first pair, and goes with its last one. No pair may lose its rule.
+    // A set is created and removed with its pairs, so merge it pair by pair, unless it has a rule.
     boolean container =
         (Equivalence.isSet(any) || any.is("operations") || any.is("node"))
             && Stream.of(before, after, now)
@@ -106,7 +106,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * The earlier order holds if no later change has moved anything. New keys keep their neighbour.
+   * Restores the earlier order unless a later change moved a key. New keys keep their neighbour.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =
@@ -128,7 +128,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
     return Optional.ofNullable(children.get(key));
   }
 
-  /** Elements without an id, such as those of a tag, are numbered if their name is repeated. */
+  /** The children by key. A repeated key, as of children without an id, gets a number. */
   private static Map<String, Element> byKey(Element parent) {
     Map<String, Element> children = new LinkedHashMap<>();
     for (Element child : parent.children()) {

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The difference of two configurations, for people. Secrets are hidden. */
+/** A readable difference between two configurations. Secrets are hidden. */
 public record ConfigurationDiff(ImmutableList<Item> items) {
 
   private static final ImmutableMap<String, String> OPTION_SECTIONS =
@@ -28,12 +28,12 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
           "op_defaults",
           "operation defaults");
 
-  /** How many objects a summary names, and how many settings of each. */
+  /** The number of objects that a summary names, and the number of settings per object. */
   private static final int SUMMARIZED = 3;
 
   private static final int MAX_SUMMARY_CHARS = 160;
 
-  /** The fate of an object. */
+  /** How an object differs. */
   public enum Kind {
     ADDED,
     REMOVED,
@@ -43,8 +43,8 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
   /**
    * An object that differs.
    *
-   * @param type the name of its element, or a name such as {@code cluster options}
-   * @param id empty for options and defaults
+   * @param type the object's element name, or a name such as {@code cluster options}
+   * @param id the object's id; empty for options and defaults
    */
   public record Item(Kind kind, String type, String id, ImmutableList<Detail> details) {}
 
@@ -91,7 +91,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
     return items.isEmpty();
   }
 
-  /** A line per object that begins with +, - or ~, and an indented line per setting. */
+  /** One line per object, beginning with +, - or ~, and one indented line per setting. */
   public ImmutableList<String> lines() {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     for (Item item : items) {
@@ -167,7 +167,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
         : Optional.of(new Item(Kind.CHANGED, type, "", ImmutableList.of(detail)));
   }
 
-  /** The ids in a section that the other configuration has there too. */
+  /** The ids of a section in their order, limited to the ids that {@code other} has too. */
   private static String order(Element configuration, Element other, String section) {
     Set<String> common = new TreeSet<>();
     ConfigurationFile.objects(other, section).forEach(object -> common.add(object.id()));

@@ -18,8 +18,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds small edits that turn one configuration into another. Unlike a patchset they do not depend
- * on the status, and they touch nothing else, so that users with limited rights can send them.
+ * Computes small edits that turn one configuration into another. Unlike a patchset, the edits do
+ * not depend on the status. They touch only the differences, so users with limited rights can send
+ * them.
  */
 public final class ConfigurationEdits {
 
@@ -92,9 +93,9 @@ public final class ConfigurationEdits {
   }
 
   /**
-   * Edits the innermost parts that differ. A part that its user cannot see then stays.
+   * Edits only the innermost parts that differ, so that parts hidden from the user are kept.
    *
-   * @param placed wraps a fragment into the start tags of the elements around it
+   * @param placed a function that wraps a fragment in the start tags of its ancestors
    */
   private void change(
       String section, Element before, Element after, UnaryOperator<Element> placed) {
@@ -126,12 +127,15 @@ public final class ConfigurationEdits {
     }
   }
 
-  /** A merge sets attributes and appends parts. It finds a part by its id, or else by its name. */
+  /**
+   * Whether a merge can make the change. A merge only sets attributes and appends children, and
+   * matches a child by id, or else by name.
+   */
   private static boolean isMergeable(Element before, Element after) {
     Map<Element, Element> old = byStartTag(before);
     Map<Element, Element> young = byStartTag(after);
     MapDifference<Element, Element> parts = Maps.difference(old, young);
-    // A merge reads value="value++" as an order to count.
+    // A merge would interpret value="value++" as an increment.
     return after.attributes().keySet().containsAll(before.attributes().keySet())
         && after.attributes().entrySet().stream()
             .noneMatch(one -> one.getValue().startsWith(one.getKey() + "+"))

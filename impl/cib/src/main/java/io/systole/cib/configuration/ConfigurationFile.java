@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class ConfigurationFile {
 
-  /** In an order in which each section refers to earlier ones only. */
+  /** The sections, ordered so that each section refers only to earlier sections. */
   public static final ImmutableList<String> SECTIONS =
       ImmutableList.of(
           "crm_config",
@@ -38,7 +38,7 @@ public final class ConfigurationFile {
   static final ImmutableList<String> REQUIRED =
       ImmutableList.of("crm_config", "nodes", "resources", "constraints");
 
-  /** The order in these sections has no effect. In the others it breaks ties. */
+  /** The sections whose order of objects has no effect. Elsewhere the order breaks ties. */
   static final ImmutableSet<String> UNORDERED =
       ImmutableSet.of("nodes", "constraints", "tags", "alerts", "acls");
 
@@ -47,8 +47,8 @@ public final class ConfigurationFile {
   private ConfigurationFile() {}
 
   /**
-   * The file for a CIB: a valid {@code <cib>} of version 0.0.0 without status. It has a program's
-   * part only if another element refers to that.
+   * The file for a CIB: a valid {@code <cib>} of version 0.0.0 without status. A part written by a
+   * program is included only if another element refers to the part.
    */
   public static Element exported(Element cib) {
     Equivalence references = new Equivalence(configuration(cib));
@@ -56,14 +56,14 @@ public final class ConfigurationFile {
         cib, (part, owner) -> owner == Owner.PROGRAM && !references.isReferenced(part.element()));
   }
 
-  /** The file without any value that an agent may have written. Only administrators change it. */
+  /** The file for a CIB, without any value that an agent may have written. */
   public static Element ofAdministrators(Element cib) {
     return file(cib, (_, owner) -> mayBeOfProgram(owner));
   }
 
   /**
-   * Whether no administrator has changed anything from one CIB to a later one. A part that a
-   * program has written does not count, even if it was an administrator's before.
+   * Whether two CIBs are equal in all parts that administrators own. {@code otherCib} is the later
+   * CIB. A part that a program has written is ignored, even if an administrator owned it before.
    */
   public static boolean same(Element oneCib, Element otherCib) {
     Element one = configuration(withoutCommands(oneCib));

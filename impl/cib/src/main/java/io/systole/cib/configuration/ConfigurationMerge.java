@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Puts a whole configuration in place of a CIB's. The version, the status and the parts that
- * programs keep stay. So does each element that has the wanted effect already.
+ * Replaces the configuration of a CIB with a wanted configuration. The version, the status and the
+ * parts that programs own are kept, and so is each element that already has the wanted effect.
  */
 public final class ConfigurationMerge {
 
@@ -41,9 +41,7 @@ public final class ConfigurationMerge {
   private final Ownership givenOwners;
   private final Equivalence equivalence;
 
-  /**
-   * @param addsNodes whether cluster nodes are added. A running cluster would fence such a node
-   */
+  /** @param addsNodes whether to add new cluster nodes, which a running cluster would fence */
   public ConfigurationMerge(Element cib, Element wantedCib, boolean addsNodes) {
     this.cib = cib;
     this.wantedCib = wantedCib;
@@ -57,18 +55,16 @@ public final class ConfigurationMerge {
     this.equivalence = new Equivalence(current, wanted);
   }
 
-  /**
-   * The CIB with the wanted configuration and schema. It equals the given one if nothing differs.
-   */
+  /** The CIB with the wanted configuration and schema; the unchanged CIB if nothing differs. */
   public Element merged() {
     Element merged = merge(true);
-    // An id of a kept element may have another meaning in the file.
+    // If a kept element's id collides with an id in the file, merge again without keeping.
     Element result = duplicateIds(merged) > duplicateIds(wanted) ? merge(false) : merged;
     Element root = wantedCib.attribute(SCHEMA).map(schema -> cib.with(SCHEMA, schema)).orElse(cib);
     return result.equals(current) ? root : ConfigurationFile.withConfiguration(root, result);
   }
 
-  /** A sentence for each part that stays, although an administrator may want something else. */
+  /** One note per part that is kept although it differs from the wanted configuration. */
   public ImmutableList<String> notes(Element merged) {
     Parts result = new Parts(configuration(merged));
     return result.keys().stream()
@@ -97,7 +93,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** Members that a command has set aside are compared as members of their group. */
+  /** The CIB with the members that a command has set aside put back into their groups. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -105,14 +101,14 @@ public final class ConfigurationMerge {
     return TemporaryChanges.undone(cib, id -> copies.contains(id) && owned.contains(id));
   }
 
-  /** Whether the cluster keeps its own state of a part, and ignores that of the file. */
+  /** Whether a part keeps its current state in the cluster, regardless of the file. */
   private boolean stays(Part part) {
     List<Part> own = present.get(part.key());
     if (own.isEmpty()) {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // An export has the epoch 0. A CIB from a backup or from the history lacks nothing.
+    // An export has epoch 0 and may omit parts. A CIB from a backup or the history is complete.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -122,7 +118,7 @@ public final class ConfigurationMerge {
     };
   }
 
-  /** An export has only the parts of administrators, whatever their names are. */
+  /** Whether a program owns a part of the file. In an export, only reserved names count. */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));
     return (exported && givenOwners.author(part).isEmpty())
@@ -160,9 +156,7 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /**
-   * @param own the present objects without the parts that stay
-   */
+  /** @param own the section's current objects, without the parts for which {@code stays} holds */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Decides whether two elements of a configuration have the same effect. The ids of pairs, sets,
- * operations and rules do not count unless something refers to them, nor does the order of pairs.
+ * Decides whether two elements of a configuration have the same effect. The order of pairs is
+ * ignored. So are the ids of pairs, sets, operations and rules, unless an element refers to them.
  */
 public final class Equivalence {
 
@@ -40,7 +40,7 @@ public final class Equivalence {
 
   private final Set<String> referenced = new TreeSet<>();
 
-  /** An id counts if one of these configurations refers to it. */
+  /** An id is significant if one of these configurations refers to it. */
   public Equivalence(Element... configurations) {
     Stream.of(configurations)
         .flatMap(Element::descendants)
@@ -62,7 +62,7 @@ public final class Equivalence {
     return essence(element, false);
   }
 
-  /** The id orders a set among its siblings of the same kind. */
+  /** @param hasSibling whether a sibling has the same name; the id of a set then orders the sets */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
     Set<String> kinds = new TreeSet<>();
@@ -89,7 +89,7 @@ public final class Equivalence {
     return child.is(NvPair.TAG) ? "nvpair " + child.attribute("name", "") : child.name();
   }
 
-  /** Whether it is a set or a list of operations without content, to which nothing refers. */
+  /** Whether the element is an empty set or list of operations that nothing refers to. */
   boolean isEmpty(Element element) {
     return (isSet(element) || element.is("operations"))
         && element.children().isEmpty()

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Fits the constraints of programs to a new configuration. If a group or clone goes and its
- * primitives stay, a constraint names the resource that has them now. If the primitives go too, so
- * does the constraint.
+ * Adapts the constraints that programs own to a new configuration. If a group or clone is removed
+ * and its primitives remain, the constraint is redirected to their new top-level resource. If the
+ * primitives are removed too, the constraint is removed.
  */
 final class KeptConstraints {
 
@@ -24,7 +24,7 @@ final class KeptConstraints {
 
   private final Element before;
 
-  /** The top-level element of each resource, template and tag of the new configuration. */
+  /** Maps each resource, template and tag of the new configuration to its top-level id. */
   private final Map<String, String> outermost = new TreeMap<>();
 
   private KeptConstraints(Element before, Element after) {
@@ -38,7 +38,7 @@ final class KeptConstraints {
     }
   }
 
-  /** The new configuration, in which the kept constraints refer to nothing that is missing. */
+  /** Returns {@code after} with the kept constraints adapted, so that no reference dangles. */
   static Element fitted(Element before, Element after, List<Part> kept) {
     Set<String> ids = new TreeSet<>();
     kept.stream()
@@ -74,7 +74,7 @@ final class KeptConstraints {
         : Optional.of(result.withChildren(children));
   }
 
-  /** The id that takes the place of another; empty if nothing of that resource is left. */
+  /** The id that replaces {@code id}; empty if nothing of that resource is left. */
   private String successor(String id) {
     return outermost.containsKey(id)
         ? id

@@ -8,13 +8,13 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Finds the recorded parts that a change has only passed to another resource. Renaming, grouping
- * and cloning do that, and write nothing new.
+ * Finds the parts with a recorded author that a change has only moved to another resource.
+ * Renaming, grouping and cloning move parts without writing anything new.
  */
 final class MovedParts {
   private final Ownership owners;
 
-  /** By their shape, the recorded parts that the change has altered or removed. */
+  /** The parts with a recorded author that the change has altered or removed, by their shape. */
   private final ListMultimap<Element, Part> former =
       MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
@@ -28,7 +28,7 @@ final class MovedParts {
     }
   }
 
-  /** The author of the part that has become this one; empty if none has. */
+  /** The author of the old part that was moved to become {@code part}; empty if none was. */
   Optional<Author> author(Part part) {
     return former.get(shape(part)).stream()
         .filter(old -> part.isPair() ? !old.key().equals(part.key()) : isSuccessor(old, part))
@@ -36,7 +36,7 @@ final class MovedParts {
         .flatMap(owners::author);
   }
 
-  /** The copy for a group's member has a longer id. The id of a ban names its resource. */
+  /** Whether the ids match. A group member's copy has a suffix; a ban's id names the resource. */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");
     String to = part.element().attribute("rsc", "");
@@ -45,7 +45,7 @@ final class MovedParts {
         || part.name().equals(old.name().replace("-" + from, "-" + to));
   }
 
-  /** A pair keeps its id when its resource gets another one. */
+  /** The content that a move leaves unchanged. A pair keeps its id when its resource is renamed. */
   private static Element shape(Part part) {
     return part.isPair() ? part.element() : anonymous(part.element());
   }

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Separates the parts of administrators from those that the cluster, agents and other programs
- * keep. The recorded author decides. Pacemaker and older versions record none, so the name of a
- * part decides for what they have written.
+ * Decides whether a part belongs to an administrator or to the cluster, an agent or another
+ * program. The recorded author decides. Pacemaker and older versions record no author, so for their
+ * parts the name decides.
  */
 final class Ownership {
 
@@ -37,7 +37,7 @@ final class Ownership {
   private static final ImmutableList<String> AGENT_PREFIXES =
       ImmutableList.of("hana_", "lpa_", "rmq-node-attr-");
 
-  /** The states of replication that the agents for PostgreSQL, MySQL and Redis keep. */
+  /** The suffixes of the replication states of the agents for PostgreSQL, MySQL and Redis. */
   private static final ImmutableList<String> AGENT_SUFFIXES =
       ImmutableList.of(
           "-data-status", "-receiver-status", "-xlog-loc", "-master-baseline", "REPL_INFO");
@@ -46,18 +46,18 @@ final class Ownership {
       ImmutableList.of("attribute", "score-attribute", "node-attribute", "target-attribute");
   private static final String SCORE = "master-";
 
-  /** Begins the id of the constraint by which DRBD keeps an outdated node from the primary role. */
+  /** The id prefix of the constraint by which DRBD keeps an outdated node from promotion. */
   private static final String DRBD_FENCE = "drbd-fence-by-handler";
 
   /** The owner of a part. */
   enum Owner {
     ADMINISTRATOR,
     /**
-     * Probably an administrator: a rule tests the value. Its name is like an agent's, so older
-     * exports lack it.
+     * Probably an administrator, because a rule tests the value. The name resembles an agent's
+     * attribute, so older exports lack the part.
      */
     RULE,
-    /** The name is like an agent's, but an administrator may have chosen it. */
+    /** The name resembles an agent's attribute, but an administrator may have chosen it. */
     UNKNOWN,
     /** The cluster, an agent, an outside program or a running command. */
     PROGRAM
@@ -103,7 +103,7 @@ final class Ownership {
     if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
       return Owner.PROGRAM;
     }
-    // Agents keep cluster-wide values in sets of their own, under names that are no options.
+    // Agents keep cluster-wide values in their own sets, under names that are not options.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
@@ -132,8 +132,8 @@ final class Ownership {
   }
 
   /**
-   * Whether the part is an agent's state that hooks and repairs write too. They use Pacemaker's
-   * commands outside the agent.
+   * Whether the part is agent state that is also written from outside the agent, by hooks and
+   * repairs that use Pacemaker's commands.
    */
   boolean isWrittenByHooks(Part part) {
     return isAttribute(part)
@@ -151,7 +151,7 @@ final class Ownership {
     return !primitives.isEmpty();
   }
 
-  /** Whether it is a cluster property or a node attribute. */
+  /** Whether the part is a cluster property or a node attribute. */
   private static boolean isAttribute(Part part) {
     return part.isPair()
         && (part.isOfNode()
@@ -163,7 +163,7 @@ final class Ownership {
     return AGENT_PREFIXES.stream().anyMatch(name::startsWith);
   }
 
-  /** Whether a name has the id of a primitive, and then a rest that begins with a separator. */
+  /** Whether a name is a primitive's id, then - or _ and a suffix that {@code rest} accepts. */
   private boolean followsPrimitive(String name, Predicate<String> rest) {
     return IntStream.range(0, name.length())
         .filter(at -> name.charAt(at) == '-' || name.charAt(at) == '_')

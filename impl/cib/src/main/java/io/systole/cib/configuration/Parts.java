@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The parts of a configuration that have an author of their own: the pairs of all sets, the
- * constraints, and the elements of temporary changes. Everything else is the administrators'.
+ * The parts of a configuration that have their own author: the pairs of all sets, the constraints,
+ * and the elements of temporary changes. Everything else belongs to the administrators.
  */
 final class Parts {
 
@@ -28,9 +28,9 @@ final class Parts {
   static final String CONSTRAINTS = "constraints";
 
   /**
-   * One part.
+   * A pair, a constraint or an element of a temporary change.
    *
-   * @param holder names the section, node, resource or other element that has the part
+   * @param holder the key of the section, node, resource or other element that has the part
    * @param parent the set of a pair; the holder's element for any other part
    */
   record Part(String holder, Element parent, Element element) {
@@ -48,9 +48,7 @@ final class Parts {
       return isPair() ? element.attribute("name", "") : element.id();
     }
 
-    /**
-     * Identifies the part. Front ends choose different ids for the same pair, so ids are no help.
-     */
+    /** The part's key. A pair's id is not used, because each front end chooses other ids. */
     String key() {
       if (!isPair()) {
         return element.name() + "/" + name();
@@ -93,7 +91,7 @@ final class Parts {
     return byKey.keySet();
   }
 
-  /** Sets with rules can have several pairs of one name. They count as one part. */
+  /** The parts with this key. Sets with rules can have several pairs of one name. */
   List<Part> get(String key) {
     return byKey.get(key);
   }
@@ -118,7 +116,7 @@ final class Parts {
     }
   }
 
-  /** A configuration without some parts, and without the sets that have nothing else. */
+  /** A configuration without the unwanted parts, and without the sets that become empty. */
   static Element without(Element configuration, Predicate<Part> unwanted) {
     return without(configuration, "", unwanted, new Equivalence(configuration));
   }
@@ -143,7 +141,7 @@ final class Parts {
 
   /**
    * A configuration with further parts. A part whose holder is missing is left out. A pair or set
-   * whose id is in use gets another one.
+   * whose id is in use gets a new id.
    */
   static Element with(Element configuration, List<Part> parts) {
     ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();
@@ -181,7 +179,7 @@ final class Parts {
     return element.withChildren(ImmutableList.copyOf(children));
   }
 
-  /** The index of a set among some elements. A missing one is added, without its pairs. */
+  /** The index of a set in {@code elements}. A missing set is appended, without its pairs. */
   private static int place(Element set, List<Element> elements, Set<String> ids) {
     int at = Iterables.indexOf(elements, one -> one.is(set.name()) && one.id().equals(set.id()));
     if (at >= 0) {

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * An order to undo the change that has stored it, unless some services work at a deadline. It is a
+ * A request to undo a change at a deadline, unless the listed services work then. The request is a
  * set of cluster properties, so it is stored atomically with the change and reaches all nodes.
  *
- * @param deadline in seconds since 1970
- * @param services ids of top-level resources
+ * @param deadline the time of the check, in seconds since 1970
+ * @param services the ids of the top-level resources that must work
  */
 public record PendingRevert(long deadline, ImmutableList<String> services) {
 
@@ -22,7 +22,7 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
   private static final String DEADLINE = SET + "-deadline";
   private static final String SERVICES = SET + "-services";
 
-  /** The order in a CIB. One without a readable deadline counts as none. */
+  /** The pending revert in a CIB; empty if there is none, or if its deadline is unreadable. */
   public static Optional<PendingRevert> of(Element cib) {
     return cib.at("configuration", "crm_config").stream()
         .flatMap(section -> section.children().stream())
@@ -37,7 +37,7 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
                             Splitter.on(' ').omitEmptyStrings().split(value(set, SERVICES))))));
   }
 
-  /** The edits that store this order in place of any other. */
+  /** The edits that store this pending revert in place of any other. */
   public ImmutableList<CibEdit> edits() {
     Element set =
         Element.of("cluster_property_set", "id", SET)
@@ -46,18 +46,19 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
     return ImmutableList.of(removal(), new CibEdit.Create("crm_config", set));
   }
 
-  /** The edit that removes the order, if there is one. */
+  /** The edit that removes the pending revert, if there is one. */
   public static CibEdit removal() {
     return new CibEdit.Delete("crm_config", Element.of("cluster_property_set", "id", SET));
   }
 
-  /** A CIB without an order. */
+  /** A CIB without its pending revert. */
   public static Element without(Element cib) {
     return pruned(cib, one -> one.id().equals(SET));
   }
 
   /**
-   * Whether an administrator has changed the configuration under one order. A restart is no change.
+   * Whether an administrator has changed the configuration while the same revert was pending. The
+   * temporary changes of a restart do not count.
    */
   public static boolean isCancelled(Element before, Element after) {
     return of(before).isPresent()

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the settings of one object of a configuration, under names that people know. */
+/** Lists the settings of one object of a configuration, under names that administrators know. */
 final class Settings {
 
   /**
-   * One value.
+   * The value of a setting.
    *
    * @param shown the text with secrets hidden
    */
@@ -25,7 +25,7 @@ final class Settings {
 
   private Settings() {}
 
-  /** The members of a group, clone or bundle are objects of their own; only their order is here. */
+  /** The settings by name. Of the members of a group, clone or bundle, only the order is listed. */
   static Map<String, Value> of(Element object) {
     Settings settings = new Settings();
     boolean hasAgent = Equivalence.isResource(object) && object.has("class");

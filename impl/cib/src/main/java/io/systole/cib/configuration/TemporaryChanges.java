@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The elements by which a command stops a resource or moves a role for a time. Such an element is a
- * constraint, a set of options, or a copy of a group that holds members of that group. The command
- * and the cluster undo them in the same way.
+ * The elements by which a command temporarily stops a resource or moves a role. A temporary element
+ * is a constraint, a set of options, or a copy of a group that holds members of that group. Both
+ * the command and the cluster use this class to undo these elements.
  */
 public final class TemporaryChanges {
 
-  /** Begins the id of each such element. */
+  /** The id prefix of all temporary elements. */
   public static final String PREFIX = "cli-restart-";
 
   /** The attribute of a group's copy that has the id of the group. */
@@ -28,7 +28,7 @@ public final class TemporaryChanges {
   private final Predicate<String> ids;
   private final Set<String> groups = new TreeSet<>();
 
-  /** By the id of a group, the members that return to it. */
+  /** The members to put back into their groups, by group id. */
   private final ListMultimap<String, Element> returning =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
@@ -37,7 +37,7 @@ public final class TemporaryChanges {
     configuration.descendants().filter(one -> one.is("group")).forEach(one -> groups.add(one.id()));
   }
 
-  /** By the command that has made them, the ids of the temporary elements in a CIB. */
+  /** The ids of the temporary elements in a CIB, by the command that made them. */
   public static ImmutableSetMultimap<Author.Command, String> byCommand(Element cib) {
     ImmutableSetMultimap.Builder<Author.Command, String> ids = ImmutableSetMultimap.builder();
     Authors.of(ConfigurationFile.configuration(cib))
@@ -49,7 +49,7 @@ public final class TemporaryChanges {
     return ids.build();
   }
 
-  /** The ids of all temporary elements in a CIB, also of those without a recorded command. */
+  /** The ids of all temporary elements in a CIB, with or without a recorded command. */
   public static ImmutableSet<String> ids(Element cib) {
     return ConfigurationFile.configuration(cib)
         .descendants()
@@ -59,8 +59,8 @@ public final class TemporaryChanges {
   }
 
   /**
-   * A CIB without some temporary elements. Members whose group has gone stay stopped in its copy,
-   * because they must not start outside their group.
+   * A CIB without the temporary elements that {@code ids} selects. Members whose group no longer
+   * exists stay stopped in the group's copy, because they must not start outside their group.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {
@@ -72,7 +72,7 @@ public final class TemporaryChanges {
         cib, changes.regrouped(changes.without(configuration)));
   }
 
-  /** Whether an element has the id and the kind of a temporary one. */
+  /** Whether an element has the id prefix and the tag of a temporary element. */
   public static boolean isTemporary(Element element) {
     return element.id().startsWith(PREFIX)
         && (Equivalence.isSet(element)
@@ -92,7 +92,7 @@ public final class TemporaryChanges {
     return kept.equals(element.children()) ? element : element.withChildren(kept);
   }
 
-  /** The copy of a cloned group stands in a copy of its clone. */
+  /** Queues the members of a group's copy, which may be in a clone. False if the group is gone. */
   private boolean returnMembers(Element copy) {
     Element group = copy.child("group").orElse(copy);
     String original = group.attribute(ORIGINAL, "");

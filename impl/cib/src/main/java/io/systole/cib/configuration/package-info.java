@@ -1,4 +1,4 @@
-/** The configuration as an administrator owns it: export, merge and difference. */
+/** Exports, merges and compares the configuration that administrators own. */
 @NullMarked
 package io.systole.cib.configuration;
 

@@ -7,12 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Children that an edit adds to an element, found as quickly as those that are there. */
+/** The children that an edit adds to an element, indexed for fast lookup. */
 final class AddedChildren {
 
   private final List<Element> children = new ArrayList<>();
 
-  /** The first of each name and id, and the first of each name, whose id is empty here. */
+  /** The index of the first child per name and id. The empty id gives the first child per name. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
   private record Key(String name, String id) {}
@@ -23,7 +23,7 @@ final class AddedChildren {
     children.add(child);
   }
 
-  /** The first that {@code key} meets, or -1; see {@link CibTree#meets}. */
+  /** The index of the first child that matches {@code key}, or -1; see {@link CibTree#meets}. */
   int indexOf(Element key) {
     return places.getOrDefault(new Key(key.name(), key.id()), -1);
   }
@@ -36,7 +36,7 @@ final class AddedChildren {
     children.set(index, child);
   }
 
-  /** An element with these after its own children. */
+  /** Returns {@code parent} with the added children appended. */
   Element behind(Element parent) {
     return children.isEmpty()
         ? parent

@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client's request to change the CIB. Its edits are applied atomically. It can be conditional on
- * a CIB version and on the epoch of a coordinator.
+ * A client's request to change the CIB. The edits are applied atomically. The change can be
+ * conditional on a CIB version and on the epoch of a coordinator.
  *
- * @param edits in the order in which they are made
+ * @param edits the edits, in the order in which they are applied
  * @param ifVersion the version that the client has seen; if its num_updates is 0, changes of the
  *     status since then do not matter
- * @param epoch of the coordinator that asks; where a greater one is known the change is refused
- * @param dryRun whether to report the result without applying it
- * @param user whose rights count, by the lists of the CIB that is changed; empty for an
- *     unrestricted caller
- * @param author empty if the client states none
- * @param outcome empty until the change is proposed; older versions send none
+ * @param epoch the requesting coordinator's epoch; the change is refused if a newer one is known
+ * @param dryRun whether to report the result without applying the change
+ * @param user the user whose rights the access lists of the CIB limit; empty for an unrestricted
+ *     caller
+ * @param author the author of the change; empty if the client states no author
+ * @param outcome the expected result; empty until the change is proposed, and from older versions
  */
 public record CibChange(
     ImmutableList<CibEdit> edits,
@@ -43,12 +43,12 @@ public record CibChange(
   /**
    * The result of a change, as the proposing node has computed it.
    *
-   * @param from the version for which that holds, as {@code ifVersion}
-   * @param configuration the digest of the configuration afterwards
+   * @param from the version that the result was computed from, compared like {@code ifVersion}
+   * @param configuration the digest of the configuration after the change
    */
   public record Outcome(CibVersion from, Digest configuration) {}
 
-  /** A change as a client asks for it. */
+  /** A change as a client sends it, without an author or an outcome. */
   public CibChange(
       ImmutableList<CibEdit> edits,
       Optional<CibVersion> ifVersion,
@@ -66,13 +66,13 @@ public record CibChange(
     return new CibChange(edits, Optional.empty(), Optional.empty(), false, Optional.empty());
   }
 
-  /** This change, made by a coordinator in office. */
+  /** This change, conditional on the epoch of the coordinator that requests it. */
   public CibChange under(Epoch coordinator) {
     return new CibChange(
         edits, ifVersion, Optional.of(coordinator), dryRun, user, author, Optional.empty());
   }
 
-  /** This change, asked for by somebody. */
+  /** This change, with the user whose rights apply. */
   public CibChange by(Optional<CibUser> newUser) {
     return new CibChange(edits, ifVersion, epoch, dryRun, newUser, author, Optional.empty());
   }
@@ -83,7 +83,7 @@ public record CibChange(
         edits, ifVersion, epoch, dryRun, user, Optional.of(writer), Optional.empty());
   }
 
-  /** This change, only for a configuration that it was judged on, if it is for none yet. */
+  /** This change, conditional on {@code version} unless it already has a version condition. */
   public CibChange boundTo(CibVersion version) {
     return ifVersion.isPresent()
         ? this
@@ -91,12 +91,13 @@ public record CibChange(
   }
 
   /**
-   * This change with the record of its authors, and with attributes of {@code <cib>} about itself.
-   * A user with access lists may write neither. The lists have allowed that user's change for this
-   * configuration, so its result is proposed in its place, without the user.
+   * This change, plus edits that update the record of authors and set the attributes of {@code
+   * signature} on {@code <cib>}. A user under access lists may write neither. The lists have
+   * already allowed that user's change on this configuration, so the resulting configuration is
+   * proposed instead, without the user.
    *
    * @param after the result of the change
-   * @param record the edits of the record
+   * @param record the edits that update the record of authors
    */
   public CibChange signed(Cib before, Cib after, List<CibEdit> record, Element signature) {
     List<CibEdit> notes =
@@ -128,7 +129,7 @@ public record CibChange(
         Optional.empty());
   }
 
-  /** The name of the user, or the name in the signature. */
+  /** The name of the user, or else the {@code update-user} that {@code signed} has added. */
   public Optional<String> userName() {
     return user.map(CibUser::name)
         .or(() ->
@@ -137,7 +138,7 @@ public record CibChange(
                 : Optional.empty());
   }
 
-  /** This change with what this build has made of it. To be called last, before it is proposed. */
+  /** This change with its locally computed outcome. Call this last, just before proposing. */
   public CibChange withOutcome(Cib before, EditResult result) {
     boolean meetsStatus =
         ifVersion.filter(version -> version.numUpdates() > 0).isPresent()
@@ -147,7 +148,7 @@ public record CibChange(
     return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
   }
 
-  /** Whether this build has made something else of the change than that of its proposer. */
+  /** Whether this node computed another result of the change than the proposing node did. */
   public boolean isMisread(Cib before, EditResult result) {
     return outcome
         .filter(known -> seen(known.from(), before.version()))
@@ -170,7 +171,7 @@ public record CibChange(
     };
   }
 
-  /** Makes the edits, unless the CIB is another than the client has seen. */
+  /** Applies the edits. The change is refused if the CIB does not match {@code ifVersion}. */
   public EditResult applyTo(Cib cib) {
     if (ifVersion.isPresent() && !seen(ifVersion.get(), cib.version())) {
       return new EditResult.Refused(
@@ -184,12 +185,12 @@ public record CibChange(
         .orElseGet(() -> CibEdits.apply(cib, edits));
   }
 
-  /** Whether every edit is about the status, so that no configuration can hang on the change. */
+  /** Whether every edit is to the status, so that the configuration cannot be affected. */
   public boolean isAboutStatus() {
     return edits.stream().allMatch(edit -> edit.section().equals(CibSection.STATUS.tag()));
   }
 
-  /** Whether an edit is about more than the status and what the cluster notes on {@code <cib>}. */
+  /** Whether an edit touches more than the status and the status attributes of {@code <cib>}. */
   public boolean mayConfigure() {
     return edits.stream()
         .anyMatch(edit -> !edit.section().equals(CibSection.STATUS.tag()) && !isNote(edit));

@@ -12,48 +12,46 @@ import java.util.Optional;
  */
 public sealed interface CibEdit {
 
-  /** The section that the edit is about, or the empty string. */
+  /** The section that the edit applies to; the empty string for the whole CIB. */
   String section();
 
   /**
-   * Puts {@code element} into the section as a new child; refused if its id is taken. The section's
-   * own element stands for all its children.
+   * Adds {@code element} to the section as a new child; refused if its id is taken. If {@code
+   * element} has the section's own tag, all its children are added instead.
    */
   record Create(String section, Element element) implements CibEdit {}
 
   /**
-   * Merges {@code fragment} into the section: an element is met by name and id (by name alone where
-   * the fragment has no id), its attributes are set, its children merged likewise.
+   * Merges {@code fragment} into the section. An element is matched by name and id, or by name
+   * alone if the fragment has no id. Its attributes are set, and its children are merged likewise.
    *
-   * @param fragment the section's own element, one that stands directly in it, or one with an id
-   *     that stands in it at any depth
-   * @param create whether what is not met is added; otherwise the edit is refused
+   * @param fragment the section's own element, a child of the section, or a descendant with an id
+   * @param create whether an element without a match is added; otherwise the edit is refused
    */
   record Modify(String section, Element fragment, boolean create) implements CibEdit {}
 
   /**
-   * Puts {@code element} in place of the section, or of the element in it with its name and id.
+   * Replaces the section, or the section's element with the same name and id, by {@code element}.
    *
-   * <p>In place of the whole CIB it is taken for its configuration: the status stays, since an old
-   * one would make the cluster forget what its nodes have done since. It is refused if its
-   * admin_epoch and epoch are less than those of the CIB: somebody has changed that one meanwhile.
+   * <p>Replacing the whole CIB keeps the status, since an old status would make the cluster forget
+   * what its nodes have done since. The edit is refused if its admin_epoch and epoch are less than
+   * those of the CIB, because somebody has changed the CIB in the meantime.
    */
   record Replace(String section, Element element) implements CibEdit {}
 
   /**
    * Removes the elements of the section, at any depth, that have {@code pattern}'s name and all of
-   * its attributes. Nothing to remove is no error.
+   * its attributes. It is not an error if no element matches.
    */
   record Delete(String section, Element pattern) implements CibEdit {}
 
   /**
-   * Does something to what a path leads to. Only to delete nothing is no error.
+   * Edits the first element that an XPath matches. No match is an error, except for a deletion.
    *
-   * @param path an XPath expression that leads to elements of the whole CIB
-   * @param way what to do with the first that it leads to
-   * @param element what is put in its place, merged into it, or put into it as a child; empty to
-   *     delete
-   * @param all whether all that it leads to are deleted
+   * @param path an XPath expression that selects elements of the whole CIB
+   * @param way the kind of edit
+   * @param element the replacement, the fragment to merge or the new child; empty for a deletion
+   * @param all whether a deletion removes all matches
    */
   record At(String path, Way way, Optional<Element> element, boolean all) implements CibEdit {
 
@@ -72,8 +70,8 @@ public sealed interface CibEdit {
   }
 
   /**
-   * Applies a patchset to the whole CIB; refused unless the CIB is of the patchset's source version
-   * and has all that the patchset changes.
+   * Applies a patchset to the whole CIB; refused unless the CIB has the patchset's source version
+   * and all elements that the patchset changes.
    */
   record Patch(Patchset patchset) implements CibEdit {
     @Override
@@ -82,7 +80,7 @@ public sealed interface CibEdit {
     }
   }
 
-  /** Empties the configuration. The status stays: what runs still runs, and has to be stopped. */
+  /** Empties the configuration. The status stays, because running resources must be stopped. */
   record Erase() implements CibEdit {
     @Override
     public String section() {

@@ -17,8 +17,8 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Changes as XML: {@code <change if-version="" dry-run="" epoch="" coordinator="" user="" groups=""
- * author="">} with one child an edit.
+ * Reads and writes changes as XML: {@code <change if-version="" dry-run="" epoch="" coordinator=""
+ * user="" groups="" author="">} with one child per edit.
  */
 public final class CibEditCodec {
 
@@ -75,7 +75,7 @@ public final class CibEditCodec {
   /**
    * Reads {@code <change>}.
    *
-   * @throws CibException if it is none
+   * @throws CibException if the element is not a valid change
    */
   public static CibChange readChange(Element change) throws CibException {
     if (!change.is(CHANGE)) {
@@ -104,7 +104,7 @@ public final class CibEditCodec {
   /**
    * Reads one edit.
    *
-   * @throws CibException if it is none
+   * @throws CibException if the element is not a valid edit
    */
   public static CibEdit readEdit(Element edit) throws CibException {
     if (edit.has("xpath")) {

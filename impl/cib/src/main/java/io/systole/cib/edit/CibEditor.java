@@ -22,9 +22,7 @@ final class CibEditor {
 
   private CibEditor() {}
 
-  /**
-   * @param budget of all edits of a change together
-   */
+  /** @param budget the XPath budget that all edits of a change share */
   static Element apply(Element root, CibEdit edit, XPathBudget budget)
       throws EditRefused, CibException {
     CibSection section =
@@ -75,7 +73,7 @@ final class CibEditor {
     return isSingle(created) && CibTree.indexOf(there, created) >= 0;
   }
 
-  /** Whether there can be one such element alone: one with its id, or one section. */
+  /** Whether the element must be unique, because it has an id or is a section. */
   private static boolean isSingle(Element created) {
     return !created.id().isEmpty() || CibSection.of(created.name()).isPresent();
   }
@@ -84,7 +82,7 @@ final class CibEditor {
       throws EditRefused {
     Element fragment = modify.fragment();
     if (section == CibSection.WHOLE && fragment.is(Cib.ROOT)) {
-      // The epoch and num_updates are counted here and nowhere else.
+      // Only the CIB manager raises epoch and num_updates, so ignore the fragment's values.
       Element asked = fragment.without("epoch").without("num_updates");
       return merge(root, asked, modify.create());
     }
@@ -127,7 +125,7 @@ final class CibEditor {
     return withMerged(merged, fragment, create);
   }
 
-  /** All at once: many siblings that were changed one by one would each be copied as often. */
+  /** Merges all children in one pass. Separate changes would copy the siblings each time. */
   private static Element withMerged(Element there, Element fragment, boolean create)
       throws EditRefused {
     SortedMap<Integer, Element> changed = new TreeMap<>();
@@ -149,7 +147,7 @@ final class CibEditor {
     return added.behind(CibTree.withAll(there, changed));
   }
 
-  /** Pacemaker's way to count: {@code name++} and {@code name+=5} as the value of name. */
+  /** Evaluates Pacemaker's increments: the values {@code name++} and {@code name+=5}. */
   private static String raised(Optional<String> old, String name, String value) {
     if (!value.startsWith(name + "+")) {
       return value;

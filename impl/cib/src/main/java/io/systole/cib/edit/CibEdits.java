@@ -12,42 +12,39 @@ import io.systole.cib.xpath.XPathBudget;
 import io.systole.xml.Element;
 import java.util.Map;
 
-/** Applies edits to a CIB: all or none, and on equal CIBs with equal results. */
+/** Applies edits to a CIB atomically. Equal edits on equal CIBs give equal results. */
 public final class CibEdits {
 
-  /** Most edits in one change. */
+  /** The maximum number of edits in one change. */
   public static final int MAX_EDITS = 10_000;
 
-  /**
-   * The attributes of {@code <cib>} that the cluster writes. They follow the cluster's state, so
-   * they count as status.
-   */
+  /** The attributes of {@code <cib>} that follow the cluster's state, and so count as status. */
   static final ImmutableSortedSet<String> NOTED =
       ImmutableSortedSet.of("cib-last-written", "dc-uuid", "execution-date", "have-quorum");
 
   static final ImmutableSortedSet<String> VERSION =
       ImmutableSortedSet.of("admin_epoch", "epoch", "num_updates");
 
-  /** A greater number in a document is taken for a slip, so that there is always room to count. */
+  /** The greatest epoch that an edit may set. It leaves room for later increments. */
   private static final long MAX_ASKED_FOR = CibVersion.MAX / 2;
 
   private CibEdits() {}
 
   /**
-   * Applies {@code edits} in order. A change of the configuration raises the epoch by one and sets
-   * num_updates to 0; one of the status alone raises num_updates by one; one that changes nothing
-   * leaves the version as it is. A greater admin_epoch or epoch that an edit brings along is taken.
+   * Applies {@code edits} in order. A configuration change raises the epoch by one and sets
+   * num_updates to 0. A status change raises num_updates by one. Otherwise the version stays. If an
+   * edit sets a greater admin_epoch or epoch, that number is used.
    *
-   * <p>A change that would leave the configuration with a fault that it did not have before (see
-   * {@link StructureValidator}) is refused.
+   * <p>A change that would add a new fault to the configuration (see {@link StructureValidator}) is
+   * refused.
    */
   public static EditResult apply(Cib cib, ImmutableList<CibEdit> edits) {
     return apply(cib, edits, CibEdits::edited);
   }
 
   /**
-   * Applies edits to a user's part of a CIB, whose references may lead to hidden elements. It
-   * checks no reference, and keeps the version.
+   * Applies edits to the part of a CIB that a user may see. References are not checked, because
+   * they may lead to hidden elements. The version is not raised.
    */
   public static EditResult applyToPart(Cib part, ImmutableList<CibEdit> edits) throws CibException {
     try {
@@ -58,14 +55,14 @@ public final class CibEdits {
     }
   }
 
-  /** Makes one tree of another by edits. */
+  /** Applies edits to a tree and returns the new tree. */
   @FunctionalInterface
   interface Editor {
 
     Element edit(Element root, ImmutableList<CibEdit> edits) throws EditRefused, CibException;
   }
 
-  /** Like {@link #apply(Cib, ImmutableList)}, where {@code editor} does what edits do to a tree. */
+  /** Like {@link #apply(Cib, ImmutableList)}, but {@code editor} applies the edits to the tree. */
   static EditResult apply(Cib cib, ImmutableList<CibEdit> edits, Editor editor) {
     if (edits.size() > MAX_EDITS) {
       return new EditResult.Refused(
@@ -143,7 +140,7 @@ public final class CibEdits {
     return Maps.filterKeys(cib.root().attributes(), NOTED::contains);
   }
 
-  /** {@code newRoot} with what the cluster has noted on {@code root}. */
+  /** {@code newRoot} with the {@code NOTED} attributes of {@code root}. */
   static Element keepNotes(Element root, Element newRoot) {
     Element kept = newRoot;
     for (String name : NOTED) {

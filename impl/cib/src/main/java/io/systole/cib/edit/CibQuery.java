@@ -16,12 +16,12 @@ public final class CibQuery {
   private CibQuery() {}
 
   /**
-   * The section, or {@code <matches>} around what the path leads to: {@code <match path="">} with
-   * the place of each element in the whole CIB, around the element.
+   * Returns the section, or for an XPath query a {@code <matches>} element. There each matched
+   * element is wrapped in a {@code <match path="">} with its path in the whole CIB.
    *
-   * @param most what an answer may have
-   * @throws CibException if there is no such section, or the path is not understood or leads to
-   *     more than a message holds
+   * @param most the size limits of the reply
+   * @throws CibException if the section is unknown, the XPath is invalid, or the matches do not fit
+   *     into a message
    */
   public static Element answer(Cib cib, Element query, XmlLimits most) throws CibException {
     boolean bare = query.attribute("children", "true").equals("false");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Finding and swapping elements in a tree that is never changed in place. */
+/** Finds and replaces elements in an immutable tree. */
 final class CibTree {
 
   private static final ImmutableSet<String> NOT_IN_HISTORY =
@@ -31,20 +31,20 @@ final class CibTree {
   private CibTree() {}
 
   /**
-   * Whether the two are one object. Asked only to share what did not change: a digest would answer
-   * too, but would have to be computed for every tree on the way.
+   * Whether both are the same object. This only serves to share unchanged subtrees. Comparing
+   * digests would work too, but would compute a digest for every intermediate tree.
    */
   @SuppressWarnings("ReferenceEquality")
   static boolean same(Element a, Element b) {
     return a == b;
   }
 
-  /** Whether the two stand for one thing: equal names, and equal ids where {@code key} has one. */
+  /** Whether the names are equal, and the ids too if {@code key} has an id. */
   static boolean meets(Element candidate, Element key) {
     return candidate.is(key.name()) && (key.id().isEmpty() || key.id().equals(candidate.id()));
   }
 
-  /** The first child that {@code key} meets, or -1. */
+  /** The index of the first child that matches {@code key}, or -1. */
   static int indexOf(Element parent, Element key) {
     if (!key.id().isEmpty()) {
       return parent.indexOf(key.name(), key.id());
@@ -70,7 +70,7 @@ final class CibTree {
         : parent.descendants().skip(1).filter(candidate -> meets(candidate, key)).findFirst();
   }
 
-  /** {@code here} with the very element {@code old}, which is in it once, swapped for another. */
+  /** {@code here} with its descendant {@code old}, found by object identity, replaced. */
   static Element swap(Element here, Element old, Element replacement) {
     if (same(old, replacement)) {
       return here;
@@ -85,7 +85,7 @@ final class CibTree {
     return here;
   }
 
-  /** {@code here} with other children at these places. */
+  /** {@code here} with the children at the given indexes replaced. */
   static Element withAll(Element here, SortedMap<Integer, Element> changed) {
     changed.entrySet().removeIf(c -> same(c.getValue(), here.children().get(c.getKey())));
     if (changed.isEmpty()) {
@@ -96,9 +96,10 @@ final class CibTree {
     return here.withChildren(children);
   }
 
-  /** {@code here} without the elements in it that have the pattern's name and attributes. */
+  /** {@code here} without the descendants that have the pattern's name and attributes. */
   static Element without(Element here, Element pattern) {
-    // Each member replaces its history in each round, and would search those of all others.
+    // Skip <lrm> if no match can be in it. Otherwise each member, when it replaces its history in a
+    // round, would search the histories of all other members.
     if (here.children().isEmpty() || (here.is("lrm") && NOT_IN_HISTORY.contains(pattern.name()))) {
       return here;
     }
@@ -121,7 +122,7 @@ final class CibTree {
         && element.attributes().entrySet().containsAll(pattern.attributes().entrySet());
   }
 
-  /** The refusal to edit what is not there, with a near id where there is one. */
+  /** The refusal to edit a missing element. It suggests a similar id if there is one. */
   static EditRefused notThere(Element where, Element key) {
     ImmutableList<String> ids =
         where

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class Difference {
 
-  /** How many children may have changed for the rest to be passed over. */
+  /** The most changed children for which the unchanged siblings are skipped. */
   private static final int FEW = 16;
 
   private final List<PatchChange> deletions = new ArrayList<>();
@@ -28,8 +28,8 @@ final class Difference {
   private Difference() {}
 
   /**
-   * The changes that make {@code after} of {@code before}: first what goes, then the rest in the
-   * order of the document.
+   * The changes that turn {@code before} into {@code after}: first the deletions, then the other
+   * changes in document order.
    *
    * @throws IllegalArgumentException if the roots differ in name, id or text, or have children that
    *     a path cannot distinguish; the roots of CIBs never do
@@ -164,7 +164,7 @@ final class Difference {
   /**
    * Records the new and the moved children. As many children as possible keep their position.
    *
-   * @param was the places that the children had before, in their order now; -1 for a new one
+   * @param was the former index of each child, in the new order; -1 for a new child
    */
   private void place(PatchPath path, Element after, List<Integer> was) {
     BitSet stays = LongestRise.of(was);

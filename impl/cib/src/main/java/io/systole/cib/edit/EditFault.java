@@ -9,16 +9,16 @@ public enum EditFault {
   MISSING,
   /** The element to create exists already. */
   EXISTS,
-  /** The CIB has changed since the change was made up. */
+  /** The CIB has changed since the client prepared the change. */
   OUTDATED,
-  /** The result would be no valid CIB. */
+  /** The result would not be a valid CIB. */
   INVALID,
-  /** Whoever asks may not. */
+  /** The user lacks the permission. */
   DENIED,
   /** The change itself makes no sense. */
   NONSENSE;
 
-  /** As it is written in messages. */
+  /** The fault as written in messages. */
   public String word() {
     return Ascii.toLowerCase(name());
   }

@@ -1,6 +1,6 @@
 package io.systole.cib.edit;
 
-/** Carries a refusal out of the depths of an edit; never leaves this package. */
+/** Carries a refusal up the call stack of an edit; never leaves this package. */
 final class EditRefused extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -7,23 +7,23 @@ public sealed interface EditResult {
 
   /** The part of the CIB that a change affects. It decides when the change can be acknowledged. */
   enum Kind {
-    /** The CIB was as the edits want it already; its version is untouched. */
+    /** The edits changed nothing; the version is unchanged. */
     NOTHING,
-    /** The status, or what the cluster notes on {@code <cib>} about itself; num_updates rose. */
+    /** The status, or the status attributes of {@code <cib>}; num_updates was raised. */
     STATUS,
-    /** The configuration; the epoch rose. */
+    /** The configuration; the epoch was raised. */
     CONFIGURATION
   }
 
-  /** The edits are done. */
+  /** The edits were applied. */
   record Applied(Cib cib, Kind kind) implements EditResult {}
 
   /**
-   * The CIB is as it was.
+   * The edits were refused, and the CIB is unchanged.
    *
-   * @param fault for programs
-   * @param reason names the thing and the value
-   * @param remedy what to do about it
+   * @param fault the machine-readable reason
+   * @param reason a readable reason that names the element and the value
+   * @param remedy advice on how to correct the change
    */
   record Refused(EditFault fault, String reason, String remedy) implements EditResult {}
 }

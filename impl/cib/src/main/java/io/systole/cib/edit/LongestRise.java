@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** Finds the most elements of a list that stand in rising order (patience sorting). */
+/** Finds a longest increasing subsequence of a list, by patience sorting. */
 final class LongestRise {
 
   private LongestRise() {}
 
-  /** The indices of a longest strictly rising selection; numbers below 0 are never selected. */
+  /** The indices of a longest strictly increasing subsequence. Negative numbers are skipped. */
   static BitSet of(List<Integer> numbers) {
     int[] tops = new int[numbers.size()];
     int[] topIndex = new int[numbers.size()];

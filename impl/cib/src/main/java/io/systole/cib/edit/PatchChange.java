@@ -8,20 +8,20 @@ import java.util.Optional;
 /** One change of a patchset. */
 public sealed interface PatchChange {
 
-  /** The element that is changed; for {@link Create} the one that gets a child. */
+  /** The path of the changed element; for {@link Create} the path of the parent. */
   PatchPath path();
 
   /**
-   * A new child, with all below it.
+   * Adds a child with its descendants.
    *
-   * @param position among the children of {@code path} when all is done, from 0
+   * @param position the child's index, from 0, after the whole patchset is applied
    */
   record Create(PatchPath path, int position, Element element) implements PatchChange {}
 
   /**
-   * Attributes are set or taken away.
+   * Sets or removes attributes.
    *
-   * @param attributes new values by name; empty takes the attribute away
+   * @param attributes new values by name; an empty Optional removes the attribute
    * @param result name and all attributes of the element afterwards, if the patchset includes them
    */
   record Modify(
@@ -31,12 +31,12 @@ public sealed interface PatchChange {
       implements PatchChange {}
 
   /**
-   * Another place among the same siblings.
+   * Moves an element among its siblings.
    *
-   * @param position when all is done, from 0
+   * @param position the element's index, from 0, after the whole patchset is applied
    */
   record Move(PatchPath path, int position) implements PatchChange {}
 
-  /** The element goes, with all below it. */
+  /** Removes an element with its descendants. */
   record Delete(PatchPath path) implements PatchChange {}
 }

@@ -12,7 +12,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Patchsets as Pacemaker writes them: {@code <diff format="2">}. */
+/** Reads and writes patchsets in Pacemaker's format: {@code <diff format="2">}. */
 public final class PatchCodec {
 
   public static final String DIFF = "diff";
@@ -28,7 +28,7 @@ public final class PatchCodec {
     return diff.build();
   }
 
-  /** A patchset that fits a CIB of any version, and leaves the counting to it. */
+  /** Removes all version numbers from a patchset, so that it fits a CIB of any version. */
   public static Element withoutVersions(Element diff) {
     return diff.withChildren(
         diff.children().stream()
@@ -50,9 +50,9 @@ public final class PatchCodec {
   }
 
   /**
-   * A patchset that has no versions, with that of a CIB; any other as it is.
+   * Gives a patchset without versions the version of {@code cib}. Other patchsets are unchanged.
    *
-   * @throws CibException if {@code cib} has no version that can be read
+   * @throws CibException if the version of {@code cib} cannot be read
    */
   public static Element fittedTo(Element diff, Element cib) throws CibException {
     CibVersion version = CibVersion.of(cib);
@@ -110,7 +110,7 @@ public final class PatchCodec {
   /**
    * Reads {@code <diff>}.
    *
-   * @throws CibException if it is none of format 2
+   * @throws CibException if the element is not a valid patchset of format 2
    */
   public static Patchset read(Element diff) throws CibException {
     if (!diff.is(DIFF) || !diff.attribute("format", "").equals("2")) {

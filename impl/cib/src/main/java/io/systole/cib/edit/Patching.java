@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the changes of a patchset in one walk over what they touch. The changes are sorted into
- * the tree of their paths first; an element without a change is shared.
+ * Applies the changes of a patchset in one walk over the affected elements. The changes are first
+ * sorted into a tree by their paths. Unchanged elements are shared with the old tree.
  */
 final class Patching {
 
@@ -142,7 +142,7 @@ final class Patching {
   /** An element with its target position among its siblings. */
   private record Placed(int position, Element element, PatchPath path) {}
 
-  /** Puts what has a place into its place, and the rest round it in order. */
+  /** Puts the new and moved elements at their positions. The others fill the gaps in order. */
   private static List<Element> merged(List<Element> staying, List<Placed> placed)
       throws EditRefused {
     placed.sort(Comparator.comparingInt(Placed::position));
@@ -193,7 +193,7 @@ final class Patching {
     }
   }
 
-  /** The refusal for the first change whose element is not there, or is there more than once. */
+  /** The refusal for the first change whose element is missing or ambiguous. */
   private static EditRefused notMet(Element here, Site site) {
     for (Map.Entry<PatchPath.Key, Site> change : site.below.entrySet()) {
       long there =

@@ -9,22 +9,22 @@ import io.systole.cib.CibVersion;
 import io.systole.xml.Element;
 
 /**
- * The difference between two CIBs: Pacemaker's {@code <diff format="2">} as a value. It is applied
- * atomically, and only to a CIB of its source version.
+ * The difference between two CIBs: Pacemaker's {@code <diff format="2">} as a value. A patchset is
+ * applied atomically, and only to a CIB of its source version.
  *
- * @param source the version that it is applied to
- * @param target the version that results
- * @param changes in any order: paths and deletions speak of the tree before, positions of the tree
- *     after
+ * @param source the version that the patchset applies to
+ * @param target the resulting version
+ * @param changes the changes in any order; paths and deletions refer to the old tree, positions to
+ *     the new tree
  */
 public record Patchset(CibVersion source, CibVersion target, ImmutableList<PatchChange> changes) {
 
-  /** Most changes in one patchset. */
+  /** The maximum number of changes in one patchset. */
   public static final int MAX_CHANGES = 1_000_000;
 
   /**
-   * The patchset that makes {@code after} of {@code before}. What the two share is found by digest,
-   * so that its size and cost go with what differs.
+   * The patchset that turns {@code before} into {@code after}. Equal subtrees are skipped by their
+   * digests, so size and cost depend only on the differences.
    */
   public static Patchset between(Cib before, Cib after) {
     return new Patchset(
@@ -34,7 +34,7 @@ public record Patchset(CibVersion source, CibVersion target, ImmutableList<Patch
   /**
    * Applies the patchset.
    *
-   * @return a CIB of version {@link #target}, or why {@code cib} can't be changed so
+   * @return a CIB of version {@link #target}, or the reason for the refusal
    */
   public EditResult applyTo(Cib cib) {
     try {
@@ -59,7 +59,7 @@ public record Patchset(CibVersion source, CibVersion target, ImmutableList<Patch
     }
   }
 
-  /** The changes alone, to a tree of any version. */
+  /** Applies the changes to a tree, without checking its version. */
   Element appliedTo(Element root) throws EditRefused {
     return Patching.apply(root, changes);
   }

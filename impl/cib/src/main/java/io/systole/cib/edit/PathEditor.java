@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Edits what a path leads to. */
+/** Applies an edit to the elements that an XPath matches. */
 final class PathEditor {
 
   private PathEditor() {}
@@ -78,7 +78,7 @@ final class PathEditor {
     };
   }
 
-  /** {@code here} with what is at {@code indexes} swapped for another. */
+  /** {@code here} with the descendant at {@code indexes} replaced. */
   private static Element changed(Element here, List<Integer> indexes, Element replacement) {
     if (indexes.isEmpty()) {
       return replacement;
@@ -101,11 +101,11 @@ final class PathEditor {
   }
 
   /**
-   * {@code here} without what the matches lead to, in one pass.
+   * Removes the matched elements from {@code here} in one pass.
    *
-   * @param matches below {@code here}, in the order of the document, so that an element comes
-   *     before all that is in it
-   * @param depth how much of their ways leads to {@code here}
+   * @param matches the matches below {@code here}, in document order, so that an element comes
+   *     before its descendants
+   * @param depth the number of leading indexes of each match that lead to {@code here}
    */
   private static Element without(Element here, List<CibXPath.Match> matches, int depth) {
     List<Element> kept = new ArrayList<>();

@@ -10,13 +10,13 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Edits of a user whom access control lists restrict. They are made on a copy of the CIB in which
- * what he may not read has no more than its name and id, and only then carried over. So neither
- * what comes of them nor the refusal depends on a hidden value.
+ * Applies the edits of a user whom access control lists restrict. The edits are made on a copy of
+ * the CIB in which unreadable elements have only their name and id, and are then carried over to
+ * the real CIB. So neither the result nor the refusal depends on a hidden value.
  */
 final class RestrictedEdits {
 
-  /** An attribute that no element has. */
+  /** A marker attribute that no real element has. */
   private static final String MARK = "systole-written";
 
   private final Acl acl;
@@ -50,7 +50,7 @@ final class RestrictedEdits {
         .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(RestrictedEdits::denied));
   }
 
-  /** With the version as the mask's copy has it, which may be none. */
+  /** {@code changed} with the version attributes of the masked copy, which may have none. */
   private static Element plain(AclMask mask, Element changed) {
     Element plain = changed;
     for (String name : CibEdits.VERSION) {
@@ -61,8 +61,8 @@ final class RestrictedEdits {
   }
 
   /**
-   * The copy as it would be if the edits changed each element that they are to write, even where it
-   * has the wanted value already.
+   * The copy as it would be if the edits changed each element that they write, even an element that
+   * already has the wanted value.
    */
   private Element allWritten(Element copy) throws CibException {
     try {
@@ -93,8 +93,8 @@ final class RestrictedEdits {
   }
 
   /**
-   * Marks what a fragment is to write: the element that all others in it only lead to. A fragment
-   * with several such elements repeats what is around the change, which may be read-only.
+   * Marks the element that a fragment writes: its only leaf. A fragment with several leaves is not
+   * marked, because it may repeat read-only elements around the change.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {

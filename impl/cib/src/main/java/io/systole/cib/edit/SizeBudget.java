@@ -18,7 +18,7 @@ public final class SizeBudget {
     this.characters = most.maxBytes();
   }
 
-  /** Whether an element has room with all below it. */
+  /** Charges an element and its descendants to the budget. Returns whether they fit. */
   public boolean take(Element element) {
     elements--;
     characters -= element.name().length() + element.text().length();

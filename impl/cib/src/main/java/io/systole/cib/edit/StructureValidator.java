@@ -8,7 +8,7 @@ import io.systole.cib.check.Structure;
 import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 
-/** Finds what is wrong with a configuration, beyond its being a CIB at all. */
+/** Checks the structure of a configuration, beyond the basic shape of a CIB. */
 public final class StructureValidator {
 
   /** The maximum number of faults reported for one CIB. */
@@ -25,7 +25,7 @@ public final class StructureValidator {
     return Structure.check(cib.withoutStatus().root());
   }
 
-  /** Refuses a change that brings faults in; faults that were there before are let be. */
+  /** Refuses a change that introduces faults. Faults that existed before are tolerated. */
   static void refuseNewFaults(Cib before, Cib after) throws EditRefused {
     if (onlyValuesDiffer(before.configuration(), after.configuration())) {
       return;
@@ -49,16 +49,16 @@ public final class StructureValidator {
   }
 
   /**
-   * Whether between two CIBs no more differs than values of pairs, the status, and the version.
+   * Whether two CIBs differ at most in the values of pairs, the status, and the version.
    *
-   * <p>The cost is that of what differs.
+   * <p>The cost depends only on the differences.
    */
   public static boolean onlyValuesDiffer(Cib before, Cib after) {
     return CibEdits.lasting(before).equals(CibEdits.lasting(after))
         && onlyValuesDiffer(before.configuration(), after.configuration());
   }
 
-  /** Whether no more differs than values of pairs, in which no fault is looked for. */
+  /** Whether only values of pairs differ. The structure check ignores these values. */
   private static boolean onlyValuesDiffer(Element before, Element after) {
     if (before.equals(after)) {
       return true;
@@ -83,7 +83,7 @@ public final class StructureValidator {
         : before.attributes().equals(after.attributes());
   }
 
-  /** A fault without its line, which differs between two writings of one document. */
+  /** A fault without its line number, which depends on the formatting of the document. */
   private static String what(Finding fault) {
     return fault.where() + ": " + fault.reason();
   }

@@ -2,7 +2,7 @@ package io.systole.cib.graph;
 
 /** The kinds of action in a graph, by the component that runs them. */
 public enum ActionKind {
-  /** {@code <pseudo_event>}: nobody; a point in the order of things, done when it is reached. */
+  /** {@code <pseudo_event>}: a step that only orders others, complete as soon as it is reached. */
   PSEUDO,
   /** {@code <rsc_op>}: the executor of a node. */
   RESOURCE,

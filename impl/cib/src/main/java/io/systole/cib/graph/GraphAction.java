@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * One action of a graph.
+ * One action of a transition graph.
  *
- * @param id unique in the graph
- * @param operation what to do: {@code start}, {@code stonith}, ...
- * @param key Pacemaker's name for it, such as {@code web_start_0}
- * @param node on or to which it is done
- * @param router the node whose executor does it, if it is another one
- * @param timeout for the agent; zero if none is set
+ * @param id a number that is unique in the graph
+ * @param operation the task: {@code start}, {@code stonith}, ...
+ * @param key Pacemaker's name for the action, such as {@code web_start_0}
+ * @param node the target node
+ * @param router the node whose executor runs the action, if it is not the target node
+ * @param timeout the time limit for the agent; zero if no limit is set
  * @param targetRc the exit status that counts as success
- * @param noWait whether it is done as soon as it is begun
- * @param element the action as it stands in the graph
+ * @param noWait whether the action counts as complete as soon as it begins
+ * @param element the action's XML in the graph
  */
 public record GraphAction(
     int id,
@@ -38,27 +38,27 @@ public record GraphAction(
     return Task.of(operation);
   }
 
-  /** The node that does it: the router, if there is one. */
+  /** The node that runs the action: the router if there is one, otherwise the target node. */
   public Optional<NodeName> performer() {
     return router.or(() -> node);
   }
 
-  /** The graph's {@code <attributes>} of this action: its meta-attributes and parameters. */
+  /** A value from the action's {@code <attributes>}, which has meta-attributes and parameters. */
   public Optional<String> attribute(String name) {
     return element.child("attributes").flatMap(attributes -> attributes.attribute(name));
   }
 
-  /** Whether it is part of a live migration, of which only so many may run on a node. */
+  /** Whether the action is part of a live migration. Migrations are limited per node. */
   public boolean migrates() {
     return task().migrates();
   }
 
-  /** Whether there is anything to wait for once it is begun. */
+  /** Whether the action is complete as soon as it begins. */
   public boolean endsAtOnce() {
     return kind == ActionKind.PSEUDO || noWait;
   }
 
-  /** Whether it cuts a node off. An unfencing does not. */
+  /** Whether the action fences a node. False for an unfencing. */
   public boolean fences() {
     return task() == Task.FENCE
         && attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();

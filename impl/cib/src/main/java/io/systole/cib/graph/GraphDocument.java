@@ -5,19 +5,19 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Element;
 
 /**
- * Actions and what each waits for.
+ * A transition graph to be written as XML: actions and their dependencies.
  *
- * @param attributes of the whole graph: {@code cluster-delay}, {@code fencing-timeout}, {@code
- *     batch-limit} and so on
- * @param synapses one an action
+ * @param attributes the attributes of the whole graph: {@code cluster-delay}, {@code
+ *     fencing-timeout}, {@code batch-limit} and so on
+ * @param synapses one synapse per action
  */
 public record GraphDocument(
     ImmutableMap<String, String> attributes, ImmutableList<Synapse> synapses) {
 
   /**
-   * One action with what it waits for.
+   * One action with the actions that it waits for.
    *
-   * @param priority greater is more urgent
+   * @param priority the urgency; a greater number is more urgent
    * @param action the element {@code rsc_op}, {@code pseudo_event} or {@code crm_event}; its {@code
    *     id} is unique in the graph
    * @param inputs the ids of the actions that must be confirmed first

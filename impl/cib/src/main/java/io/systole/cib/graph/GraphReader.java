@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Reads Pacemaker's {@code <transition_graph>}. What is wrong with it refuses it as a whole. */
+/** Reads Pacemaker's {@code <transition_graph>}. Any error rejects the whole graph. */
 public final class GraphReader {
 
   private static final Duration DEFAULT_DELAY = Duration.ofSeconds(60);
@@ -26,9 +26,9 @@ public final class GraphReader {
   private GraphReader() {}
 
   /**
-   * The graph as a value.
+   * Parses a graph.
    *
-   * @throws GraphException if an id is missing, taken twice or not there, or a kind is unknown
+   * @throws GraphException if an id is missing, duplicate or undefined, or a kind is unknown
    */
   public static TransitionGraph read(Element graph) throws GraphException {
     if (!graph.is("transition_graph")) {
@@ -61,10 +61,10 @@ public final class GraphReader {
   }
 
   /**
-   * When time alone will change what the scheduler would answer, in seconds since 1970; empty if it
-   * never will.
+   * The time at which the plan may change without any event, in seconds since 1970; empty if there
+   * is no such time.
    *
-   * @throws GraphException if the graph has a time that is not a number
+   * @throws GraphException if {@code recheck-by} is not a number
    */
   public static OptionalLong recheckBy(Element graph) throws GraphException {
     Optional<String> text = graph.attribute("recheck-by");
@@ -175,7 +175,7 @@ public final class GraphReader {
     return DEFAULT_DELAY;
   }
 
-  /** The timeout of all tries together. A recurring operation reports its first one. */
+  /** The timeout of all tries together; for a recurring operation, that of the first try. */
   private static Duration withTries(String operation, Element meta) throws GraphException {
     long timeout = Math.max(0, number(meta, "CRM_meta_timeout", 0));
     FailurePolicy policy = FailurePolicy.ofOrder(operation, 0, meta.attributes());

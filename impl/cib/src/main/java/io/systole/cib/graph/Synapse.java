@@ -6,8 +6,8 @@ import com.google.common.collect.ImmutableSortedSet;
 /**
  * An action that may begin once all of its inputs are confirmed.
  *
- * @param priority greater begins first, where the number of actions is limited
- * @param inputs ids of actions
+ * @param priority the urgency; a greater number begins first if the number of actions is limited
+ * @param inputs the ids of the actions to wait for
  */
 public record Synapse(
     int id, int priority, GraphAction action, ImmutableSortedSet<Integer> inputs) {
@@ -16,8 +16,8 @@ public record Synapse(
       ImmutableSet.of("running", "stopped", "promoted", "demoted");
 
   /**
-   * Whether it only reports what has been done: it is the end of a collective's action, or part of
-   * the notification that follows one.
+   * Whether the action only reports finished work: the end of an action of a group, clone or
+   * bundle, or part of the notification after such an action.
    */
   public boolean reports() {
     return action.operation().startsWith("notif")

@@ -6,7 +6,7 @@ import io.systole.xml.Element;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the synapses of a graph. All that wait for one action share its trigger. */
+/** Writes the synapses of a graph. All synapses that wait for one action share its trigger. */
 final class SynapseWriter {
   private static final Element SYNAPSE = Element.of("synapse", "id", "");
   private static final Element ACTION_SET = Element.of("action_set");
@@ -18,7 +18,7 @@ final class SynapseWriter {
   /** The actions' ids, sorted. */
   private final int[] ids;
 
-  /** In the order of {@code ids}. */
+  /** The actions, in the order of {@code ids}. */
   private final Element[] actions;
 
   private final @Nullable Element[] triggers;
@@ -69,7 +69,7 @@ final class SynapseWriter {
     return INPUTS.withChildren(found.build());
   }
 
-  /** An action as it is referred to: its name without what it carries. */
+  /** The trigger that refers to an action: the action's element without its children. */
   private Element trigger(int place) {
     Element known = triggers[place];
     if (known == null) {

@@ -8,17 +8,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The actions that the scheduler has planned, and their order.
+ * The actions that the scheduler has planned, and their dependencies.
  *
- * @param clusterDelay what an action gets on top of its own timeout for the ways there and back
- * @param fencingTimeout how long a fence device may take that is configured with no timeout
+ * @param clusterDelay the time added to each action's timeout for the network round trip
+ * @param fencingTimeout the timeout for a fence device that has no timeout of its own
  * @param batchLimit how many actions may run at once; 0 for any number
  * @param migrationLimit how many parts of migrations may run on a node at once; negative for any
  *     number
- * @param failedStartOffset what a failed start adds to the fail count: a number or INFINITY
- * @param failedStopOffset what a failed stop adds
- * @param synapses in the order in which they are considered: by priority, then by id
- * @param actions by id
+ * @param failedStartOffset the fail count increment of a failed start: a number or INFINITY
+ * @param failedStopOffset the fail count increment of a failed stop
+ * @param synapses the synapses in the order in which they are considered: by priority, then by id
+ * @param actions the actions by id
  */
 @RecordBuilder
 public record TransitionGraph(
@@ -32,12 +32,12 @@ public record TransitionGraph(
     ImmutableSortedMap<Integer, GraphAction> actions)
     implements TransitionGraphBuilder.With {
 
-  /** Most actions in a graph. */
+  /** The maximum number of actions in a graph. */
   public static final int MAX_ACTIONS = 200_000;
 
   /**
-   * The fencer ends each operation by the timeouts of its devices, which may be longer than that of
-   * the cluster. This is for a fencer that never answers.
+   * The longest wait for a fencer that never answers. The fencer itself ends each operation by the
+   * timeouts of its devices, which may be longer than the cluster's fencing timeout.
    */
   public static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 
@@ -50,7 +50,7 @@ public record TransitionGraph(
     return Optional.ofNullable(actions.get(id));
   }
 
-  /** The longest that is waited for an action's end. */
+  /** The longest wait for the end of an action. */
   public Duration patience(GraphAction action) {
     Duration own = action.task() == Task.FENCE ? FENCING_PATIENCE : action.timeout();
     return own.plus(clusterDelay);

@@ -8,19 +8,19 @@ import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
 /**
- * Names an action of a transition in Pacemaker's way, {@code ACTION:TRANSITION:TARGETRC:UUID}. It
- * travels with the order and comes back with the result, in the CIB.
+ * Names an action of a transition in Pacemaker's way, {@code ACTION:TRANSITION:TARGETRC:UUID}. The
+ * key is sent with the order and comes back with the result, in the CIB.
  *
  * @param action the action's id in the graph
  * @param transition the transition's number
  * @param targetRc the exit status that was expected
- * @param uuid names the coordinator that gave the order, in this run of its process. Systole's also
- *     holds the epoch, so that the orders of all coordinators have a sequence without a clock
+ * @param uuid the id of the coordinator process that sent the order. Systole also encodes the epoch
+ *     in it, so that the orders of all coordinators can be sequenced without a clock
  */
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
 
-  /** Stands between the coordinator and the epoch. It makes a UUID of version 8 (RFC 9562). */
+  /** Separates the coordinator from the epoch, and makes the UUID version 8 (RFC 9562). */
   private static final String EPOCH_MARK = "-8000-8000-";
 
   /**
@@ -32,9 +32,9 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
     return coordinator + EPOCH_MARK + Strings.padStart(Long.toHexString(epoch), 12, '0');
   }
 
-  /** Reads what {@link #toString} writes. */
+  /** Parses the output of {@link #toString}. */
   public static Optional<TransitionKey> parse(String text) {
-    // The scheduler reads a key per entry of the history, so nothing is made but the numbers.
+    // The scheduler parses one key per history entry, so avoid needless allocations.
     int transition = text.indexOf(':') + 1;
     int targetRc = text.indexOf(':', transition) + 1;
     int uuid = text.indexOf(':', targetRc) + 1;
@@ -50,7 +50,7 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
     return Optional.of(new TransitionKey(action, number, expected, text.substring(uuid)));
   }
 
-  /** The same for all orders of one run of a controller. */
+  /** The coordinator's part of the UUID. It is equal for all orders of one controller process. */
   public String coordinator() {
     int mark = uuid.lastIndexOf(EPOCH_MARK);
     return mark < 0 ? uuid : uuid.substring(0, mark);
@@ -65,8 +65,8 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
   }
 
   /**
-   * Whether an operation that has returned this did what was expected. A resource that runs, if not
-   * well (Pacemaker Administration, "OCF Return Codes": 190 and 191), has not failed.
+   * Whether {@code rc} is the expected exit status. A degraded resource (Pacemaker Administration,
+   * "OCF Return Codes": 190 and 191) counts as running.
    */
   public boolean expects(int rc) {
     int healthy = OcfResult.withoutDegradation(rc);

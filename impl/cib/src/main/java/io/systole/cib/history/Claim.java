@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * The record that a node may hold a resource.
  *
- * @param resource the id under which the node knows it, or {@link #ANY}
- * @param node in lower case, since histories and plans may spell a name differently
- * @param digest of the parameters in use; empty if they are not known
+ * @param resource the id under which the node knows the resource, or {@link #ANY}
+ * @param node the node's name in lower case, since histories and plans may spell it differently
+ * @param digest the digest of the parameters in use; empty if they are not known
  * @param sender the source of a migration that may still deliver the resource
  */
 public record Claim(
@@ -19,12 +19,12 @@ public record Claim(
     Optional<NodeName> sender,
     Arrival arrival) {
 
-  /** Stands for the claims of a remote node that the DC learns only with the next connection. */
+  /** Stands for all claims of a remote node, which the DC only learns at the next connection. */
   public static final String ANY = "*";
 
-  /** How much of the resource the node may hold, the least first. */
+  /** The highest role in which the node may hold the resource, in ascending order. */
   public enum Role {
-    /** A migration has taken the resource away. Its stop on this node is still due. */
+    /** The resource has migrated away. Its stop on this node is still due. */
     LEFT,
     STARTED,
     PROMOTED
@@ -32,11 +32,11 @@ public record Claim(
 
   /** Whether a fencing of the node ends the claim. */
   public enum Arrival {
-    /** It does. */
+    /** A fencing of the node ends the claim. */
     SETTLED,
     /** A migration may have delivered the resource after a fencing had reset the node. */
     LATE,
-    /** The claim was late, and this DC has ordered a further fencing since. */
+    /** The claim was {@code LATE}, and this DC has since requested another fencing. */
     FENCED_AGAIN
   }
 
@@ -49,7 +49,7 @@ public record Claim(
     return new Claim(resource, node, role, digest, Optional.empty(), Arrival.SETTLED);
   }
 
-  /** The name under which claims have a node. */
+  /** The node's name as claims store it: in lower case. */
   public static NodeName spelling(NodeName node) {
     String key = NodeName.key(node.value());
     return key.equals(node.value()) ? node : new NodeName(key);

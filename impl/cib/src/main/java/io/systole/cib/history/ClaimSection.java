@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC without claims
- * replaces that whole element, so it leaves no outdated ones behind.
+ * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC that does not
+ * support claims replaces the whole {@code <ledger>}, so it leaves no outdated claims behind.
  */
 public final class ClaimSection {
 
@@ -34,8 +34,8 @@ public final class ClaimSection {
   private static final String ENDED = "ended";
 
   /**
-   * One write. A ledger has about as many claims as the cluster has instances, so only the
-   * differences are sent.
+   * One write of the claims. A ledger has about as many claims as the cluster has instances, so
+   * only the differences are sent.
    *
    * @param changed the claims that are new or different
    * @param refusals how many orders were refused since the cluster has started
@@ -48,7 +48,7 @@ public final class ClaimSection {
 
   private ClaimSection() {}
 
-  /** The claims in a {@code <status>}. Anybody may edit that, so unreadable ones are left out. */
+  /** The claims in a {@code <status>}. Users can edit the status, so invalid claims are skipped. */
   public static ImmutableList<Claim> read(Element status) {
     ImmutableList.Builder<Claim> claims = ImmutableList.builder();
     for (Element holder : section(status).children(HOLDER)) {
@@ -59,18 +59,18 @@ public final class ClaimSection {
     return claims.build();
   }
 
-  /** The element that is left of a node when all its claims have ended. */
+  /** The empty {@code <holder>} that remains when all claims of a node have ended. */
   public static Stream<Element> emptyHolder(Element status, String node) {
     return section(status).children(HOLDER).stream()
         .filter(holder -> NodeName.same(holder.id(), node) && holder.children().isEmpty());
   }
 
-  /** The DC that has written last; empty if the status has no claims of any DC. */
+  /** The DC that last wrote the claims; empty if no DC has written claims to the status. */
   public static Optional<NodeName> writer(Element status) {
     return section(status).attribute("dc").flatMap(ClaimSection::node);
   }
 
-  /** The number of the epoch in which that DC has written. */
+  /** The number of the epoch in which the claims were last written. */
   public static long epoch(Element status) {
     return Values.strictNumber(section(status).attribute("epoch", "")).orElse(Long.MAX_VALUE);
   }
@@ -133,7 +133,7 @@ public final class ClaimSection {
     return holders.values().stream().map(Element.Builder::build).toList();
   }
 
-  /** An edit merges attributes, so each is written even if it is empty. */
+  /** Writes empty attributes too, because the edit is a merge and would keep old values. */
   private static Element element(Claim claim) {
     return Element.builder(CLAIM)
         .attribute("id", claim.resource())

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How long the last successful operations and fencings of one node took. It is a {@code
- * <durations>} element in the status. Forecasts and reports read it, and no decision does.
+ * How long the last successful operations and fencings of one node took, stored as {@code
+ * <durations>} in the status. Only forecasts and reports read this section; no decision does.
  *
  * @param devices the last use of each fence device for a fencing from this node
  */
@@ -27,8 +27,8 @@ public record DurationSection(
   /**
    * One kind of call.
    *
-   * @param resource its id in the configuration; empty for a fencing
-   * @param action such as {@code start} or {@code pre-promote}
+   * @param resource the resource's id in the configuration; empty for a fencing
+   * @param action the task, such as {@code start} or {@code pre-promote}
    */
   public record Key(String resource, String action) {
     /** A fencing, without the configured delays. */
@@ -61,7 +61,7 @@ public record DurationSection(
         .getOrDefault(node, new DurationSection(node, ImmutableMap.of(), ImmutableMap.of()));
   }
 
-  /** By the name of the node. */
+  /** The sections of all nodes, by node name. */
   public static ImmutableMap<String, DurationSection> all(Element cib) {
     ImmutableMap.Builder<String, DurationSection> all = ImmutableMap.builder();
     cib.child("status").stream()
@@ -78,8 +78,8 @@ public record DurationSection(
   }
 
   /**
-   * The edit that stores this section in place of the node's last one. Each entry has an id, since
-   * Pacemaker's {@code crm_diff} makes a wrong patch of siblings without one.
+   * The edit that replaces the node's stored section with this section. Each entry has an id, since
+   * Pacemaker's {@code crm_diff} makes a wrong patch for siblings without ids.
    */
   public CibEdit storedIn(Element cib) {
     Element.Builder section = Element.builder(ELEMENT).attribute("id", ID_PREFIX + node);

@@ -4,12 +4,13 @@ import com.google.common.base.Ascii;
 import io.systole.kernel.NodeName;
 
 /**
- * A step that a recovery still owes. It outlasts the plan and the DC.
+ * A step that a recovery still owes. A duty outlasts the plan and the DC.
  *
- * @param resource the id under which nodes know it; for a notification, the id of the instance
- * @param node in lower case
- * @param lastCall of a stop or demotion: the transition key of the instance's last call when it was
- *     planned. That call may still run
+ * @param resource the id under which nodes know the resource; for a notification, the id of the
+ *     instance
+ * @param node the node's name in lower case
+ * @param lastCall for a stop or demotion, the transition key of the instance's last call when the
+ *     step was planned. That call may still run
  * @param grounds the digest of the facts that the recovery was planned for; empty for a
  *     notification, a fencing, a clean-up, a hold or the review of a whole plan, which are owed
  *     whatever happens
@@ -24,22 +25,22 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     PROMOTE,
     /** The stop or start on this node is a live migration. */
     MIGRATE,
-    /** The other instances have to learn that a fencing has ended this one's promoted role. */
+    /** The other instances must be notified that a fencing has demoted this instance. */
     NOTIFY_DEMOTE,
-    /** They have to learn that a fencing has ended this instance. */
+    /** The other instances must be notified that a fencing has stopped this instance. */
     NOTIFY_STOP,
-    /** A guest has to be fenced by the stop of this machine. */
+    /** A guest node must be fenced by stopping this resource, its virtual machine. */
     FENCE,
     /** The fail count is cleared once the resource has stopped. */
     CLEAR,
     /** A promoted instance with {@code hold-failed-primary} owes an orderly demotion. */
     RESIGN,
-    /** That instance has failed, and the configuration lacks its hold. */
+    /** An instance with {@code hold-failed-primary} has failed, and its hold is not stored yet. */
     HOLD,
     /** After all steps, a fresh plan has to check the result. */
     REVIEW;
 
-    /** Such as {@code stop} or {@code notify-stop}. */
+    /** The kind as written in the ledger, such as {@code stop} or {@code notify-stop}. */
     public String word() {
       return Ascii.toLowerCase(name()).replace('_', '-');
     }
@@ -53,7 +54,7 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     node = Claim.spelling(node);
   }
 
-  /** Names the step. */
+  /** The id of the duty, made of resource, task and node. */
   public String id() {
     return id(resource, task.word(), node.value());
   }

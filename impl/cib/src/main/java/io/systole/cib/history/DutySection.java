@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the duties in {@code <ledger>}. A DC without duties replaces that whole element,
- * so it leaves no outdated ones behind.
+ * Reads and writes the duties in {@code <ledger>}. A DC that does not support duties replaces the
+ * whole {@code <ledger>}, so it leaves no outdated duties behind.
  */
 public final class DutySection {
   private static final String STATUS = "status";
@@ -27,14 +27,14 @@ public final class DutySection {
     return status.at(LedgerSection.TAG, TAG).map(DutySection::among).orElse(ImmutableList.of());
   }
 
-  /** The {@code <duty>} children. Anybody may edit the status, so unreadable ones are left out. */
+  /** Reads the {@code <duty>} children. Users can edit the status, so invalid ones are skipped. */
   public static ImmutableList<Duty> among(Element parent) {
     return parent.children(DUTY).stream()
         .flatMap(one -> duty(one).stream())
         .collect(toImmutableList());
   }
 
-  /** A {@code <duty>} for each. */
+  /** One {@code <duty>} element per duty. */
   public static List<Element> elements(Collection<Duty> duties) {
     return duties.stream().map(DutySection::element).toList();
   }
@@ -59,7 +59,7 @@ public final class DutySection {
             removal, new CibEdit.Modify(STATUS, with(Element.of(STATUS), duties), true));
   }
 
-  /** The edits after which a CIB lacks these duties. */
+  /** The edits that remove these duties from a CIB. */
   public static ImmutableList<CibEdit> removal(Collection<Duty> duties) {
     return duties.stream()
         .<CibEdit>map(one -> new CibEdit.Delete(STATUS, Element.of(DUTY, "id", one.id())))

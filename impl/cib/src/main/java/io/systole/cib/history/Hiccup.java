@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The troubles of one operation on one node that have caused no recovery. It is a {@code <hiccup>}
- * in the status. Reports read it, and no decision does.
+ * The tolerated failures and slow runs of one operation on one node, which caused no recovery. They
+ * are stored as {@code <hiccup>} in the status. Only reports read them; no decision does.
  *
- * @param resource the id under which the node knows it
+ * @param resource the id under which the node knows the resource
  */
 public record Hiccup(
     String resource,
@@ -24,29 +24,29 @@ public record Hiccup(
     Optional<Failures> failures,
     Optional<Slowest> slowest) {
 
-  /** For so long after its last failure, the status reports it. */
+  /** How long the status shows a hiccup after its last failure. */
   public static final Duration SHOWN = Duration.ofHours(1);
 
   private static final String SECTION = "hiccups";
   private static final String TAG = "hiccup";
 
-  /** A run is near its timeout from this share on, in percent. */
+  /** The percentage of its timeout from which a run counts as near the timeout. */
   private static final int NEAR_PERCENT = 75;
 
   /**
-   * The failures that were met by another try.
+   * The failures after which the operation was tried again.
    *
-   * @param total since the last clean-up
-   * @param inRow up to the last one
-   * @param limit how many in a row are tolerated
-   * @param seconds the time of the last one, since 1970
+   * @param total the number of failures since the last clean-up
+   * @param inRow the number of consecutive failures, up to the last failure
+   * @param limit the number of consecutive failures that are tolerated
+   * @param seconds the time of the last failure, in seconds since 1970
    */
   public record Failures(long total, long inRow, long limit, long seconds, String reason) {}
 
   /**
    * The longest run that has come near its timeout.
    *
-   * @param seconds its time, since 1970
+   * @param seconds the time of the run, in seconds since 1970
    */
   public record Slowest(long tookMillis, long seconds) {}
 
@@ -55,7 +55,7 @@ public record Hiccup(
     return tookMillis >= timeoutMillis / 100.0 * NEAR_PERCENT;
   }
 
-  /** All that a {@code <cib>} has, also those of resources and nodes that are gone. */
+  /** All hiccups of a {@code <cib>}, including those of removed resources and nodes. */
   public static ImmutableList<Hiccup> all(Element cib) {
     return cib.child("status").stream()
         .flatMap(status -> status.children(SECTION).stream())
@@ -64,12 +64,12 @@ public record Hiccup(
         .collect(toImmutableList());
   }
 
-  /** Names the operation and its node. */
+  /** The id of the hiccup, made of resource, operation, interval and node. */
   public String id() {
     return String.join("_", resource, operation, Long.toString(intervalMillis), node);
   }
 
-  /** This one after a later one of the same operation. */
+  /** Merges this hiccup with a later hiccup of the same operation. */
   public Hiccup plus(Hiccup later) {
     long before = failures.map(Failures::total).orElse(0L);
     long longest = slowest.map(Slowest::tookMillis).orElse(0L);
@@ -86,7 +86,7 @@ public record Hiccup(
         later.slowest.filter(one -> one.tookMillis > longest).or(() -> slowest));
   }
 
-  /** The edit that stores it. Nodes do not overwrite each other. */
+  /** The edit that stores this hiccup. It leaves the hiccups of other nodes untouched. */
   public CibEdit stored() {
     Element.Builder element =
         Element.builder(TAG)
@@ -108,7 +108,7 @@ public record Hiccup(
     return new CibEdit.Modify("status", Element.of("status").plus(section), true);
   }
 
-  /** The edit that deletes it. */
+  /** The edit that deletes this hiccup. */
   public CibEdit removed() {
     return new CibEdit.Delete("status", Element.of(TAG, "id", id()));
   }
@@ -131,7 +131,7 @@ public record Hiccup(
             .map(_ -> new Slowest(number(one, "longest"), seconds(one, "longest-at"))));
   }
 
-  /** Anybody may edit the status, and each time has to be a date. */
+  /** Reads a time and caps it to a valid date, since users can edit the status. */
   private static long seconds(Element one, String name) {
     return Math.min(number(one, name), 1L << 36);
   }

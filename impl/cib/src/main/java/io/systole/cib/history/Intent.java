@@ -11,36 +11,36 @@ import java.time.Duration;
 /**
  * An entry of the ledger: an operation that a DC has ordered, or is about to order.
  *
- * @param key names the order
- * @param kept whether the entry stays after its end, because further operations must follow it: the
- *     rest of a migration, or notifications
+ * @param key the transition key of the order
+ * @param kept whether the entry stays after the operation ends, because further operations must
+ *     follow: the rest of a migration, or notifications
  */
 public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
-  /** The name in {@link Details#meta} of the time since which a stop locks its resource. */
+  /** The key in {@link Details#meta} of the time since which a stop locks its resource. */
   public static final String LOCK = "shutdown-lock";
 
-  /** The names in {@link Details#meta} of the ends of a migration. */
+  /** The keys in {@link Details#meta} of the source and the target of a migration. */
   public static final ImmutableSet<String> ENDS =
       ImmutableSet.of("migrate_source", "migrate_target");
 
   /** How far the operation has come. */
   public enum Stage {
-    /** It may be running. */
+    /** The operation may be running. */
     OPEN,
-    /** It has ended as expected. */
+    /** The operation has ended as expected. */
     DONE,
-    /** It has ended otherwise. */
+    /** The operation has ended with an unexpected result. */
     FAILED,
-    /** No result will come, and it may have had an effect on a node that is still up. */
+    /** No result will come, and the operation may have taken effect on a node that is still up. */
     LOST
   }
 
   /**
-   * Which operation runs where.
+   * An operation and the node on which it runs.
    *
-   * @param resource the id under which the node knows it
-   * @param intervalMillis 0 unless it recurs; the entry of a recurring one ends with its first run
-   * @param performer the cluster node whose executor runs it: the node itself, or its host
+   * @param resource the id under which the node knows the resource
+   * @param intervalMillis 0 unless the operation recurs; then its entry ends with the first run
+   * @param performer the cluster node whose executor runs the operation: {@code node} or its host
    */
   public record Call(
       String resource,
@@ -74,27 +74,30 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
       return task().migrates();
     }
 
-    /** Whether a node holds more of the resource afterwards. A fence device may be active twice. */
+    /** Whether the call raises the resource's role. False for fence devices: they may run twice. */
     public boolean activates() {
       return task().activates() && !agent.isFenceDevice();
     }
 
-    /** Whether the ledger keeps claims for it. A remote node accepts only one connection. */
+    /**
+     * Whether the ledger keeps claims: not for fence devices, nor for remote connections, since a
+     * remote node accepts only one connection.
+     */
     public boolean isClaimed() {
       return !agent.isFenceDevice() && !agent.isConnection();
     }
 
-    /** Whether it changes the role or the place of the resource. */
+    /** Whether the call changes the role or the node of the resource. */
     public boolean changesRole() {
       return task().activates() || task().takesDown();
     }
 
-    /** Whether the service notices it. Only such an operation is recorded before it is ordered. */
+    /** Whether the call affects the service. Only such calls are recorded before being ordered. */
     public boolean hasEffect() {
       return intervalMillis == 0 && !is(Task.MONITOR) && !is(Task.DELETE) && !is(Task.CANCEL);
     }
 
-    /** Whether both concern one resource on one node. */
+    /** Whether both calls concern the same resource on the same node. */
     public boolean sharesInstance(Call other) {
       return resource.equals(other.resource) && node.equals(other.node);
     }
@@ -104,10 +107,10 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
    * The facts that later plans and the status display need. The parameters may be secret, so the
    * ledger has only their digest.
    *
-   * @param sinceSeconds when it was ordered, since 1970; for display only
-   * @param timeout of the agent, with the start delay; zero if it is not known
-   * @param meta the ends of a migration, the variables of a notification, {@code record_pending}
-   *     and {@code shutdown-lock}; without the prefix {@code CRM_meta_}
+   * @param sinceSeconds the time of the order, in seconds since 1970; for display only
+   * @param timeout the agent's timeout plus the start delay; zero if it is not known
+   * @param meta the source and target of a migration, the variables of a notification, {@code
+   *     record_pending} and {@code shutdown-lock}; without the prefix {@code CRM_meta_}
    */
   public record Details(
       String digest,
@@ -119,13 +122,13 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
     return stage == Stage.OPEN;
   }
 
-  /** The node on which it has its effect: the target of a {@code migrate_to}, else its own. */
+  /** The affected node: the target for a {@code migrate_to}, otherwise the node of the call. */
   public NodeName target() {
     String target = meta("migrate_target");
     return call.is(Task.MIGRATE_TO) && NodeName.isValid(target) ? new NodeName(target) : call.node;
   }
 
-  /** One of {@link Details#meta}, or the empty string. */
+  /** The value of a key in {@link Details#meta}, or the empty string. */
   public String meta(String name) {
     return details.meta.getOrDefault(name, "");
   }

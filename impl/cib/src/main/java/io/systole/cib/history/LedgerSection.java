@@ -29,7 +29,7 @@ public final class LedgerSection {
 
   private LedgerSection() {}
 
-  /** The entries in a {@code <status>}. Anybody may edit that, so unreadable ones are left out. */
+  /** The entries in a {@code <status>}. Users can edit the status, so bad entries are skipped. */
   public static ImmutableList<Intent> read(Element status) {
     Element ledger = status.child(TAG).orElse(Element.of(TAG));
     return ledger.children("intent").stream()
@@ -78,7 +78,7 @@ public final class LedgerSection {
     return edits.build();
   }
 
-  /** The variables of a notification are long, and equal for all instances. They stand once. */
+  /** Writes the entries. Equal notification variables are stored once, because they are long. */
   private static Element write(Collection<Intent> intents) {
     Element.Builder ledger = Element.builder(TAG);
     Map<Map<String, String>, String> metas = new LinkedHashMap<>();

@@ -57,18 +57,18 @@ public record OperationRecord(Element element) {
   /** The {@link #status} of an operation whose secrets cannot be read. */
   public static final int NO_SECRETS = 11;
 
-  /** The {@link #status} of an entry that has none. */
+  /** The {@link #status} of an entry without a valid {@code op-status}. */
   public static final int NO_STATUS = -2;
 
   /**
-   * The attribute of an {@code <lrm_resource>} with the call id of its last failure, if that is a
-   * recurring call which has been cancelled since.
+   * The attribute of an {@code <lrm_resource>} with the call id of the last failure, if the failed
+   * call was recurring and has been cancelled since.
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 
   /**
    * The attribute of a recurring call's entry with the number of failures that the call tolerates.
-   * An executor that tolerates none in any case does not write it.
+   * An executor that never tolerates failures does not write the attribute.
    */
   public static final String TOLERATED = "max-fail-ignore";
 
@@ -103,7 +103,7 @@ public record OperationRecord(Element element) {
     return Values.integer(element.attribute("interval", ""), 0);
   }
 
-  /** A later call on the same node has a greater id. */
+  /** The call id. A later call on the same node has a greater id. */
   public int callId() {
     return Values.integer(element.attribute("call-id", ""), 0);
   }
@@ -113,7 +113,7 @@ public record OperationRecord(Element element) {
     return Values.integer(element.attribute(STATUS, ""), NO_STATUS);
   }
 
-  /** The agent's exit code. An operation that is done and has none has succeeded. */
+  /** The agent's exit code. Without a recorded code: 0 if the operation is done, otherwise -1. */
   public int rc() {
     int rc = Values.integer(element.attribute(RC, ""), Integer.MIN_VALUE);
     if (rc != Integer.MIN_VALUE) {
@@ -138,7 +138,7 @@ public record OperationRecord(Element element) {
     return status() == DONE;
   }
 
-  /** Whether a probe has not found the resource. Most entries are such, so no number is parsed. */
+  /** Whether a probe found nothing. Most entries are such probes, so no number is parsed. */
   public boolean isAbsence() {
     return element.attribute(RC, "").equals("7")
         && element.attribute(STATUS, "").equals("0")
@@ -146,17 +146,17 @@ public record OperationRecord(Element element) {
         && element.attribute("interval", "").equals("0");
   }
 
-  /** Whether it has ended as the plan that ordered it had expected. */
+  /** Whether the operation has ended with the result that its plan expected. */
   public boolean isAsExpected() {
     return isDone() && key().map(key -> key.expects(rc())).orElse(rc() == 0);
   }
 
-  /** Of a demotion or migration: the call id of the promotion or start whose entry it replaced. */
+  /** For a demotion or migration, the call id of the promotion or start whose entry it replaced. */
   public int replacedCallId() {
     return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);
   }
 
-  /** The name under which an entry of this operation has its {@link #replacedCallId}. */
+  /** The attribute in which an entry of this operation stores its {@link #replacedCallId}. */
   public static String replacedCallAttribute(String operation) {
     return Task.of(operation) == Task.DEMOTE ? "promotion-call-id" : "start-call-id";
   }

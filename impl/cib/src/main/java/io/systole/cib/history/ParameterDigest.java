@@ -16,7 +16,7 @@ public final class ParameterDigest {
 
   private ParameterDigest() {}
 
-  /** 32 hexadecimal digits. The order of the parameters does not count. */
+  /** The digest as 32 hexadecimal digits. The order of the parameters does not count. */
   public static String of(Map<String, String> parameters) {
     Element element = Element.builder("parameters").attributes(new TreeMap<>(parameters)).build();
     return MD5.hashString(" " + Xml.write(element) + "\n", StandardCharsets.UTF_8).toString();

@@ -16,13 +16,13 @@ import io.systole.xml.Element;
  */
 public record PrimaryHold(String id, String resource, String node) {
 
-  /** The reason for its score. */
+  /** The explanation that is shown for the score of a hold. */
   public static final String REASON = "it has failed there as a primary, and is held";
 
   private static final String PREFIX = "failed-primary-";
   private static final String TAG = "rsc_location";
 
-  /** A new hold, whose id no element of the configuration has. */
+  /** A new hold, with an id that is not yet used in the configuration. */
   public static PrimaryHold of(Element configuration, String resource, String node) {
     String id = PREFIX + resource + "-on-" + node.replaceAll("[^\\w.-]", "_");
     References references = References.of(configuration);
@@ -57,7 +57,7 @@ public record PrimaryHold(String id, String resource, String node) {
     return id.startsWith(PREFIX);
   }
 
-  /** Whether a {@code <configuration>} holds this clone on this node. */
+  /** Whether a {@code <configuration>} has a hold for this clone on this node. */
   public static boolean exists(Element configuration, String resource, String node) {
     return all(configuration).stream()
         .anyMatch(one -> one.resource.equals(resource) && NodeName.same(one.node, node));
@@ -67,7 +67,7 @@ public record PrimaryHold(String id, String resource, String node) {
     return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
   }
 
-  /** A duty has the node's name in lower case. */
+  /** The node's name as the status spells it. A duty has the name in lower case. */
   private static String spelling(Cib cib, NodeName node) {
     return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
   }

@@ -5,9 +5,9 @@ import io.systole.kernel.NodeName;
 import java.util.stream.Collectors;
 
 /**
- * An activation that the plan wants and the ledger does not admit. That is a defect of the plan.
+ * An activation that the plan wants but the ledger refuses. This indicates a defect of the plan.
  *
- * @param others the nodes that are in its way
+ * @param others the other nodes that cause the refusal
  */
 public record RefusedOrder(
     String resource,
@@ -20,7 +20,7 @@ public record RefusedOrder(
   public enum Cause {
     /** The claims of the other nodes use up the instances that the configuration allows. */
     INSTANCES,
-    /** They use up the promoted instances. */
+    /** The claims of the other nodes use up the allowed promoted instances. */
     PROMOTED,
     /** The other nodes are lost, and may have received orders that this DC does not know. */
     UNFENCED,

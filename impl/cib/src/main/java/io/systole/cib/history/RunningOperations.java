@@ -20,25 +20,25 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the operations that have been ordered and have no result yet, other than recurring ones.
- * The ledger has those with an effect. Probes, and the orders of a DC without a ledger, are only
+ * Finds the non-recurring operations that were ordered and have no result yet. The ledger records
+ * the operations with an effect. Probes, and the orders of a DC without a ledger, appear only as
  * pending entries of the histories. Each method takes a whole CIB.
  */
 public final class RunningOperations {
 
   private RunningOperations() {}
 
-  /** The operations, also those of lost nodes. One that the ledger lacks has no timeout. */
+  /** The running operations, also on lost nodes. Only operations in the ledger have a timeout. */
   public static ImmutableList<Intent> in(Element cib) {
     return entries(cib).stream().filter(RunningOperations::runs).collect(toImmutableList());
   }
 
-  /** Whether an operation runs, or one has ended that further operations must follow. */
+  /** Whether an operation runs, or an ended operation still needs follow-up operations. */
   public static boolean any(Element cib) {
     return !entries(cib).isEmpty();
   }
 
-  /** The CIB with the ledger that a DC has once it has read the histories. */
+  /** The CIB with the ledger that a DC would build after reading the histories. */
   public static Element inLedger(Element cib) {
     return StatusHistories.changed(
         cib, "status", status -> LedgerSection.with(status, entries(cib)));
@@ -49,7 +49,7 @@ public final class RunningOperations {
     return withPending(cib, _ -> true);
   }
 
-  /** The CIB with the pending entries that Pacemaker would have. Members write theirs later. */
+  /** The CIB with the pending entries that Pacemaker would have. Systole writes them later. */
   public static Element asInPacemaker(Element cib) {
     return withPending(
         cib,
@@ -70,8 +70,8 @@ public final class RunningOperations {
   }
 
   /**
-   * The pending entries without a result, also those of recurring operations. A DC without a ledger
-   * may have ordered them, so they are kept until a plan has decided what must follow.
+   * The pending entries without a result, including recurring operations. A DC without a ledger may
+   * have ordered these operations, so they are kept until a plan has decided what must follow.
    */
   public static ImmutableList<Intent> reported(Element cib) {
     return StatusHistories.pending(cib).stream()
@@ -98,7 +98,7 @@ public final class RunningOperations {
     return all.values();
   }
 
-  /** In a CIB that was edited or made by a tool, several operations can have one key. */
+  /** Adds resource and node to the key, since keys may repeat in an edited or generated CIB. */
   private static String identity(Intent intent) {
     Intent.Call call = intent.call();
     return intent.key() + " " + call.resource() + " " + NodeName.key(call.node().value());
@@ -109,7 +109,7 @@ public final class RunningOperations {
         .flatMap(one -> current(one, StatusHistories.of(cib, one.call())).stream());
   }
 
-  /** The DC ends an entry a moment after its result has appeared. */
+  /** Applies a result that the history already has. The DC updates the ledger a moment later. */
   private static Optional<Intent> current(Intent intent, Element history) {
     Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);
     if (!intent.isOpen() || success.isEmpty()) {

@@ -10,25 +10,25 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The state of a resource on a node, as its history shows it.
+ * The state of a resource on a node, as the node's history shows it.
  *
- * @param role empty if the resource is not there
- * @param exact whether the last operation proves that the node holds no more than that
- * @param digest of the parameters of the last operation
+ * @param role the role of the resource; empty if the resource is not on the node
+ * @param exact whether the last operation proves that the node holds no higher role
+ * @param digest the digest of the parameters of the last operation
  */
 public record Sighting(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
   /**
-   * An attribute of a history whose last result is missing or a failure: its node may hold the
-   * resource in this role.
+   * The attribute of a history with the role in which the node may hold the resource. It applies if
+   * the last result is missing or a failure.
    */
   public static final String CLAIM = "claim";
 
   /**
    * Reads an {@code <lrm_resource>}. Fence devices and connections have no claims.
    *
-   * @param ignored whether the administrator lets a failure of this operation count as a success
+   * @param ignored tests whether the administrator counts an operation's failure as a success
    */
   public static Optional<Sighting> of(NodeName node, Element history, Predicate<String> ignored) {
     AgentName agent = StatusHistories.agentOf(history);
@@ -58,7 +58,7 @@ public record Sighting(
     return Optional.of(seen).filter(one -> one.exact || one.role.isPresent());
   }
 
-  /** The entry of the last operation that has ended, other than a recurring one. */
+  /** The entry of the last non-recurring operation that has ended. */
   public static Optional<OperationRecord> last(Element history) {
     return OperationRecord.in(history).stream()
         .filter(entry -> entry.intervalMillis() == 0 && hasEnded(entry))
@@ -66,7 +66,7 @@ public record Sighting(
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
-  /** Whether it proves that the node holds less than a claim allows for. */
+  /** Whether this sighting proves that the node holds a lower role than the claim states. */
   public boolean refutes(Claim claim) {
     return exact && !reaches(claim.role());
   }
@@ -117,7 +117,7 @@ public record Sighting(
         : atLeast(found(probe));
   }
 
-  /** A monitor that fails may have missed the resource. */
+  /** The role that a monitor's result allows. A failed monitor may have missed the resource. */
   private static Optional<Claim.Role> found(OperationRecord monitor) {
     return switch (OcfResult.withoutDegradation(monitor.rc())) {
       case OcfResult.NOT_RUNNING -> started().filter(_ -> !monitor.isDone());

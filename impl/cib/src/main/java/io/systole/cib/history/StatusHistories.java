@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
 public final class StatusHistories {
   private static final String HISTORY = "lrm_resource";
 
-  /** An entry with its place. */
+  /** A history entry with its history and its nodes. */
   record Entry(NodeName node, NodeName performer, Element history, OperationRecord entry) {}
 
   private StatusHistories() {}
 
-  /** Changes the history to which a call belongs. It is made if the node has a state without it. */
+  /** Changes the history of a call's resource. A missing history is added to the node's state. */
   public static Element edit(Element cib, Intent.Call call, UnaryOperator<Element> change) {
     UnaryOperator<Element> ofAll =
         all -> {
@@ -41,12 +41,12 @@ public final class StatusHistories {
         status -> status.withChildren(status.children().stream().map(ofState).toList()));
   }
 
-  /** The history to which a call belongs; one without entries if there is none. */
+  /** The history to which a call belongs; an empty history if there is none. */
   static Element of(Element cib, Intent.Call call) {
     return find(cib, call.resource(), call.node()).orElseGet(() -> empty(call));
   }
 
-  /** The history of a resource on a node; one without entries and agent if there is none. */
+  /** The history of a resource on a node; an empty history without an agent if there is none. */
   public static Element of(Element cib, String resource, NodeName node) {
     return find(cib, resource, node).orElseGet(() -> Element.of(HISTORY, "id", resource));
   }
@@ -81,7 +81,7 @@ public final class StatusHistories {
     return found;
   }
 
-  /** An element with a changed child, which is made if it is missing. */
+  /** Returns {@code parent} with the child {@code name} changed. A missing child is added. */
   public static Element changed(Element parent, String name, UnaryOperator<Element> change) {
     int place = Iterables.indexOf(parent.children(), child -> child.is(name));
     return place < 0
@@ -113,7 +113,7 @@ public final class StatusHistories {
 
   /** Whether an order has ended as expected; empty if the history has no result of it. */
   public static Optional<Boolean> successOf(TransitionKey order, Element history) {
-    // An agent that takes no notifications, or fails at one, changes nothing.
+    // A notification counts as successful even if the agent fails or does not support it.
     if (history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(order.toString())) {
       return Optional.of(true);
     }

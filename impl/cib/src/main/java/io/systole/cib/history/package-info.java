@@ -1,4 +1,4 @@
-/** The operations in the status section: those that have ended, and those that are under way. */
+/** The operations in the status section: both the finished and the running operations. */
 @NullMarked
 package io.systole.cib.history;
 

@@ -7,8 +7,8 @@ import io.systole.xml.Digest;
 import java.util.Comparator;
 
 /**
- * A configuration on the trunk or on a branch. A later position on the same line has all
- * acknowledged changes of an earlier one.
+ * The position of a configuration on the trunk or on a branch of its lineage. A later position on
+ * the same line has all acknowledged changes of an earlier position.
  */
 public record LinePosition(Epoch term, CibVersion version, Digest digest) {
 
@@ -23,7 +23,10 @@ public record LinePosition(Epoch term, CibVersion version, Digest digest) {
     return new LinePosition(term, cib.version(), cib.configurationDigest());
   }
 
-  /** A term without changes adds nothing. Spec: {@code HistoriesNode!Includes}. */
+  /**
+   * Whether this position has all changes of {@code other}. A term without changes adds nothing.
+   * Spec: {@code HistoriesNode!Includes}.
+   */
   boolean includes(LinePosition other) {
     return ORDER.compare(this, other) >= 0
         || (version.equals(other.version) && digest.equals(other.digest));

@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The changes that a configuration contains or has overruled: a version vector. The terms of
- * majorities and of fencing halves follow each other on the trunk. All other terms are on the
- * branch of their DC.
+ * The changes that a configuration contains or has overruled: a version vector. The <i>trunk</i> is
+ * the sequence of terms begun by a majority, or by a half that fenced the other half. Every other
+ * term is on the <i>branch</i> of its DC.
  *
  * <p>Spec: {@code HistoriesNode}.
  *
  * @param branches the last change on each branch
  * @param takeovers how many sets of survivors have begun a term by {@link Basis#TAKEOVER}
- * @param survivors of the last term, unless a majority has begun it
- * @param displaced the last round in which each node's configuration has lost
+ * @param survivors the survivors of the last term; empty if a majority began that term
+ * @param displaced for each node, the last round in which its configuration lost to another
  */
 public record Lineage(
     LinePosition trunk,
@@ -37,22 +37,22 @@ public record Lineage(
         trunk, ImmutableSortedMap.of(), 0, Optional.empty(), ImmutableSortedMap.of());
   }
 
-  /** Empty if the term and the CIB imply this lineage, so that it needs no storage. */
+  /** This lineage, or empty if the term and the CIB imply it, so that it need not be stored. */
   public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
     return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
   }
 
-  /** Whether the configuration descends from a term of the trunk. An emptied node's does not. */
+  /** Whether the configuration descends from a term of the trunk. False on an emptied node. */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
   }
 
-  /** Whether a term beside the trunk has left a trace. */
+  /** Whether any term outside the trunk is recorded. */
   public boolean hasBranched() {
     return !branches.isEmpty() || takeovers > 0 || isBranch(survivors);
   }
 
-  /** Whether {@code other} has no change that is new here. Spec: {@code HistoriesNode!Covers}. */
+  /** Whether this lineage has all changes of {@code other}. Spec: {@code HistoriesNode!Covers}. */
   public boolean covers(Lineage other) {
     // An emptied node counts its epochs from 1 again, so its positions only look old.
     boolean comparable = other.isRooted() || !isRooted();
@@ -114,7 +114,7 @@ public record Lineage(
         displaced);
   }
 
-  /** Whether the node has lost a round since it had {@code own}, also one whose end it missed. */
+  /** Whether the node's configuration lost a round after {@code own}, even an unnoticed round. */
   public boolean displaces(NodeName node, Lineage own) {
     return !Objects.equals(displaced.get(node), own.displaced.get(node));
   }

@@ -11,14 +11,14 @@ import java.util.Optional;
  * report their resources again after a restart. Therefore num_updates is 0.
  *
  * @param cib the configuration with an empty status
- * @param term the epoch in which the configuration was last changed or made everybody's
+ * @param term the epoch in which the configuration was last changed or adopted by all members
  * @param seen the greatest epoch that the replica has taken part in; not less than the term
  * @param lineage empty if only majorities have changed the configuration
  */
 public record StoredCib(
     Cib cib, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
 
-  /** Before every epoch of a coordinator. */
+  /** An epoch that is older than the epoch of every coordinator. */
   public static final Epoch BEFORE_ALL = new Epoch(0, new NodeName("none"));
 
   /** The state of a replica that was never in a cluster. */

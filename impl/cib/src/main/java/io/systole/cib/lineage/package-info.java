@@ -1,6 +1,6 @@
 /**
- * The descent of a configuration, by which replicas notice that two parts of a cluster have both
- * taken changes. See docs/adr/0055.
+ * The lineage of a configuration, by which replicas detect that two partitions of a cluster have
+ * both accepted changes. See docs/adr/0055.
  */
 @NullMarked
 package io.systole.cib.lineage;

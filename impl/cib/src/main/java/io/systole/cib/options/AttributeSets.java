@@ -17,18 +17,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads sets of name and value pairs. Sets whose rule does not hold are passed over; of the others
- * the one with the greatest score wins a name, among equals the one that stands last.
+ * Reads sets of name and value pairs. Sets whose rule does not hold are skipped. If several sets
+ * have a name, the set with the greatest score wins, and among equal scores the last set.
  */
 public final class AttributeSets {
 
-  /** This set of cluster options counts before all others, whatever their scores. */
+  /** This set of cluster options takes precedence over all others, whatever their scores. */
   private static final String FIRST_CLUSTER_SET = "cib-bootstrap-options";
 
   private final References references;
   private final ZoneId zone;
 
-  /** For the sets of a whole document. */
+  /** Creates a reader for the sets of a whole document. */
   public AttributeSets(Element cib) {
     this(cib, References.of(cib));
   }
@@ -39,7 +39,7 @@ public final class AttributeSets {
         cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);
   }
 
-  /** A rule needs the zone, so a set with a rule can't give it. */
+  /** The configured time zone. Sets with a rule are skipped, because rules need the zone. */
   private Optional<ZoneId> configuredZone(Element options) {
     return sets(options, SetKind.CLUSTER_OPTIONS).stream()
         .filter(set -> set.child("rule").isEmpty())
@@ -54,12 +54,12 @@ public final class AttributeSets {
     return zone;
   }
 
-  /** The input for this document's rules at a moment. */
+  /** The input for evaluating this document's rules at the given time. */
   public RuleInput at(long nowEpochSeconds) {
     return RuleInput.at(nowEpochSeconds, zone);
   }
 
-  /** The sets in {@code parent}, references resolved, in the order in which they count. */
+  /** The sets in {@code parent}, with references resolved, highest precedence first. */
   public ImmutableList<Element> sets(Element parent, SetKind kind) {
     List<Element> sets = new ArrayList<>();
     for (Element child : parent.children()) {
@@ -80,7 +80,7 @@ public final class AttributeSets {
     return kind == SetKind.CLUSTER_OPTIONS && set.id().equals(FIRST_CLUSTER_SET);
   }
 
-  /** Adds to {@code into} what it does not have yet. */
+  /** Adds the values of the applicable sets to {@code into}. Existing entries are kept. */
   public void read(Element parent, SetKind kind, RuleInput input, Map<String, String> into) {
     for (Element set : sets(parent, kind)) {
       if (holds(set, input)) {
@@ -89,7 +89,7 @@ public final class AttributeSets {
     }
   }
 
-  /** All pairs that may count at some time or place, regardless of rules. For warnings. */
+  /** All pairs of the sets, regardless of rules. Used for warnings. */
   public Stream<Element> possible(Element parent, SetKind kind) {
     return sets(parent, kind).stream()
         .flatMap(set -> set.children(NvPair.TAG).stream())
@@ -101,7 +101,7 @@ public final class AttributeSets {
     return sets(parent, kind).stream().anyMatch(set -> set.child("rule").isPresent());
   }
 
-  /** Whether a set counts: it has no rule, or its rule holds. */
+  /** Whether a set applies: it has no rule, or its rule holds. */
   public boolean holds(Element set, RuleInput input) {
     for (Element child : set.children()) {
       if (child.is("rule") && !Rules.holds(references.resolve(child), input)) {
@@ -128,7 +128,7 @@ public final class AttributeSets {
     return own;
   }
 
-  /** The name of a pair. One with {@code id-ref} may have a name of its own. */
+  /** The name of a pair. A pair with {@code id-ref} may override the referenced name. */
   public String name(Element pair) {
     return (pair.has("name") ? pair : references.resolve(pair)).attribute("name", "");
   }

@@ -2,15 +2,15 @@ package io.systole.cib.options;
 
 import com.google.errorprone.annotations.Immutable;
 
-/** A row of the table of options. What reads an option names its row, and thereby its default. */
+/** An option that Systole knows. Code reads an option by its constant, which has the default. */
 @Immutable
 public sealed interface CibOption
     permits ClusterOption, ResourceOption, OperationOption, FencingOption {
 
-  /** All that is known of it. */
+  /** The definition of the option. */
   OptionFacts facts();
 
-  /** Its present name, as a CIB has it. */
+  /** The option's current name, as written in a CIB. */
   default String word() {
     return facts().word();
   }

@@ -7,14 +7,14 @@ import java.util.Optional;
 
 /**
  * Reads the cluster options (Pacemaker Explained, "Cluster Options"). The set {@code
- * cib-bootstrap-options} counts first, then the others by score, and of equal ones the last.
+ * cib-bootstrap-options} wins, then the set with the greatest score, then the last set.
  */
 public final class ClusterOptions {
 
   private ClusterOptions() {}
 
   /**
-   * The options of a CIB at a moment. A set whose rule does not hold then is left out.
+   * The options of a CIB at the given time. Sets whose rule does not hold then are skipped.
    *
    * @param cib the whole document
    */
@@ -31,8 +31,8 @@ public final class ClusterOptions {
   }
 
   /**
-   * The options of a CIB that hold at any moment: every set with a rule is left out. Access rights
-   * depend on these alone, so that nobody gains one by waiting.
+   * The options of a CIB from the sets without a rule. Access rights depend only on these options,
+   * so that nobody gains a right by waiting.
    *
    * @param cib the whole document
    */

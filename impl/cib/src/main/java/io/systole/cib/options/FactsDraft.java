@@ -3,7 +3,7 @@ package io.systole.cib.options;
 import com.google.common.collect.ImmutableList;
 import java.util.OptionalLong;
 
-/** The facts of an option while its row of the table is being read. */
+/** A builder for the definition of an option ({@code OptionFacts}). */
 final class FactsDraft {
 
   private final String word;
@@ -14,7 +14,7 @@ final class FactsDraft {
   private ImmutableList<String> choices = ImmutableList.of();
   private OptionalLong least = OptionalLong.empty();
 
-  /** The default for options whose row gives no version. */
+  /** The version that introduced the option; 1.0 unless the definition sets another. */
   private String since = "1.0";
 
   private boolean outworn;
@@ -59,14 +59,14 @@ final class FactsDraft {
     return new FactsDraft(word, OptionType.TEXT, standard);
   }
 
-  /** An option that has one of some words; the default may be none of them, which is "". */
+  /** An option with a fixed list of values. The default may be "", which means no value. */
   static FactsDraft choice(String word, String standard, String... choices) {
     FactsDraft draft = new FactsDraft(word, OptionType.CHOICE, standard);
     draft.choices = ImmutableList.copyOf(choices);
     return draft;
   }
 
-  /** Allows a text that is no value of the type. */
+  /** Allows one special text in addition to the values of the type. */
   FactsDraft orElse(String text) {
     choices = ImmutableList.of(text);
     return this;

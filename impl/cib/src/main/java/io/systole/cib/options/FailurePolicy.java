@@ -18,18 +18,18 @@ import java.util.Optional;
  * The response to the failures of one operation, by {@code max-fail-ignore}, {@code
  * max-fail-restart}, {@code fail-escalation} and {@code on-fail} (ADR 69).
  *
- * @param operation such as {@code monitor}
- * @param options those of the operation, with its defaults
+ * @param operation the name of the operation, such as {@code monitor}
+ * @param options the options of the operation, including the defaults
  */
 public record FailurePolicy(String operation, long intervalMillis, OptionValues options) {
 
   /** The time between a tolerated failure and the next try. */
   public static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** The most further tries of a call. A monitor that has had them returns to its interval. */
+  /** The most retries of a call. After these, a recurring monitor returns to its interval. */
   public static final int MAX_TRIES = 10;
 
-  /** The three options. */
+  /** The three options that are passed in an order. */
   public static final ImmutableList<OperationOption> OPTIONS =
       ImmutableList.of(MAX_FAIL_IGNORE, MAX_FAIL_RESTART, FAIL_ESCALATION);
 
@@ -45,10 +45,10 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to the options of an operation. Its own {@code on-fail} goes before a default
-   * that would replace it.
+   * Adds the defaults to the options of an operation. The operation's own {@code on-fail} takes
+   * precedence over a default that would override it.
    *
-   * @param defaults adds to the map what it lacks
+   * @param defaults a function that adds the missing defaults to {@code own}
    */
   public static void addDefaults(String operation, Map<String, String> own, Runnable defaults) {
     boolean decided = !isRestart(Ascii.toLowerCase(own.getOrDefault(ON_FAIL.word(), "")));
@@ -67,7 +67,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Task.of(operation);
   }
 
-  /** How many failures in a row an executor meets by running the same call again. */
+  /** The number of consecutive failures after which the executor just repeats the call. */
   public int tolerated() {
     if (isRecurringMonitor()) {
       return count(MAX_FAIL_IGNORE);
@@ -79,7 +79,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Math.min(wanted, MAX_TRIES);
   }
 
-  /** The time from the end of the tolerated failure with this number to the next try. */
+  /** The pause before the next try, after the tolerated failure with the given number. */
   public long pauseMillis(long failure) {
     if (intervalMillis == 0) {
       return PAUSE.toMillis();
@@ -87,7 +87,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return failure > MAX_TRIES ? intervalMillis : Math.min(intervalMillis, PAUSE.toMillis());
   }
 
-  /** The longest time that the tolerated failures add, if each try takes this long. */
+  /** The most time that tolerated failures can add, if each try takes {@code tryMillis}. */
   public long addedMillis(long tryMillis) {
     long quick = Math.min(tolerated(), MAX_TRIES);
     return tolerated() * tryMillis
@@ -96,16 +96,16 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * The value of {@code on-fail} that holds for a failure in the history; empty for the default.
+   * The effective {@code on-fail} for a failure in the history; empty for the default.
    *
-   * @param counted the fail count of this operation on that node
+   * @param counted the fail count of this operation on the node of the failure
    */
   public String onFail(int counted) {
     String plain = Ascii.toLowerCase(options.written(ON_FAIL).orElse(""));
     if (!isLimited()) {
       return plain;
     }
-    // A failure is on record before it is counted.
+    // The history shows a failure before the fail count does, so assume at least 1.
     if (Math.max(counted, 1) <= restarts()) {
       return "";
     }
@@ -113,7 +113,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return escalation.equals("ban") ? "migrate" : escalation;
   }
 
-  /** How many counted failures of a monitor on one node are met by a restart. */
+  /** The number of counted monitor failures on one node that lead to a restart. */
   public int restarts() {
     return isRecurringMonitor() ? count(MAX_FAIL_RESTART) : 0;
   }
@@ -124,7 +124,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
         && (options.usable(MAX_FAIL_RESTART).isPresent() || escalation().isPresent());
   }
 
-  /** Whether it is an operation to which those two options apply. */
+  /** Whether {@code max-fail-restart} and {@code fail-escalation} apply to this operation. */
   public boolean mayEscalate() {
     return isRecurringMonitor() || isRepeated();
   }

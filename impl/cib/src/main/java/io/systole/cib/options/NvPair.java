@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A name and its value in a set of options or attributes, as they are written. {@link
- * AttributeSets} finds the value that is in effect, by references, rules and scores.
+ * A name and value pair of a set of options or attributes, as written. {@link AttributeSets} finds
+ * the effective value, by references, rules and scores.
  *
  * @param element the {@code <nvpair>}
  */
@@ -21,7 +21,7 @@ public record NvPair(Element element) {
     return Element.of(TAG, "id", id, "name", name, "value", value);
   }
 
-  /** A new set. The id of each pair is that of the set, a hyphen and the pair's name. */
+  /** A new set. Each pair's id is the set's id, a hyphen and the pair's name. */
   public static Element set(SetKind kind, String id, Map<String, String> values) {
     Element.Builder set = Element.builder(kind.tag()).attribute("id", id);
     values.forEach((name, value) -> set.child(of(id + "-" + name, name, value)));
@@ -38,12 +38,12 @@ public record NvPair(Element element) {
     return in(set).stream().filter(pair -> pair.name().equals(name)).findFirst();
   }
 
-  /** Empty if the pair only refers to another one. */
+  /** The pair's name; empty if the pair only refers to another pair. */
   public String name() {
     return element.attribute("name", "");
   }
 
-  /** Empty if the pair has none. */
+  /** The pair's value; empty if the pair has no value. */
   public String value() {
     return element.attribute("value", "");
   }

@@ -10,19 +10,18 @@ import java.util.OptionalLong;
 /**
  * The definition of an option.
  *
- * @param word its present name
- * @param olderNames other names under which it is found, the newest first
- * @param standard the value that counts where none is given or the given one can't be used; empty
- *     if there is none
- * @param standardInWords what counts instead of {@link #standard} where that depends on something;
- *     empty if it does not
- * @param choices of a {@link OptionType#CHOICE}, in display order; of others what is allowed beside
- *     values of the type
- * @param least of a number; empty if any will do
- * @param since the version of Pacemaker that had it first, under any of its names
- * @param outworn whether Pacemaker advises against it
- * @param obeyed whether it does here what it means; if not, it is accepted, and nothing more
- * @param meaning what it does, in a sentence or two
+ * @param word the current name
+ * @param olderNames the former names, the newest first
+ * @param standard the default for a missing or invalid value; empty if there is no default
+ * @param standardInWords a description of the default where {@link #standard} does not always
+ *     apply; otherwise empty
+ * @param choices the values of a {@link OptionType#CHOICE}, in display order; for other types, the
+ *     special values that are also allowed
+ * @param least the minimum of a number; empty if there is no minimum
+ * @param since the version of Pacemaker that introduced the option, under any of its names
+ * @param outworn whether Pacemaker advises against the option
+ * @param obeyed whether Systole implements the option; if not, it is accepted but has no effect
+ * @param meaning a description in a sentence or two
  */
 @Immutable
 public record OptionFacts(
@@ -38,7 +37,7 @@ public record OptionFacts(
     boolean obeyed,
     String meaning) {
 
-  /** Whether {@code text} can be used as its value. Upper and lower case are one in a choice. */
+  /** Whether {@code text} is a valid value. Letter case does not count in a choice. */
   public boolean accepts(String text) {
     if (type == OptionType.CHOICE || choices.contains(text)) {
       return choices.contains(Ascii.toLowerCase(text.strip()));
@@ -70,7 +69,7 @@ public record OptionFacts(
     return standard.isEmpty() ? "none" : standard;
   }
 
-  /** The unit that a value without one is in, if it has any. */
+  /** The unit of a value that is written without a unit; empty if the type has no unit. */
   public Optional<String> unit() {
     return switch (type) {
       case TIME -> Optional.of("s");

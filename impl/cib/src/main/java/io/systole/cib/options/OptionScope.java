@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import java.util.Optional;
 
-/** Where options are set, each with its rows of the table. */
+/** The places where options are set, each with its list of options. */
 public enum OptionScope {
   CLUSTER("cluster option", ClusterOption.values()),
   RESOURCE("resource meta-attribute", ResourceOption.values()),
@@ -31,7 +31,7 @@ public enum OptionScope {
     return byName.buildOrThrow();
   }
 
-  /** As it is named on a command line. */
+  /** The scope's name on a command line. */
   public String word() {
     return Ascii.toLowerCase(name());
   }
@@ -41,17 +41,17 @@ public enum OptionScope {
     return noun;
   }
 
-  /** In the order of the table. */
+  /** The options of this scope, in the order of their declaration. */
   public ImmutableList<CibOption> options() {
     return options;
   }
 
-  /** Every present and older name with its option. */
+  /** The options by their current and former names. */
   public ImmutableSortedMap<String, CibOption> names() {
     return byName;
   }
 
-  /** The option of that present or older name. */
+  /** The option with this current or former name. */
   public Optional<CibOption> find(String name) {
     return Optional.ofNullable(byName.get(name));
   }

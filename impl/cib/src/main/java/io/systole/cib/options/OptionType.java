@@ -28,7 +28,7 @@ public enum OptionType {
     this.words = words;
   }
 
-  /** As Pacemaker's tools name it. */
+  /** The type's name in Pacemaker's tools. */
   public String fieldName() {
     return fieldName;
   }
@@ -38,7 +38,7 @@ public enum OptionType {
     return words;
   }
 
-  /** Whether {@code text} is a value of this type; a choice depends on the option. */
+  /** Whether {@code text} is a value of this type. Always true for a choice. */
   boolean reads(String text) {
     return switch (this) {
       case FLAG -> Values.strictFlag(text).isPresent();

@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The values that somebody has set, read by the table: what is missing or can't be used counts as
- * the table's default.
+ * The configured values of options. A missing or invalid value reads as the option's default.
  *
- * @param given as they are written, by the names under which they are written
+ * @param given the names and values as they are written in the CIB
  */
 public record OptionValues(ImmutableMap<String, String> given) {
 
@@ -49,7 +48,7 @@ public record OptionValues(ImmutableMap<String, String> given) {
     return usable(option).orElse(option.facts().standard());
   }
 
-  /** The word that was chosen, in lower case. */
+  /** The value of a choice, in lower case. */
   public String choice(CibOption option) {
     return Ascii.toLowerCase(text(option).strip());
   }
@@ -58,12 +57,12 @@ public record OptionValues(ImmutableMap<String, String> given) {
     return read(option, Values::strictFlag);
   }
 
-  /** The number; of a fraction its whole part. */
+  /** The value as a number; a fraction is cut to its whole part. */
   public long number(CibOption option) {
     return read(option, Values::strictWholePart);
   }
 
-  /** The number as near as an int comes. */
+  /** The value as a number, clamped to the range of an int. */
   public int integer(CibOption option) {
     return Math.clamp(number(option), Integer.MIN_VALUE, Integer.MAX_VALUE);
   }

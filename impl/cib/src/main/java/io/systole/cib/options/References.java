@@ -19,7 +19,7 @@ public final class References {
 
   private final Element cib;
 
-  /** Made when the first reference is resolved: many readers of a CIB meet none. */
+  /** The index by id. It is built on first use, since many readers resolve no reference. */
   private volatile @Nullable Map<String, Element> byId;
 
   private References(Element cib) {
@@ -31,7 +31,7 @@ public final class References {
     return new References(cib);
   }
 
-  /** The element that has an id, or null. */
+  /** The element with this id, or null. */
   public @Nullable Element find(String id) {
     Map<String, Element> index = byId;
     if (index == null) {
@@ -52,7 +52,7 @@ public final class References {
     }
   }
 
-  /** The element that counts in place of one with {@code id-ref}; any other one itself. */
+  /** The target of an element's {@code id-ref}; the element itself if there is no target. */
   public Element resolve(Element element) {
     if (!element.has(STAND_IN)) {
       return element;
@@ -80,8 +80,8 @@ public final class References {
   }
 
   /**
-   * A resource with all that its template adds (Pacemaker Explained, "Reusing Resource
-   * Definitions"). Its own attributes and operations count before those of the template.
+   * A resource merged with its template (Pacemaker Explained, "Reusing Resource Definitions"). The
+   * resource's own attributes and operations take precedence.
    */
   public Element withTemplate(Element resource) {
     Optional<Element> template = template(resource);

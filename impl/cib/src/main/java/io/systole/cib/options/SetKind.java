@@ -1,6 +1,6 @@
 package io.systole.cib.options;
 
-/** The kinds of sets of name and value pairs, by what they set. */
+/** The kinds of sets of name and value pairs. */
 public enum SetKind {
   /** Options of the cluster. */
   CLUSTER_OPTIONS("cluster_property_set"),

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * The cluster option {@code fencing-watchdog-timeout}.
  *
- * @param automatic whether the value is negative: each wait follows from its watchdog's timeout
- * @param configured the wait for all nodes; zero if it is automatic or not set
+ * @param automatic whether the value is negative: each node's watchdog timeout decides the wait
+ * @param configured the wait for all nodes; zero if the wait is automatic or not set
  */
 public record WatchdogWait(boolean automatic, Duration configured) {
 
@@ -23,7 +23,7 @@ public record WatchdogWait(boolean automatic, Duration configured) {
     return automatic || configured.isPositive();
   }
 
-  /** The wait for a watchdog with this timeout, if that is surely faster. */
+  /** The wait for a watchdog with this timeout; empty if the configured wait is too short. */
   public Optional<Duration> forTimeout(Duration timeout) {
     Duration least = timeout.multipliedBy(2);
     return timeout.isPositive() && (automatic || configured.compareTo(least) >= 0)

@@ -20,15 +20,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How often each resource may be active. The ledger refuses what exceeds these numbers, so this
- * reader shares no code with the scheduler's assignment.
+ * How many instances of each resource may be active. The ledger refuses orders that exceed these
+ * limits, so this reader shares no code with the scheduler's assignment.
  *
  * @param basis the digest of the configuration
- * @param resources by configured id, those that differ from {@code other}
- * @param machines by guest node, the resource in which it runs
- * @param awaited the remote and guest nodes, each with the resources that may have to start before
- *     its connection
- * @param targets by configured id, the nodes to which a resource may migrate
+ * @param resources the limits that differ from {@code other}, by configured resource id
+ * @param machines for each guest node, the resource in which the guest runs
+ * @param awaited for each remote or guest node, the resources that may have to start before its
+ *     connection
+ * @param targets the nodes to which a resource may migrate, by configured resource id
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
 public record Allowances(
@@ -40,7 +40,7 @@ public record Allowances(
     ImmutableSortedMap<String, ImmutableSortedSet<NodeName>> targets,
     ImmutableSortedSet<NodeName> nodes) {
 
-  /** The instances of a clone without {@code clone-max}. */
+  /** The instance limit of a clone without {@code clone-max}. */
   public static final int UNLIMITED = Integer.MAX_VALUE;
 
   /** Each resource may run once. */
@@ -55,16 +55,16 @@ public record Allowances(
           ImmutableSortedSet.of());
 
   /**
-   * The numbers of one resource.
+   * The limits of one resource.
    *
-   * @param instances on how many nodes one id may be active
-   * @param promoted how many instances of its clone may be promoted
-   * @param anonymous whether the number in an id has no meaning
-   * @param needsFencing false if the administrator lets it start beside a lost node
+   * @param instances the number of nodes on which one id may be active
+   * @param promoted how many instances of the resource's clone may be promoted
+   * @param anonymous whether the instance number in an id has no meaning
+   * @param needsFencing false if the resource may start before a lost node is fenced
    */
   public record Allowance(int instances, int promoted, boolean anonymous, boolean needsFencing) {}
 
-  /** The numbers of a CIB at a moment. These are kept if they still hold. */
+  /** The limits of a CIB at the given time. Returns this object if it is still valid. */
   public Allowances renewed(Cib cib, long nowEpochSeconds) {
     String digest = cib.configurationDigest().toString();
     return digest.equals(basis) && !cib.hasDateRule()
@@ -72,7 +72,7 @@ public record Allowances(
         : read(ResolvedConfiguration.of(cib.root(), nowEpochSeconds), digest);
   }
 
-  /** The numbers of a configuration. */
+  /** The limits of a configuration. */
   public static Allowances of(ResolvedConfiguration configuration) {
     return read(configuration, "");
   }
@@ -92,14 +92,15 @@ public record Allowances(
                 .toList()));
   }
 
-  /** The numbers for the id under which a node knows a resource. */
+  /** The limits for the id under which a node knows a resource. */
   public Allowance of(String id) {
     return resources.getOrDefault(configuredId(id), other);
   }
 
   /**
-   * Whether an operation has to wait for a remote node whose claims are unknown. A resource that
-   * migrates is not there, and a clone without a limit has room for that node.
+   * Whether an operation must wait for a remote node whose claims are unknown. A migration need
+   * not, since the resource is known to be elsewhere. Nor need the start of a clone without a
+   * limit.
    */
   public boolean waitsFor(NodeName unheard, String resource, String operation) {
     Allowance allowed = of(resource);
@@ -145,7 +146,10 @@ public record Allowances(
       GuestConnections.of(resources).forEach(one -> read(one, ImmutableMap.of(), other));
     }
 
-    /** A prerequisite may run on another remote node, so it may need the prerequisites of that. */
+    /**
+     * The prerequisites of each remote node. If one of them may run on another remote node, the
+     * prerequisites of all remote nodes are used.
+     */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {
         return ImmutableSortedMap.of();
@@ -243,7 +247,7 @@ public record Allowances(
           fencing);
     }
 
-    /** A service has no parameters, so its instances cannot be distinct. */
+    /** Whether the clone has a system service. Without parameters, its instances cannot differ. */
     private boolean hasService(Element clone) {
       return clone
           .descendants()

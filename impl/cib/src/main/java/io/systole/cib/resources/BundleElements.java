@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The resources that a bundle stands for, as if they had been configured. */
+/** Builds the implicit resources of a bundle, as if they had been configured. */
 public final class BundleElements {
 
-  /** Stands for the address, which is known only after the container is placed. */
+  /** A placeholder for the address, which is known only after the container is placed. */
   public static final String HOST = "#uname";
 
   private final BundleSpec bundle;
@@ -58,7 +58,7 @@ public final class BundleElements {
     } else {
       command.ifPresent(c -> parameters.put("run_cmd", c));
     }
-    // Only that the container lives is asked of it; what runs in it is looked at for itself.
+    // Only check that the container is alive. The resource inside has its own monitor.
     parameters.put("monitor_cmd", "/bin/true");
     return watched(bundle.containerName(replica), bundle.engine().name(), parameters);
   }
@@ -88,7 +88,7 @@ public final class BundleElements {
             "addr", bundle.address(replica).orElse(HOST), "port", bundle.controlPort()));
   }
 
-  /** The clone of what runs in the containers, one instance a replica. */
+  /** The clone of the resource that runs in the containers, with one instance per replica. */
   public Element clone(Element content) {
     boolean promotable = bundle.promotedMax() > 0;
     String id = bundle.id() + (promotable ? "-master" : "-clone");

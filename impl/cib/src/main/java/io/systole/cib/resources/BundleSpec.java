@@ -12,8 +12,8 @@ import java.util.Optional;
  *
  * @param xml the element {@code bundle}
  * @param engine the element {@code docker}, {@code podman} or {@code rkt}
- * @param network the element {@code network}, empty if there is none
- * @param addresses one a replica, or none
+ * @param network the element {@code network}; an empty element if the bundle has none
+ * @param addresses one IP address per replica, or an empty list
  */
 public record BundleSpec(
     Element xml, Element engine, Element network, ImmutableList<String> addresses) {
@@ -47,7 +47,7 @@ public record BundleSpec(
     return addresses.build();
   }
 
-  /** The address after another one, the last two of a range of 256 left out. */
+  /** The next IPv4 address. Addresses that end in .255 or .0 are skipped. */
   private static String next(String address) {
     List<String> parts = Splitter.on('.').splitToList(address);
     if (parts.size() != 4) {
@@ -98,13 +98,13 @@ public record BundleSpec(
     return xml.child("primitive");
   }
 
-  /** Whether something is run in the containers, and they can be reached for that. */
+  /** Whether the containers run a managed resource, and the cluster can connect to them. */
   public boolean connected() {
     boolean reachable = !addresses.isEmpty() || hasOwnPort();
     return content().isPresent() && reachable;
   }
 
-  /** Whether the replicas' executors have a port that no other one is at. */
+  /** Whether the bundle sets its own {@code control-port} for the replicas' executors. */
   public boolean hasOwnPort() {
     return network.has("control-port");
   }
@@ -113,7 +113,7 @@ public record BundleSpec(
     return network.attribute("control-port", CONTROL_PORT);
   }
 
-  /** The replica's name, which is that of the node in it and of the connection to that. */
+  /** The replica's name, which also names its guest node and the connection to that node. */
   public String nodeName(int replica) {
     return id() + "-" + replica;
   }

@@ -21,9 +21,9 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The fence devices that one cluster node may use. As with Pacemaker, a device can be used whether
- * or not it is started. It can't be used if its target role is {@code Stopped}, or where its score
- * by location constraints is negative (Pacemaker Explained, "Fencing").
+ * The fence devices that one cluster node may use. As in Pacemaker, a device can be used whether or
+ * not it is started. A device cannot be used if its target role is {@code Stopped}, or on a node
+ * where its location score is negative (Pacemaker Explained, "Fencing").
  */
 public final class FenceDevices {
 
@@ -36,11 +36,11 @@ public final class FenceDevices {
   private final ImmutableMap<String, ImmutableList<String>> tags;
 
   /**
-   * A device as its node may use it.
+   * A fence device as one node may use it.
    *
    * @param agent the fence agent's name
-   * @param unfences whether it has {@code provides=unfencing}
-   * @param parameters all that are configured, for this node
+   * @param unfences whether the device has {@code provides=unfencing}
+   * @param parameters all configured parameters, with rules evaluated for the node
    */
   public record Device(
       String id,
@@ -50,9 +50,9 @@ public final class FenceDevices {
       ImmutableSortedMap<String, String> parameters) {}
 
   /**
-   * A resource with those around it.
+   * A resource with the groups and clones that contain it.
    *
-   * @param elements the outermost first, templates applied
+   * @param elements the outermost parent first and the resource last, with templates applied
    */
   private record Nested(ImmutableList<Element> elements) {
 
@@ -79,7 +79,7 @@ public final class FenceDevices {
   }
 
   /**
-   * All fence devices that are configured, whoever may use them, with their templates applied.
+   * All configured fence devices, usable or not, with their templates applied.
    *
    * @param cib the whole document
    */
@@ -193,9 +193,7 @@ public final class FenceDevices {
     return id.equals(resource) || tags.getOrDefault(id, ImmutableList.of()).contains(resource);
   }
 
-  /**
-   * Devices are only started or stopped, so a constraint for another role does not apply to them.
-   */
+  /** Whether a constraint for this role applies to a fence device, which is never promoted. */
   private static boolean countsForAll(String role) {
     return switch (Ascii.toLowerCase(role)) {
       case "stopped", "promoted", "master" -> false;

@@ -15,17 +15,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Which fence devices are tried for which node, level after level (Pacemaker Explained, "Fencing
- * Topologies"). A level names its node, or it has a pattern for names, or a node attribute and its
- * value.
+ * The fence devices to try for each node, level after level (Pacemaker Explained, "Fencing
+ * Topologies"). A level's target is a node name, a name pattern, or a node attribute with a value.
  *
- * <p>The levels of a node are all of one target. Levels that name the node count before those of
- * patterns, and these before those of attributes. Among several patterns, or attributes, the first
- * in the document counts.
+ * <p>All levels used for a node have the same target. A node name takes precedence over a pattern,
+ * and a pattern over an attribute. Among several patterns or attributes, the first in the document
+ * wins.
  */
 public final class FencingTopology {
 
-  /** Pacemaker has no more levels per node. */
+  /** The highest level index, as in Pacemaker. */
   public static final int MAX_INDEX = 9;
 
   private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
@@ -33,9 +32,9 @@ public final class FencingTopology {
   private final ImmutableList<Element> levels;
 
   /**
-   * A level of one node.
+   * A fencing level of one node.
    *
-   * @param index from 1 to {@link #MAX_INDEX}; lesser ones are tried first
+   * @param index the level's number, from 1 to {@link #MAX_INDEX}; lower levels are tried first
    */
   public record Level(int index, ImmutableList<String> devices) {}
 
@@ -43,7 +42,7 @@ public final class FencingTopology {
     this.levels = levels;
   }
 
-  /** Reads a configuration. A level that no node could use is left out. */
+  /** Reads a configuration. Levels without a valid index or without devices are skipped. */
   public static FencingTopology of(Element configuration) {
     return new FencingTopology(
         configuration.child("fencing-topology").stream()
@@ -64,9 +63,9 @@ public final class FencingTopology {
   }
 
   /**
-   * The levels of a node, the least index first.
+   * The levels of a node, the lowest index first.
    *
-   * @param attributes the permanent ones of the node
+   * @param attributes the node's permanent attributes
    */
   public ImmutableList<Level> of(String node, Map<String, String> attributes) {
     Optional<Element> first =
@@ -108,7 +107,7 @@ public final class FencingTopology {
         .isPresent();
   }
 
-  /** Equal for the levels that belong together. */
+  /** A key that is equal for all levels with the same target. */
   private static String target(Element level) {
     return level.attribute("target").map(NodeName::key).orElse("")
         + "\n"

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The connections to guest nodes, which nobody configures: each follows from the options of the
- * resource that is the guest's machine (Pacemaker Explained, "Guest nodes").
+ * Builds the implicit connection resources of guest nodes. Each connection is derived from the
+ * options of the resource that runs the guest (Pacemaker Explained, "Guest nodes").
  */
 public final class GuestConnections {
 
@@ -16,7 +16,7 @@ public final class GuestConnections {
 
   private GuestConnections() {}
 
-  /** The connections that follow from outermost primitives and from members of groups. */
+  /** The connections for the guests of top-level primitives and of group members. */
   public static ImmutableList<Element> of(Element resources) {
     ImmutableList.Builder<Element> found = ImmutableList.builder();
     for (Element child : resources.children()) {

@@ -22,7 +22,7 @@ public final class HoldableIds {
     this.allowed = Allowances.of(configuration);
   }
 
-  /** Each id with whether it can be promoted. Fence devices and connections are left out. */
+  /** Maps each id to whether it can be promoted. Fence devices and connections are left out. */
   public static ImmutableSortedMap<String, Boolean> of(ResolvedConfiguration configuration) {
     HoldableIds all = new HoldableIds(configuration);
     configuration.element().child("resources").ifPresent(one -> one.children().forEach(all::add));

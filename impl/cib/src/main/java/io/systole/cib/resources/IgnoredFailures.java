@@ -10,7 +10,7 @@ public final class IgnoredFailures {
 
   private IgnoredFailures() {}
 
-  /** Whether the failure of an operation that runs once counts as its success. */
+  /** Whether the failure of a non-recurring operation counts as a success. */
   public static boolean include(ResolvedConfiguration configuration, String id, String operation) {
     Element written = configuration.references().find(Allowances.configuredId(id));
     Element primitive =

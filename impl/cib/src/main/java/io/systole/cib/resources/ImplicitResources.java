@@ -6,15 +6,15 @@ import io.systole.kernel.Task;
 import io.systole.xml.Element;
 import java.util.Map;
 
-/** The elements of resources that follow from others and that nobody wrote. */
+/** Builds the XML of resources that are derived from other resources and not configured. */
 final class ImplicitResources {
 
   private ImplicitResources() {}
 
   /**
-   * A connection to a remote executor, which is asked every half minute whether it is there.
+   * A connection to a remote executor, monitored every 30 seconds.
    *
-   * @param startTimeout the empty string if it is that of all operations
+   * @param startTimeout the timeout of the start; empty for the default of all operations
    */
   static Element connection(
       String name, String startTimeout, Map<String, String> meta, Map<String, String> parameters) {
@@ -37,9 +37,7 @@ final class ImplicitResources {
     return primitive.build();
   }
 
-  /** A set of names and values. */
 
-  /** An operation. */
   static Element op(String resource, String task, String interval, String timeout) {
     String id = resource + "-" + task + "-interval-" + interval;
     return Element.builder("op")

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The command-line options that a container of a bundle is launched with, and which folders of its
- * host it is given, in the form that Pacemaker's agents are given them in.
+ * The command-line options and the host folders with which a bundle's container is launched, in the
+ * form that Pacemaker passes to the container agents.
  */
 final class LaunchOptions {
 
@@ -27,7 +27,7 @@ final class LaunchOptions {
     return options.toString();
   }
 
-  /** The folders that only this replica has, as a list with commas. */
+  /** The folders that only this replica has, separated by commas. */
   String folders() {
     return String.join(",", folders);
   }
@@ -102,7 +102,7 @@ final class LaunchOptions {
     }
   }
 
-  /** By which names the replicas find each other. */
+  /** The {@code --add-host} options, by which the replicas resolve each other's names. */
   private String hosts() {
     StringBuilder hosts = new StringBuilder();
     if (!bundle.network().attribute("add-host", "true").equals("false")) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.MatchResult;
 
-/** Which nodes some resources prefer or avoid (Pacemaker Explained, "Location constraints"). */
+/** The nodes that some resources prefer or avoid (Pacemaker Explained, "Location constraints"). */
 public final class LocationConstraint {
 
   private final Element xml;
@@ -20,11 +20,11 @@ public final class LocationConstraint {
   private final Optional<PosixPattern> pattern;
 
   /**
-   * Resources that a constraint is about.
+   * The resources that a constraint applies to.
    *
-   * @param id of a resource, tag or template
-   * @param role for which alone it counts; empty if for any
-   * @param matches what the groups of a pattern matched in the id, the whole first
+   * @param id the id of a resource, tag or template
+   * @param role the only role to which the constraint applies; empty for all roles
+   * @param matches the capture groups of the pattern in the id, the whole match first
    */
   public record Subject(String id, String role, ImmutableList<String> matches) {}
 
@@ -46,7 +46,7 @@ public final class LocationConstraint {
     return new LocationConstraint(constraint, references);
   }
 
-  /** All that a configuration has, in order. */
+  /** All location constraints of a configuration, in document order. */
   public static ImmutableList<LocationConstraint> all(
       Element configuration, References references) {
     return configuration.child("constraints").stream()
@@ -55,7 +55,7 @@ public final class LocationConstraint {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The resources, tags and templates that it names, alone or in sets. */
+  /** The resources, tags and templates that the constraint names, directly or in sets. */
   public ImmutableList<Subject> named() {
     String role = xml.attribute("role", "");
     ImmutableList.Builder<Subject> named = ImmutableList.builder();
@@ -69,12 +69,12 @@ public final class LocationConstraint {
     return named.build();
   }
 
-  /** Whether it has a pattern for the ids of resources that are in no other. */
+  /** Whether the constraint has a pattern for the ids of top-level resources. */
   public boolean hasPattern() {
     return pattern.isPresent();
   }
 
-  /** The resource of that id, which is in no other, if the pattern is about it. */
+  /** The subject for a top-level resource, if the pattern selects the resource's id. */
   public Optional<Subject> matched(String id) {
     if (pattern.isEmpty()) {
       return Optional.empty();
@@ -90,7 +90,7 @@ public final class LocationConstraint {
     return Optional.of(new Subject(id, xml.attribute("role", ""), groups.build()));
   }
 
-  /** The node that it names, which makes its rules void. */
+  /** The node and score that the constraint names. If present, the rules are ignored. */
   public Optional<NodeScore> byNode() {
     return xml.has("node") && xml.has("score")
         ? Optional.of(
@@ -98,7 +98,7 @@ public final class LocationConstraint {
         : Optional.empty();
   }
 
-  /** Its rules, each of which gives scores by itself. */
+  /** The constraint's rules. Each rule gives scores independently of the others. */
   public ImmutableList<Element> rules() {
     return xml.children("rule").stream()
         .map(references::resolve)
@@ -106,9 +106,9 @@ public final class LocationConstraint {
   }
 
   /**
-   * The score that a rule gives a node; empty if it does not hold there.
+   * The score that a rule gives a node; empty if the rule does not hold for the node.
    *
-   * @param input about the node and the resource
+   * @param input the facts about the node and the resource
    */
   public static OptionalInt score(Element rule, RuleInput input) {
     if (!Rules.holds(rule, input)) {

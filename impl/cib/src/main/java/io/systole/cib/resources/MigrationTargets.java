@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The nodes at which a migration may arrive. The ledger relies on this reader, so it shares no code
- * with the scheduler's assignment. It evaluates no rule.
+ * Computes the nodes to which a resource may migrate. The ledger relies on this reader, so it
+ * shares no code with the scheduler's assignment. It evaluates no rule.
  */
 public final class MigrationTargets {
 
@@ -25,7 +25,7 @@ public final class MigrationTargets {
   private final List<NodeDefinition> nodes;
   private final boolean probes;
 
-  /** By the id that they name, the locations that hold for each role. */
+  /** The node scores of the locations that apply to all roles, by the id that they name. */
   private final ListMultimap<String, LocationConstraint.NodeScore> scores =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
@@ -42,9 +42,9 @@ public final class MigrationTargets {
   }
 
   /**
-   * The nodes from which no location bans a primitive by name.
+   * The nodes from which no location constraint bans the primitive by node name.
    *
-   * @param isMachine whether it is the machine of a guest, which runs only on cluster nodes
+   * @param isMachine whether the primitive runs a guest, and so needs a cluster node
    */
   ImmutableSortedSet<NodeName> of(String primitive, boolean isMachine) {
     return ImmutableSortedSet.copyOf(
@@ -59,8 +59,8 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether a probe on such a node is harmless: it would run there anyway, or a location allows the
-   * resource there by name.
+   * Whether a probe on the node is harmless: the probe would run there anyway, or a location
+   * constraint for the resource names the node.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

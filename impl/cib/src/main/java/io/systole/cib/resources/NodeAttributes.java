@@ -9,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Reads the attributes of nodes: those that each node has by itself ({@code #uname} and others),
- * permanent ones of the configuration, and transient ones of the status (Pacemaker Explained, "Node
- * Attributes").
+ * Reads the attributes of nodes: the built-in attributes ({@code #uname} and others), the permanent
+ * attributes of the configuration, and the transient attributes of the status (Pacemaker Explained,
+ * "Node Attributes").
  */
 public final class NodeAttributes {
 
@@ -22,9 +22,7 @@ public final class NodeAttributes {
   private final RuleInput input;
   private final String clusterName;
 
-  /**
-   * @param clusterName the cluster option; empty if it is not set
-   */
+  /** @param clusterName the option {@code cluster-name}; empty if it is not set */
   public NodeAttributes(AttributeSets sets, RuleInput input, String clusterName) {
     this.sets = sets;
     this.input = input;
@@ -43,7 +41,7 @@ public final class NodeAttributes {
     return attributes;
   }
 
-  /** Puts the transient attributes of a {@code <node_state>} over the permanent ones. */
+  /** Adds the transient attributes of a {@code <node_state>}. They override permanent values. */
   public void putTransient(Element state, Map<String, String> attributes) {
     Map<String, String> found = new LinkedHashMap<>();
     for (Element section : state.children(NodeState.TRANSIENT)) {
@@ -58,7 +56,7 @@ public final class NodeAttributes {
     }
   }
 
-  /** Notes what kind of node it is, in the words that rules have for it. */
+  /** Adds the built-in attributes {@code #kind} and {@code #is_dc}. */
   public static void putKind(NodeKind kind, boolean coordinator, Map<String, String> attributes) {
     attributes.put("#kind", kind.ruleWord());
     attributes.put("#is_dc", Boolean.toString(coordinator));

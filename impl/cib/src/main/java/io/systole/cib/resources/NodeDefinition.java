@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node that the configuration knows: it is listed in the nodes section, or it follows from a
- * resource that connects to it.
+ * A node that the configuration knows: it is listed in the nodes section, or implied by a
+ * connection resource.
  *
  * @param listed the {@code <node>}, if there is one
- * @param bundle the id of the bundle in whose replica the node is, or the empty string
+ * @param bundle the id of the bundle whose replica the node is, or the empty string
  */
 public record NodeDefinition(
     String id, String name, NodeKind kind, Optional<Element> listed, String bundle) {

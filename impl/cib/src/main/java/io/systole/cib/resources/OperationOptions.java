@@ -17,9 +17,9 @@ public final class OperationOptions {
   private OperationOptions() {}
 
   /**
-   * The options as they are written.
+   * The operation's own options, without the defaults.
    *
-   * @param input names the resource and the operation
+   * @param input the rule input that names the resource and the operation
    */
   public static Map<String, String> own(AttributeSets sets, Element op, RuleInput input) {
     Map<String, String> options = new LinkedHashMap<>(op.attributes());
@@ -27,7 +27,7 @@ public final class OperationOptions {
     return options;
   }
 
-  /** The policy of an operation of a primitive, to which its template is applied. */
+  /** The failure policy of an operation. The primitive must have its template applied. */
   public static FailurePolicy policy(
       ResolvedConfiguration configuration, Element primitive, String task, long intervalMillis) {
     RuleInput input =

@@ -7,22 +7,22 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Translates POSIX extended regular expressions, which Pacemaker has for names of nodes and
- * resources, into Java's. The two differ in bracket expressions: in those of POSIX a backslash, an
- * opening bracket and {@code &&} mean themselves, and classes are written {@code [:digit:]}.
+ * Translates POSIX extended regular expressions, which Pacemaker uses for names of nodes and
+ * resources, into Java's. The two differ in bracket expressions: in POSIX a backslash, an opening
+ * bracket and {@code &&} are literal there, and classes are written {@code [:digit:]}.
  *
- * <p>Some patterns try a name in more ways than there is time for, such as {@code (a+)+b}. So a
- * search is bounded by how often it looks at a character; one that looks more often finds nothing.
+ * <p>Some patterns, such as {@code (a+)+b}, cause catastrophic backtracking. So the number of
+ * character reads per search is limited, and a search that exceeds the limit finds nothing.
  */
 public final class PosixPattern {
 
-  /** Most characters of a pattern. */
+  /** The maximum length of a pattern. */
   public static final int MAX_LENGTH = 1024;
 
-  /** How deep groups may lie in one another. */
+  /** The maximum nesting depth of groups. */
   public static final int MAX_DEPTH = 32;
 
-  /** How often one search may look at a character: some hundredths of a second. */
+  /** The most character reads of one search. They take some hundredths of a second. */
   private static final int MAX_READS = 2_000_000;
 
   private final Pattern pattern;
@@ -31,7 +31,7 @@ public final class PosixPattern {
     this.pattern = pattern;
   }
 
-  /** The first place in a text that matches. */
+  /** The first match in a text. */
   public Optional<MatchResult> find(String text) {
     Matcher matcher = pattern.matcher(new CountedText(text));
     try {
@@ -41,7 +41,7 @@ public final class PosixPattern {
     }
   }
 
-  /** The text, until it was read too often. */
+  /** A text that counts its reads, and throws when there are too many. */
   private static final class CountedText implements CharSequence {
 
     private final String text;
@@ -75,7 +75,7 @@ public final class PosixPattern {
     }
   }
 
-  /** It passes through the library, which knows no such thing. */
+  /** Aborts a search. It is unchecked because it must pass through the regex library. */
   private static final class TooManyReads extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -95,7 +95,7 @@ public final class PosixPattern {
     return text.length() > MAX_LENGTH || depth > MAX_DEPTH;
   }
 
-  /** The pattern; empty if the text is none or too large, which matches nothing. */
+  /** Compiles a pattern; empty if the text is invalid or too large, and so matches nothing. */
   public static Optional<PosixPattern> compile(String text) {
     if (isTooLarge(text)) {
       return Optional.empty();
@@ -120,12 +120,12 @@ public final class PosixPattern {
     try {
       return Optional.of(new PosixPattern(Pattern.compile(java.toString())));
     } catch (PatternSyntaxException e) {
-      // Neither does Pacemaker compare anything with what is not a pattern.
+      // As in Pacemaker, an invalid pattern matches nothing.
       return Optional.empty();
     }
   }
 
-  /** Where the closing bracket is, or -1. One that stands first is a member of the set. */
+  /** The index of the closing bracket, or -1. A bracket in first position is a literal member. */
   private static int endOfBracket(String text, int start) {
     int at = start + 1;
     if (at < text.length() && text.charAt(at) == '^') {
@@ -141,7 +141,7 @@ public final class PosixPattern {
     return at < text.length() ? at : -1;
   }
 
-  /** The place after a class such as {@code [:digit:]} that begins here, or -1. */
+  /** The index after a class such as {@code [:digit:]} that begins at {@code at}, or -1. */
   private static int endOfClass(String text, int at) {
     if (!text.startsWith("[:", at)) {
       return -1;
@@ -188,7 +188,7 @@ public final class PosixPattern {
       case "cntrl" -> "\\p{Cntrl}";
       case "xdigit" -> "\\p{XDigit}";
       case "space" -> "\\s";
-      // No such class: the text that results is no pattern.
+      // An unknown class: the result is an invalid pattern.
       default -> "\\p{" + name + "}";
     };
   }

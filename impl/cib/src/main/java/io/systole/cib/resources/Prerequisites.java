@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The primitives that may have to start before another one, by groups and orderings. The ledger
- * relies on this reader, so it shares no code with the scheduler.
+ * Finds the primitives that may have to start before a primitive, by groups and orderings. The
+ * ledger relies on this reader, so it shares no code with the scheduler.
  */
 final class Prerequisites {
 
   private final ResourceIds ids;
 
-  /** By id, the ids that may come first. */
+  /** For each id, the ids that may have to start first. */
   private final SetMultimap<String, String> earlier = LinkedHashMultimap.create();
 
   Prerequisites(ResolvedConfiguration configuration) {
@@ -35,12 +35,12 @@ final class Prerequisites {
         .forEach(order -> order(order, configuration.references()));
   }
 
-  /** The connection to a guest needs its machine. */
+  /** Records that the connection to a guest needs the guest's machine to start first. */
   void addGuest(String connection, String machine) {
     earlier.put(connection, machine);
   }
 
-  /** These primitives, and all that may have to start first. In doubt a primitive is included. */
+  /** The given primitives and all their possible prerequisites. Unclear cases are included. */
   ImmutableSortedSet<String> of(Collection<String> primitives) {
     Traverser<String> traverser =
         Traverser.forGraph(primitive ->
@@ -57,7 +57,7 @@ final class Prerequisites {
         sets.isEmpty()
             ? List.of(order.attribute("first", ""), order.attribute("then", ""))
             : sets.stream().flatMap(set -> set.children().stream()).map(Element::id).toList();
-    // The inverse of an order of stops is an order of starts.
+    // An ordering of stops implies the reverse ordering of starts.
     boolean bothWays =
         order.attribute("kind", "").equals("Serialize")
             || Stream.concat(

@@ -9,7 +9,7 @@ public final class RemoteConnections {
 
   private RemoteConnections() {}
 
-  /** Whether a history, or a configured primitive, is that of a connection. */
+  /** Whether a history or a configured primitive belongs to a remote connection. */
   public static boolean isConnection(Element resource) {
     return resource.attribute("class", "").equals("ocf")
         && resource.attribute("provider", "").equals("pacemaker")

@@ -14,7 +14,7 @@ import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
 
-/** The configuration of a CIB as it is at a moment, with the readers of its parts. */
+/** The configuration of a CIB at a given time, with the readers of its parts. */
 public final class ResolvedConfiguration {
 
   private final Element cib;

@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Set;
 
-/** The primitives that an id in a constraint stands for. */
+/** Maps the ids that constraints use to the primitives that the ids stand for. */
 final class ResourceIds {
 
   private final SetMultimap<String, String> members = LinkedHashMultimap.create();
@@ -22,12 +22,12 @@ final class ResourceIds {
     Multimaps.invertFrom(members, owners);
   }
 
-  /** The primitives in a resource or tag, or those that are made from a template. */
+  /** The primitives in a resource or tag, or the primitives made from a template. */
   Set<String> members(String id) {
     return members.get(id);
   }
 
-  /** The ids that stand for a primitive, with its own. */
+  /** The ids that stand for a primitive, including the primitive's own id. */
   Set<String> owners(String primitive) {
     return owners.get(primitive);
   }

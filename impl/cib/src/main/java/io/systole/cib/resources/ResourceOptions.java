@@ -9,24 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the options (meta attributes) of resources. What a resource does not set itself it has from
- * the group or clone around it, and last from {@code rsc_defaults} (Pacemaker Explained, "Resource
- * Options").
+ * Reads the options (meta attributes) of resources. A resource inherits missing options from its
+ * group or clone, and then from {@code rsc_defaults} (Pacemaker Explained, "Resource Options").
  */
 public final class ResourceOptions {
 
   private final AttributeSets sets;
   private final Optional<Element> defaults;
 
-  /**
-   * @param configuration the element of that name, for its defaults
-   */
+  /** @param configuration the {@code <configuration>} that has the resource defaults */
   public ResourceOptions(AttributeSets sets, Element configuration) {
     this.sets = sets;
     this.defaults = configuration.child("rsc_defaults");
   }
 
-  /** Adds to {@code input} which agent a resource has, for rules that ask about it. */
+  /** Adds the resource's agent to {@code input}, for rules that test the agent. */
   public static RuleInput about(Element resource, RuleInput input) {
     return resource.is("primitive") ? input.withResource(RuleInput.Agent.of(resource)) : input;
   }
@@ -34,8 +31,8 @@ public final class ResourceOptions {
   /**
    * The options of a resource.
    *
-   * @param resource with its template applied
-   * @param around the options of the resource that this one is in; none if it is in no other
+   * @param resource the resource, with its template applied
+   * @param around the options of the parent resource; empty for a top-level resource
    */
   public Map<String, String> options(
       Element resource, Map<String, String> around, RuleInput input) {

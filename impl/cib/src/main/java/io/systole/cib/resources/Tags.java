@@ -12,7 +12,7 @@ public final class Tags {
 
   private Tags() {}
 
-  /** The members of each tag, and of each template the resources that are made from it. */
+  /** Maps each tag to its members, and each template to the resources made from it. */
   public static ImmutableMap<String, ImmutableList<String>> of(
       Element configuration, References references) {
     Map<String, ImmutableList.Builder<String>> members = new LinkedHashMap<>();

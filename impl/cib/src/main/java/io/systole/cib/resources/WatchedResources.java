@@ -9,8 +9,8 @@ import io.systole.xml.Element;
 import java.util.Map;
 
 /**
- * Reads which primitives have {@code monitor-on-evidence} in effect. An administrator may stop and
- * start an unmanaged resource by hand, so none of those is among them.
+ * Finds the primitives that have {@code monitor-on-evidence} in effect. Unmanaged resources are
+ * left out, because an administrator may stop and start them by hand.
  */
 public final class WatchedResources {
   private final ResolvedConfiguration configuration;
@@ -20,7 +20,7 @@ public final class WatchedResources {
     this.configuration = configuration;
   }
 
-  /** Their ids. */
+  /** The ids of the watched primitives. */
   public static ImmutableSortedSet<String> of(ResolvedConfiguration configuration) {
     WatchedResources reader = new WatchedResources(configuration);
     if (!configuration.options().flag(ClusterOption.MAINTENANCE_MODE)) {
@@ -47,7 +47,7 @@ public final class WatchedResources {
     }
   }
 
-  /** Fence devices and connections have no process. */
+  /** Fence devices and connections are skipped, because they have no process to watch. */
   private void primitive(Element primitive, Map<String, String> around) {
     OptionValues options = OptionValues.of(options(primitive, around));
     if (options.flag(ResourceOption.MONITOR_ON_EVIDENCE)

@@ -1,7 +1,7 @@
 /**
- * The resolved configuration: what resources, nodes and constraints mean once templates,
- * references, rules and defaults have been applied. Every part of the cluster manager reads them
- * here, so that all decide by the same facts.
+ * The resolved configuration: the meaning of resources, nodes and constraints after templates,
+ * references, rules and defaults are applied. All modules use these readers, so that all decide by
+ * the same facts.
  */
 @NullMarked
 package io.systole.cib.resources;

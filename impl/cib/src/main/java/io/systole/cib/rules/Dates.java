@@ -12,27 +12,27 @@ import java.time.temporal.IsoFields;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** Dates and spans of time as ISO 8601 has them, in seconds. */
+/** Parses and computes ISO 8601 dates and durations, in seconds. */
 public final class Dates {
 
-  /** So far from the end of a long that it can be counted on from there. */
+  /** The latest possible time. It is far enough from the end of a long to add to it safely. */
   private static final long END_OF_TIME = Long.MAX_VALUE / 4;
 
   private Dates() {}
 
   /**
-   * The moment in seconds since the epoch, if the text is one. A time alone is on the first day,
-   * and one without an offset is in UTC.
+   * Parses a date to seconds since 1970; empty if the text is invalid. A time without a date is on
+   * 1970-01-01, and a time without an offset is in UTC.
    */
   public static OptionalLong parse(String text) {
     return parse(text, 0, ZoneOffset.UTC);
   }
 
   /**
-   * The moment in seconds since the epoch, if the text is one.
+   * Parses a date to seconds since 1970; empty if the text is invalid.
    *
-   * @param now on which day a time alone is, in seconds since the epoch
-   * @param zone of a time without an offset
+   * @param now the time whose day is used for a text without a date, in seconds since 1970
+   * @param zone the time zone for a text without an offset
    */
   public static OptionalLong parse(String text, long now, ZoneId zone) {
     LocalDate today = LocalDate.ofInstant(Instant.ofEpochSecond(now), zone);
@@ -65,8 +65,8 @@ public final class Dates {
   }
 
   /**
-   * Where a moment lies to the ranges that a {@code date_spec} names: in all of them (0), or before
-   * (-1) or after (1) the first, from years to seconds, that it is not in.
+   * Compares a time with the ranges of a {@code date_spec}: 0 if the time is in all ranges,
+   * otherwise -1 if it is before the first missed range, or 1 if it is after that range.
    */
   static int compare(long epochSeconds, Element spec, ZoneId zone) {
     LocalDateTime at = LocalDateTime.ofInstant(Instant.ofEpochSecond(epochSeconds), zone);

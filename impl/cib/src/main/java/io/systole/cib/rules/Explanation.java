@@ -6,9 +6,9 @@ import io.systole.xml.Element;
 /**
  * Why a rule holds or does not, with each of its conditions.
  *
- * @param condition the rule, or the condition in it
- * @param reason in words, such as {@code site is 'east', not 'west'}
- * @param parts of a rule its conditions, all of them, in order; of others none
+ * @param condition the rule, or one of its conditions
+ * @param reason a readable reason, such as {@code site is 'east', not 'west'}
+ * @param parts the explanations of a rule's conditions, in order; empty for other conditions
  */
 public record Explanation(
     Element condition, RuleStatus status, String reason, ImmutableList<Explanation> parts) {
@@ -17,7 +17,7 @@ public record Explanation(
     return status == RuleStatus.IN_EFFECT;
   }
 
-  /** As XML: {@code <rule id="" status="" reason="">} around its parts in the same form. */
+  /** As XML: {@code <rule id="" holds="" reason="">} around its parts in the same form. */
   public Element toXml() {
     return Element.builder(condition.name())
         .attribute("id", condition.attribute("id"))
@@ -27,7 +27,7 @@ public record Explanation(
         .build();
   }
 
-  /** A line for each condition, what it is in indented below it. */
+  /** One line per condition, with nested conditions indented below their rule. */
   public String toText() {
     StringBuilder text = new StringBuilder();
     write(0, text);

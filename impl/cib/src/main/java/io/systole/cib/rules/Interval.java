@@ -3,13 +3,13 @@ package io.systole.cib.rules;
 import io.systole.cib.values.Span;
 import java.util.Optional;
 
-/** An ISO 8601 interval: two moments, or one and the span before or after it. */
+/** An ISO 8601 interval: two moments, or a moment and a duration before or after it. */
 public record Interval(Moment start, Moment end) {
 
   /**
    * Reads an interval such as {@code 2026-01-01/P1M}.
    *
-   * @param now where a span alone starts
+   * @param now the start of an interval that is given only as a duration
    */
   public static Optional<Interval> read(String text, Moment now) {
     int slash = text.indexOf('/');

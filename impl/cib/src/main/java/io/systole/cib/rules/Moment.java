@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A date and time as ISO 8601 writes them, from the year 1 to 9999.
+ * An ISO 8601 date and time, from the year 1 to 9999.
  *
  * @param local the date and time of day, at this offset
- * @param offsetSeconds how far that is ahead of UTC
+ * @param offsetSeconds how far the local time is ahead of UTC
  */
 public record Moment(LocalDateTime local, int offsetSeconds) {
 
@@ -44,18 +44,18 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
   }
 
   /**
-   * Reads a calendar, week or ordinal date with or without a time, or a time alone. Without an
-   * offset it is in UTC.
+   * Reads a calendar, week or ordinal date with or without a time, or a time alone. A time without
+   * an offset is in UTC.
    *
-   * @param today the date of a time alone
+   * @param today the date to use if the text has only a time
    */
   public static Optional<Moment> read(String text, LocalDate today) {
     return read(text, today, ZoneOffset.UTC);
   }
 
   /**
-   * The same in a time zone. Of a time that its clocks show twice the first one counts; one that
-   * they skip is read with the offset before the change.
+   * Reads a moment in a time zone. If a clock change repeats a time, the first occurrence is used.
+   * A skipped time is read with the offset before the change.
    */
   static Optional<Moment> read(String text, LocalDate today, ZoneId zone) {
     String trimmed = text.strip();
@@ -119,7 +119,7 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
           ? Optional.of(LocalDate.ofYearDay(number(ordinal.group(1)), number(ordinal.group(2))))
           : Optional.empty();
     } catch (DateTimeException e) {
-      // A date that cannot be, such as the thirtieth of February, is no date.
+      // An impossible date, such as February 30.
       return Optional.empty();
     }
   }
@@ -127,11 +127,11 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
   private static Optional<LocalDate> week(int year, int week, DayOfWeek day) {
     LocalDate date =
         LocalDate.of(year, 1, 4).with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, week).with(day);
-    // Most years have no week 53: that would be the first of the next year.
+    // Most years have no week 53; it would roll over into the next year.
     return date.get(IsoFields.WEEK_BASED_YEAR) == year ? Optional.of(date) : Optional.empty();
   }
 
-  /** Seconds since midnight, which may be those of the midnight that ends the day. */
+  /** Parses a time of day to seconds since midnight. 24:00:00 is allowed. */
   private static OptionalInt clock(String text) {
     Matcher clock = CLOCK.matcher(text);
     if (!clock.matches()) {
@@ -169,7 +169,7 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
     return new Moment(local.minusSeconds(offsetSeconds), 0);
   }
 
-  /** The moment after a span by the calendar, or before it if it is negative; empty if too far. */
+  /** Adds a duration, which may be negative, by the calendar; empty if out of range. */
   public Optional<Moment> plus(Span span) {
     try {
       return valid(

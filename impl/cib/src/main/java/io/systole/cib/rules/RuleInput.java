@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The values on which a rule is evaluated.
  *
  * @param nowEpochSeconds the time
- * @param zone in which hours, days and dates without an offset are meant
- * @param node the attributes of the node, or null where no node is meant
- * @param parameters a resource's parameters, for values taken from there
- * @param meta a resource's meta-attributes, for values taken from there
+ * @param zone the time zone for hours, days and dates without an offset
+ * @param node the attributes of the node, or null if the rule is not evaluated for a node
+ * @param parameters a resource's parameters, for {@code value-source="param"}
+ * @param meta a resource's meta-attributes, for {@code value-source="meta"}
  * @param resource the agent of the resource
  * @param operation the operation
- * @param matches what the groups of a resource pattern matched, the whole first
+ * @param matches the capture groups of a resource pattern, the whole match first
  */
 @RecordBuilder
 public record RuleInput(

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains rules. What holds is asked of {@link Rules}, the one evaluator; here it is put in words.
- * The evaluator gets the real values, and the words are made of {@link Shown} ones.
+ * Explains rules in words. Only {@link Rules} evaluates them, on the real values. The explanations
+ * are built from {@link Shown} values, so they contain no secret.
  */
 public final class RuleReasons {
 
@@ -72,9 +72,7 @@ public final class RuleReasons {
         shown.get(), holds ? RuleStatus.IN_EFFECT : otherwise, reason, ImmutableList.of());
   }
 
-  /**
-   * @param ofResource the settings of which the condition may name one as its value
-   */
+  /** @param ofResource the resource's settings, from which the condition may take its value */
   private static String attribute(
       Shown<Element> condition,
       String name,

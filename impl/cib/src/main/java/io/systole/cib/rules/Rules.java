@@ -92,7 +92,7 @@ public final class Rules {
     };
   }
 
-  /** Whether a moment is still to come, at which the answer will change. */
+  /** Whether {@code moment} is in the future. If so, it is reported to {@code changes}. */
   private static boolean before(long now, long moment, LongConsumer changes) {
     if (now < moment) {
       changes.accept(moment);
@@ -105,7 +105,7 @@ public final class Rules {
     return Dates.parse(condition.attribute(attribute, ""), input.nowEpochSeconds(), input.zone());
   }
 
-  /** The end of a range: the given one, or else that of its duration. */
+  /** The end of a range: the attribute {@code end}, or else the start plus the duration. */
   static OptionalLong end(Element condition, RuleInput input) {
     OptionalLong start = moment(condition, "start", input);
     OptionalLong end = moment(condition, "end", input);
@@ -156,7 +156,7 @@ public final class Rules {
     };
   }
 
-  /** An attribute's name may refer to what a resource pattern matched: {@code %1}. */
+  /** The tested attribute's name, with {@code %1} and so on replaced by the pattern's groups. */
   static String name(Element condition, RuleInput input) {
     String name = condition.attribute("attribute", "");
     for (int i = 0; i < input.matches().size() && name.indexOf('%') >= 0; i++) {

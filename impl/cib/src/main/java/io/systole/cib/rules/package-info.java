@@ -1,4 +1,4 @@
-/** Dates and rules, as the configuration has them. */
+/** Parses and evaluates the dates and rules of the configuration. */
 @NullMarked
 package io.systole.cib.rules;
 

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Judges documents by the grammar that they ask for. Each grammar is compiled when it is first
- * asked for, and then shared; safe to use from any thread.
+ * Validates documents against the grammar that they declare. Each grammar is compiled on first use
+ * and then shared. Thread-safe.
  */
 public final class CibSchemas {
 
@@ -40,7 +40,7 @@ public final class CibSchemas {
     return Grammar.compile("cib/" + name + ".rnc", name.text());
   }
 
-  /** The grammar that a document asks for, if it is one that there is. */
+  /** The grammar that a document declares; empty if the name is missing or unknown. */
   public static Optional<GrammarName> nameOf(Element document) {
     return document.attribute(VALIDATE_WITH).flatMap(GrammarName::of);
   }

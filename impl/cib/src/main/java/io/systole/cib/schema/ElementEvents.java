@@ -25,8 +25,7 @@ final class ElementEvents implements Locator {
   private final List<Element> open = new ArrayList<>();
 
   /**
-   * @param depth of the deepest elements that are reported, as if they were empty; the document is
-   *     at 1
+   * @param depth the deepest level to report; its elements are reported as empty. The root is at 1
    */
   ElementEvents(int depth) {
     this.depth = depth;
@@ -70,7 +69,7 @@ final class ElementEvents implements Locator {
     AttributesImpl attributes = new AttributesImpl();
     for (Map.Entry<String, String> entry : element.attributes().entrySet()) {
       String name = entry.getKey();
-      // To declare a namespace is not to have an attribute.
+      // Namespace declarations are not attributes.
       if (!name.equals(NAMESPACE_DECLARATION) && !name.startsWith(NAMESPACE_DECLARATION + ":")) {
         attributes.addAttribute("", name, name, "CDATA", told(entry.getValue()));
       }

@@ -16,10 +16,7 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 
-/**
- * One grammar, compiled. It is safe to use from any thread; what it needs for a document is made
- * for that document.
- */
+/** A compiled grammar. It is thread-safe, because each validation has its own state. */
 public final class Grammar {
 
   /** The maximum number of findings reported for one document. */
@@ -36,9 +33,9 @@ public final class Grammar {
   /**
    * Compiles a grammar.
    *
-   * @param file among the schemas, such as {@code ipc/cib.rnc}
-   * @param name what findings call it
-   * @throws IllegalStateException if its file is not there or is wrong: a defect of this build
+   * @param file the path among the schemas, such as {@code ipc/cib.rnc}
+   * @param name the grammar's name in findings
+   * @throws IllegalStateException if the file is missing or invalid: a defect of this build
    */
   static Grammar compile(String file, String name) {
     PropertyMapBuilder properties = new PropertyMapBuilder();
@@ -69,10 +66,10 @@ public final class Grammar {
   }
 
   /**
-   * As {@link #judge(Element)}, but an element at that depth is judged as if it were empty. The
-   * cost then does not grow with what lies deeper.
+   * Like {@link #judge(Element)}, but the elements at {@code depth} are validated as if they were
+   * empty. The cost then does not depend on deeper elements.
    *
-   * @param depth of the deepest elements that are looked at; the document itself is at 1
+   * @param depth the deepest level to validate; the root is at 1
    */
   public ImmutableList<Finding> judge(Element document, int depth) {
     PropertyMapBuilder properties = new PropertyMapBuilder();
@@ -85,7 +82,7 @@ public final class Grammar {
     } catch (EnoughFindings e) {
       return findings.all();
     } catch (StackOverflowError e) {
-      // Patterns with repeated groups, such as that of a list, take stack for each repetition.
+      // Regular expressions with repeated groups, as for lists, use stack for each repetition.
       return ImmutableList.<Finding>builder()
           .addAll(findings.all())
           .add(
@@ -108,12 +105,12 @@ public final class Grammar {
     }
   }
 
-  /** Collects what is wrong with a grammar itself. */
+  /** Collects the errors in a grammar file. */
   private record Faults(StringBuilder told) implements ErrorHandler {
 
     @Override
     public void warning(SAXParseException e) {
-      // A grammar that is odd still is one.
+      // A grammar with warnings is still usable.
     }
 
     @Override

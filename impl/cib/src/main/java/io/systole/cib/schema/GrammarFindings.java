@@ -11,10 +11,10 @@ import org.xml.sax.SAXParseException;
 /** Converts the validator's errors into findings that name the current element. */
 final class GrammarFindings implements ErrorHandler {
 
-  /** Between what is wrong and what would have been right, in the validator's messages. */
+  /** Separates the problem from the expected content in the validator's messages. */
   private static final String EXPECTED = "; expected ";
 
-  /** The same where it is a value that is wrong. */
+  /** Separates the problem from the requirement in messages about an invalid value. */
   private static final String DEMANDED = "; must ";
 
   private final ElementEvents events;
@@ -32,7 +32,7 @@ final class GrammarFindings implements ErrorHandler {
 
   @Override
   public void warning(SAXParseException e) {
-    // The validator warns of nothing that a document could mend.
+    // The validator's warnings are never about the document.
   }
 
   @Override

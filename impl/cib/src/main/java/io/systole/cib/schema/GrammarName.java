@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import java.util.Optional;
 
 /**
- * The grammars that a CIB's {@code validate-with} may ask for, oldest first. Each accepts what
- * Pacemaker's schema of that name accepts.
+ * The grammars that a CIB's {@code validate-with} may name, oldest first. Each grammar accepts the
+ * same documents as Pacemaker's schema of that name.
  */
 public enum GrammarName {
   V1_0("pacemaker-1.0"),
@@ -46,12 +46,12 @@ public enum GrammarName {
     this.text = text;
   }
 
-  /** The newest, which configurations are upgraded to. */
+  /** The newest grammar, which is the target of upgrades. */
   public static GrammarName newest() {
     return V4_0;
   }
 
-  /** Of a value of {@code validate-with}, which is compared to the letter. */
+  /** The grammar for a value of {@code validate-with}. The value must match exactly. */
   public static Optional<GrammarName> of(String validateWith) {
     for (GrammarName name : values()) {
       if (name.text.equals(validateWith)) {
@@ -70,14 +70,12 @@ public enum GrammarName {
     return texts.build();
   }
 
-  /** As {@code validate-with} has it. */
+  /** The name as written in {@code validate-with}. */
   public String text() {
     return text;
   }
 
-  /**
-   * The first of its two numbers; that of the version that it was tried beside for {@code next}.
-   */
+  /** The major version. For {@code next}, it is the major version of 3.9. */
   public int generation() {
     return this == NEXT ? V3_9.generation() : text.charAt("pacemaker-".length()) - '0';
   }

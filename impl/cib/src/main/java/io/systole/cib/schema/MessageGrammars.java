@@ -5,13 +5,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The grammars of messages, output and a node's configuration, by their files in {@code schemas}.
- * Each is compiled when it is first asked for, and then shared; safe to use from any thread.
+ * Each grammar is compiled on first use and then shared. Thread-safe.
  */
 public final class MessageGrammars {
 
   private static final MessageGrammars SHARED = new MessageGrammars();
 
-  /** As many as there are files. */
+  /** The cache of compiled grammars. Its size is bounded by the number of files. */
   private final ConcurrentHashMap<String, Grammar> compiled = new ConcurrentHashMap<>();
 
   private MessageGrammars() {}
@@ -23,17 +23,17 @@ public final class MessageGrammars {
   /**
    * The grammar of a daemon's messages: hello, requests, replies and events.
    *
-   * @return empty if nothing is written down of such a role
+   * @return empty if the role has no grammar file
    */
   public Optional<Grammar> ofRole(String role) {
     return of("ipc/" + role + ".rnc");
   }
 
   /**
-   * The grammar of what a program writes for {@code --output-as=xml}.
+   * The grammar of a program's output for {@code --output-as=xml}.
    *
-   * @param program as in {@code crm_mon} or {@code systole-status}
-   * @return empty if nothing is written down of such a program
+   * @param program the program's name, such as {@code crm_mon} or {@code systole-status}
+   * @return empty if the program has no grammar file
    */
   public Optional<Grammar> ofOutput(String program) {
     return of("output/" + program + ".rnc");

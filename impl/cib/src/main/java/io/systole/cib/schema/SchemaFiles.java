@@ -9,8 +9,8 @@ import java.io.InputStream;
 import java.net.URI;
 
 /**
- * The files of {@code schemas/}, which are on the class path. They name one another by relative
- * addresses; a scheme of our own makes them absolute, since addresses into a jar do not resolve.
+ * The files of {@code schemas/} on the class path. The files refer to each other by relative URIs.
+ * These do not resolve inside a jar, so a custom URI scheme makes them absolute.
  */
 public final class SchemaFiles extends AbstractResolver {
 
@@ -27,9 +27,9 @@ public final class SchemaFiles extends AbstractResolver {
   }
 
   /**
-   * The file at an address that {@link #address} made, or that is relative to one.
+   * Opens the file at an address from {@link #address}, or resolved relative to such an address.
    *
-   * @throws FileNotFoundException if there is none
+   * @throws FileNotFoundException if there is no such schema file
    */
   public static InputStream open(String address) throws FileNotFoundException {
     URI uri = URI.create(address);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps changes of the configuration within the grammar that the CIB asks for by {@code
- * validate-with}. The status is not looked at, since it belongs to the daemons that write it.
+ * Refuses configuration changes that violate the grammar in the CIB's {@code validate-with}. The
+ * status is not validated, since it belongs to the daemons that write it.
  */
 public final class SchemaGuard {
 
@@ -24,7 +24,7 @@ public final class SchemaGuard {
 
   /**
    * Refuses the result of edits if they make the configuration invalid. Existing faults are
-   * tolerated while the CIB names the same grammar, so that it can be repaired in steps. With
+   * tolerated while the CIB names the same grammar, so that the CIB can be repaired in steps. With
    * {@code validate-with="none"} only the placeholder of a secret is refused.
    */
   public static EditResult judged(Cib before, EditResult result) {
@@ -64,7 +64,7 @@ public final class SchemaGuard {
     return added.isEmpty() ? Optional.empty() : Optional.of(refused(added));
   }
 
-  /** A document that was shown to people must not replace the passwords that it hides. */
+  /** Finds a newly written placeholder of a hidden secret. It must not replace the real secret. */
   private static Optional<Element> newPlaceholder(Element before, Element after) {
     return changed(before, after)
         .filter(one ->
@@ -75,7 +75,7 @@ public final class SchemaGuard {
         .findFirst();
   }
 
-  /** The elements that may be new. Where only values differ, the cost is that of the difference. */
+  /** The elements that may be new. If only values differ, unchanged subtrees are skipped. */
   private static Stream<Element> changed(Element before, Element after) {
     return before.children().size() != after.children().size()
         ? after.descendants()
@@ -99,7 +99,7 @@ public final class SchemaGuard {
     return new EditResult.Refused(EditFault.INVALID, line + words(first) + more, first.remedy());
   }
 
-  /** Without its line, which differs between two writings of one document. */
+  /** A finding without its line number, which depends on the formatting of the document. */
   private static String words(Finding finding) {
     return finding.where() + ": " + finding.reason();
   }

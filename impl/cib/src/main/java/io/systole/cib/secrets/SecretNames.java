@@ -38,14 +38,15 @@ public final class SecretNames {
           "hexadecimal_kg");
 
   /**
-   * Too short to count anywhere in a name: {@code db_pass} and {@code dbPass}, not {@code bypass}.
+   * Short words that only count on their own: {@code db_pass} and {@code dbPass}, but not {@code
+   * bypass}.
    */
   private static final Pattern WORDS =
       Pattern.compile("(?i:pwd)|(?<![A-Za-z])(?i:pass)(?![a-z])|(?<=[a-z])Pass(?![a-z])");
 
   private SecretNames() {}
 
-  /** Whether the value of a parameter with this name is not for people to read. */
+  /** Whether the value of a parameter with this name must be hidden. */
   public static boolean isSecret(String name) {
     String lower = Ascii.toLowerCase(name);
     for (String part : PARTS) {

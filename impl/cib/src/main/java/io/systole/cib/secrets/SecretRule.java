@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The one rule that hides secrets in outputs, journals and logs. A secret is the value of a setting
- * with a secret's name, also inside another value or text, and the login of a URL.
+ * The one rule that hides secrets in outputs, journals and logs. A secret is the login of a URL, or
+ * the value of a setting whose name marks it as secret, even inside another value or text.
  */
 public final class SecretRule {
 
@@ -27,7 +27,7 @@ public final class SecretRule {
   private static final Pattern NAME =
       Pattern.compile("(?<![\\w-])(?:--[\\w-]++[ \\t]++(?!-)|[\\w-]++(?:=| = |(?:\"|&quot;): ?))");
 
-  /** Each form has one group, without the quotes. */
+  /** A quoted or plain value. Each alternative captures the value without its quotes. */
   private static final Pattern VALUE =
       Pattern.compile(
           "'([^'\\n]*+)'|\"([^\"\\n]*+)\"|&quot;(.*?)&quot;|\\{([^}\\n]*+)}|([^\\s,\"]++)");
@@ -41,9 +41,7 @@ public final class SecretRule {
 
   private final Predicate<String> further;
 
-  /**
-   * @param further the names that are secret beside those of {@link SecretNames}
-   */
+  /** @param further selects names that are secret in addition to those of {@link SecretNames} */
   public SecretRule(Predicate<String> further) {
     this.further = further;
   }
@@ -52,12 +50,12 @@ public final class SecretRule {
     return SecretNames.isSecret(name) || further.test(name);
   }
 
-  /** The value of a setting as people may see it. */
+  /** The value of a setting, with secrets hidden. */
   public String value(String name, String value) {
     return isSecret(name) ? SecretNames.HIDDEN : text(value);
   }
 
-  /** A word of a command line, which may be {@code NAME=VALUE}. */
+  /** Hides the secrets in a word of a command line, which may be {@code NAME=VALUE}. */
   public String word(String word) {
     int sign = word.indexOf('=');
     return sign > 0 && sign < word.length() - 1 && isSecret(word.substring(0, sign))
@@ -65,7 +63,7 @@ public final class SecretRule {
         : text(word);
   }
 
-  /** Any text without the secrets that it names. */
+  /** Hides the secrets in any text. */
   public String text(String text) {
     StringBuilder shown = new StringBuilder();
     int from = 0;
@@ -76,13 +74,13 @@ public final class SecretRule {
     return from == 0 ? text : shown.append(text, from, text.length()).toString();
   }
 
-  /** An element without the secrets in its attributes and below it. */
+  /** Hides the secrets in the attributes of an element and of its descendants. */
   public Element element(Element element) {
     return attributes(element)
         .withChildren(element.children().stream().map(this::element).toList());
   }
 
-  /** An element without the secrets in its own attributes. */
+  /** Hides the secrets in an element's own attributes. */
   public Element attributes(Element element) {
     Element shown = element;
     for (Map.Entry<String, String> attribute : element.attributes().entrySet()) {
@@ -99,7 +97,7 @@ public final class SecretRule {
         .toList();
   }
 
-  /** The secrets of a setting. Of a login it has the password too, which a text may quote alone. */
+  /** The secrets of a setting. For a login, the password is also listed on its own. */
   public List<String> secrets(String name, String value) {
     return isSecret(name)
         ? List.of(value)
@@ -111,8 +109,9 @@ public final class SecretRule {
   }
 
   /**
-   * A pair names its value by {@code name}, the expression of a rule by {@code attribute}, and a
-   * fencing level by {@code target-attribute}. With a source, a rule's value is only a name.
+   * The name of the setting whose value is in an attribute. A pair has it in {@code name}, a rule
+   * expression in {@code attribute}, and a fencing level in {@code target-attribute}. With a {@code
+   * value-source}, a rule's value is only a name, and so is not secret.
    */
   private static String settingName(Element element, String attribute) {
     return switch (attribute) {

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.Map;
 
 /**
- * Data in which each secret is replaced by its mark, {@link SecretNames#HIDDEN}. A value is secret
- * by the name of its setting, and a sentence no longer has that name. So code that makes words of
- * settings takes this type, and never has a secret to put into them.
+ * Data in which each secret is replaced by {@link SecretNames#HIDDEN}. A secret is recognized by
+ * the name of its setting, and that name is lost once the value is in a sentence. So code that
+ * builds text from settings takes this type, and never sees a secret.
  *
  * @param <T> the type of the data
  */
@@ -20,12 +20,12 @@ public final class Shown<T> {
     this.data = data;
   }
 
-  /** A CIB, or an element of one. */
+  /** Hides the secrets of a CIB, or of one of its elements. */
   public static Shown<Element> of(Element element) {
     return new Shown<>(SecretRule.STANDARD.element(element));
   }
 
-  /** Settings by their names, such as parameters or node attributes. */
+  /** Hides the secrets of settings by name, such as parameters or node attributes. */
   public static Shown<Map<String, String>> of(Map<String, String> settings) {
     return new Shown<>(
         Collections.unmodifiableMap(Maps.transformEntries(settings, SecretRule.STANDARD::value)));

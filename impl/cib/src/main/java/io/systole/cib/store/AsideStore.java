@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps configurations that have lost against another history, one file each. A file that somebody
- * has dismissed gets another name, and only an administrator deletes it. Not thread-safe.
+ * Keeps the configurations that lost against a diverged configuration, one file each. A dismissed
+ * file is only renamed; only an administrator deletes it. Not thread-safe.
  */
 public final class AsideStore {
 
@@ -31,7 +31,7 @@ public final class AsideStore {
     this.files = files;
   }
 
-  /** The next {@link #save} writes this configuration. */
+  /** Queues a configuration for the next {@link #save}. */
   public void add(Cib cib) {
     unsaved.add(cib);
   }
@@ -49,7 +49,7 @@ public final class AsideStore {
     return any;
   }
 
-  /** Equal configurations share a file. */
+  /** The file name of a configuration. Equal configurations share a file. */
   public static String name(Cib cib) {
     return PREFIX
         + cib.version()
@@ -58,7 +58,7 @@ public final class AsideStore {
         + SUFFIX;
   }
 
-  /** The files that nobody has dismissed, by name. */
+  /** The sorted names of the files that are not dismissed. */
   public ImmutableList<String> names() throws IOException {
     return files.list().stream()
         .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps generations of a CIB in a folder, one file each. A generation is written under another
- * name, synced, renamed and synced again, so that its file is whole or is not there; older ones are
- * removed only then. Not thread-safe.
+ * Keeps generations of a CIB in a folder, one file each. A generation is written under a temporary
+ * name, synced and renamed, and then the folder is synced. So its file is either complete or
+ * absent. Older generations are removed only afterwards. Not thread-safe.
  */
 public final class CibStore {
 
@@ -34,8 +34,8 @@ public final class CibStore {
   }
 
   /**
-   * Finds the newest good generation and makes sure that it stays; damaged ones on the way to it
-   * are renamed. To be called before anything is saved.
+   * Finds the newest intact generation and syncs it to stable storage. Newer, damaged files are
+   * renamed. Call this before the first save.
    */
   public LoadResult load() {
     try {
@@ -92,7 +92,7 @@ public final class CibStore {
     files.syncFolder();
   }
 
-  /** Gives the space of a failed attempt back. */
+  /** Deletes the temporary file of a failed save. Returns an error text if that fails too. */
   private String freed() {
     try {
       files.delete(TEMPORARY);

@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
-/** A folder on a disk. Its files are readable by their owner alone, since a CIB holds secrets. */
+/** A folder on a disk. Only the owner can read its files, since a CIB holds secrets. */
 public final class DiskFiles implements FileLayer {
 
   private final Path folder;

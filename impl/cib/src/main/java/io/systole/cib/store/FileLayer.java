@@ -4,16 +4,16 @@ import com.google.common.collect.ImmutableList;
 import java.io.IOException;
 
 /**
- * The files of one folder, in the steps that a crash can fall between. What was written is safe
- * after {@link #sync}, which names there are after {@link #syncFolder}; before, a crash may keep
- * any part of it.
+ * The file operations on one folder. A crash can occur between any two of them. A file's content is
+ * durable after {@link #sync}, and the file names are durable after {@link #syncFolder}. Before
+ * that, a crash may keep any part of a change.
  */
 public interface FileLayer {
 
   /** The names in the folder, in any order. */
   ImmutableList<String> list() throws IOException;
 
-  /** All of a file. */
+  /** Reads a whole file. */
   byte[] read(String name) throws IOException;
 
   /** Makes the file, or empties it, and writes {@code content} into it. */
@@ -22,12 +22,12 @@ public interface FileLayer {
   /** Puts the file's content on stable storage. */
   void sync(String name) throws IOException;
 
-  /** Gives the file another name, in place of a file that has it, in one step. */
+  /** Renames a file atomically, replacing any file with the new name. */
   void rename(String from, String to) throws IOException;
 
   /** Removes the file; it is no error if there is none. */
   void delete(String name) throws IOException;
 
-  /** Puts the names of the folder on stable storage. */
+  /** Puts the folder's file names on stable storage. */
   void syncFolder() throws IOException;
 }

@@ -10,23 +10,22 @@ public sealed interface LoadResult {
   /**
    * The folder could be read.
    *
-   * @param stored of the newest good file; empty if there is none
-   * @param damaged newer files, which are kept aside: whatever they held has to come from other
-   *     nodes
+   * @param stored the content of the newest intact file; empty if there is none
+   * @param damaged the newer, damaged files, now renamed; their content must come from other nodes
    */
   record Loaded(Optional<StoredCib> stored, ImmutableList<Damage> damaged) implements LoadResult {}
 
   /**
-   * The folder could not be read, or a damaged file not be kept aside.
+   * The folder could not be read, or a damaged file could not be renamed.
    *
-   * @param reason names the folder and the cause
+   * @param reason a message that names the folder and the cause
    */
   record Failed(String reason, String remedy) implements LoadResult {}
 
   /**
-   * A file that is not what was once written.
+   * A damaged file.
    *
-   * @param keptAs its name from now on
+   * @param keptAs the new name of the file
    */
   record Damage(String file, String keptAs, String reason) {}
 }

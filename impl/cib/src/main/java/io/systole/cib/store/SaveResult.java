@@ -6,16 +6,16 @@ import java.util.Optional;
 public sealed interface SaveResult {
 
   /**
-   * It is on stable storage, under a new generation.
+   * The CIB is on stable storage, as a new generation.
    *
-   * @param warning what went wrong afterwards with older generations
+   * @param warning the error, if older generations could not be removed afterwards
    */
   record Saved(long generation, Optional<String> warning) implements SaveResult {}
 
   /**
-   * It is not on stable storage; what was there before still is.
+   * The CIB is not on stable storage; the previous generation is intact.
    *
-   * @param reason names the folder and the cause
+   * @param reason a message that names the folder and the cause
    */
   record Failed(String reason, String remedy) implements SaveResult {}
 }

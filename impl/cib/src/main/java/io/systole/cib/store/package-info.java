@@ -1,6 +1,6 @@
 /**
- * Keeps a replica's CIB on disk, so that a crash at any byte leaves a whole one. A shell, unlike
- * the package above: it reads and writes files.
+ * Keeps a replica's CIB on disk, so that a crash at any byte leaves a complete CIB. Unlike its
+ * parent, this package is a shell: it reads and writes files.
  */
 @NullMarked
 package io.systole.cib.store;

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import net.sf.saxon.s9api.XdmNode;
 
 /**
- * Brings a CIB to the newest grammar. A CIB that is valid by a version is valid by all later ones
- * of its generation, so only between generations something has to be done. Safe to use from any
- * thread; steps are compiled when they are first needed, and then shared.
+ * Upgrades a CIB to the newest grammar. A CIB that is valid in one version is valid in all later
+ * versions of the same generation (major version), so only a change of generation needs a
+ * transformation. Thread-safe; the steps are compiled on first use and then shared.
  */
 public final class CibUpgrade {
 
@@ -40,10 +40,10 @@ public final class CibUpgrade {
   }
 
   /**
-   * The way from one generation to the next.
+   * The upgrade from one generation to the next.
    *
-   * @param number of the generation that it begins in
-   * @param to the grammar by which the result is valid
+   * @param number the generation that the upgrade starts from
+   * @param to the grammar of the result
    */
   private record Generation(int number, GrammarName to, ImmutableList<Supplier<Stylesheet>> steps) {
     XdmNode apply(XdmNode cib, Consumer<Upgraded.Change> changes) {
@@ -76,20 +76,20 @@ public final class CibUpgrade {
   }
 
   /**
-   * Upgrades a CIB, status included, which stays as it is. A CIB that wants no validation ({@code
-   * none}) is left as it is too, because its format is unknown.
+   * Upgrades a CIB. The status is kept unchanged. A CIB without validation ({@code none}) is not
+   * upgraded, because its format is unknown.
    *
-   * @throws UpgradeRefused if it is not valid by the grammar that it asks for
+   * @throws UpgradeRefused if the CIB is not valid by its declared grammar
    */
   public Upgraded upgrade(Element cib) throws UpgradeRefused {
     return upgradeTo(cib, GrammarName.newest());
   }
 
   /**
-   * As {@link #upgrade(Element)}, of a document as it lies in a file: the text of the result has
-   * the comments of the original, but for those in what was dropped.
+   * Like {@link #upgrade(Element)}, for the bytes of a file. The text of the result keeps the
+   * original's comments, except those in dropped elements.
    *
-   * @throws XmlException if it is not well-formed
+   * @throws XmlException if the document is not well-formed
    */
   public Upgraded upgrade(byte[] document) throws UpgradeRefused, XmlException {
     Element cib = Xml.parse(document, XmlLimits.FILE);
@@ -101,7 +101,7 @@ public final class CibUpgrade {
     return upgrade(cib, Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }
 
-  /** Does the steps from generation {@code from} to {@code newest}, and judges nothing. */
+  /** Applies the steps from generation {@code from} to {@code newest}, without validation. */
   Element transform(Element cib, int from, GrammarName newest) {
     XdmNode result = Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8));
     for (Generation generation : between(from, newest)) {

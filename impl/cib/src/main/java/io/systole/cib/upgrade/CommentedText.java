@@ -8,8 +8,8 @@ import net.sf.saxon.s9api.XdmNodeKind;
 import net.sf.saxon.s9api.XdmSequenceIterator;
 
 /**
- * Writes a document of the transformer as {@link Xml#writeIndented} would, and its comments, which
- * a tree of ours does not have.
+ * Writes a document of the XSLT processor like {@link Xml#writeIndented}, but with its comments,
+ * which Systole's own XML tree does not keep.
  */
 final class CommentedText {
 
@@ -41,7 +41,7 @@ final class CommentedText {
     String empty = Xml.write(withoutContent(element));
     boolean hasText = has(element, XdmNodeKind.TEXT);
     if (hasText) {
-      // White space beside text would become part of it.
+      // Write the element without indentation, which would become part of its text.
       line(depth, Xml.write(Stylesheet.write(element)));
     } else if (has(element, XdmNodeKind.ELEMENT) || has(element, XdmNodeKind.COMMENT)) {
       line(depth, empty.substring(0, empty.length() - EMPTY_END.length()) + ">");

@@ -17,7 +17,7 @@ public final class EffectiveCib {
   private static final GrammarName NEWEST_UPGRADED = GrammarName.V2_10;
   private static final String VALIDATE_WITH = "validate-with";
 
-  /** A running cluster asks with one configuration and a new status again and again. */
+  /** The last upgrade, cached because a running cluster plans often with one configuration. */
   private static final AtomicReference<Optional<Remembered>> LAST =
       new AtomicReference<>(Optional.empty());
 
@@ -26,8 +26,9 @@ public final class EffectiveCib {
   private EffectiveCib() {}
 
   /**
-   * The CIB with its configuration upgraded, or the CIB itself if it needs no upgrade. Its status
-   * and version stay. One that no old schema accepts stays too: the steps are not defined for it.
+   * The CIB with its configuration upgraded, or the CIB itself if it needs no upgrade. Status and
+   * version are kept. A configuration that no old schema accepts is not upgraded, because the steps
+   * are not defined for it.
    */
   public static Element of(Element cib) {
     Optional<GrammarName> old =
@@ -55,7 +56,7 @@ public final class EffectiveCib {
                 .toList());
   }
 
-  /** As with Pacemaker, a configuration may need a later schema than the one that it names. */
+  /** Tries later schemas too: as in Pacemaker, a CIB may need a later schema than it declares. */
   private static Element upgrade(Element cib, GrammarName own) {
     return Stream.of(own, GrammarName.V1_3, NEWEST_UPGRADED)
         .filter(name -> name.compareTo(own) >= 0 && CibSchemas.shared().accepts(cib, name))

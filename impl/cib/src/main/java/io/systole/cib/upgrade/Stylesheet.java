@@ -28,7 +28,7 @@ import net.sf.saxon.s9api.XsltCompiler;
 import net.sf.saxon.s9api.XsltExecutable;
 import net.sf.saxon.trans.XPathException;
 
-/** One stylesheet, compiled; safe to use from any thread. */
+/** A compiled XSLT stylesheet, which is one step of an upgrade. Thread-safe. */
 final class Stylesheet {
 
   private static final Processor PROCESSOR = new Processor(false);
@@ -47,7 +47,7 @@ final class Stylesheet {
   /**
    * Compiles a step.
    *
-   * @throws IllegalStateException if its file is not there or is wrong: a defect of this build
+   * @throws IllegalStateException if the file is missing or invalid: a defect of this build
    */
   static Stylesheet compile(String file) {
     XsltCompiler compiler = PROCESSOR.newXsltCompiler();
@@ -67,13 +67,13 @@ final class Stylesheet {
     }
   }
 
-  /** Describes the step, as in {@code drop the moon}. */
+  /** Describes the step by its file name, with spaces in place of hyphens. */
   String does() {
     int folder = file.indexOf('/');
     return CharMatcher.is('-').replaceFrom(file.substring(folder + 1, file.length() - 4), ' ');
   }
 
-  /** A document in the transformer's form, without white space between elements. */
+  /** Parses a document for the XSLT processor, without white space between elements. */
   static XdmNode read(byte[] document) {
     DocumentBuilder builder = PROCESSOR.newDocumentBuilder();
     builder.setWhitespaceStrippingPolicy(WhitespaceStrippingPolicy.ALL);
@@ -84,7 +84,7 @@ final class Stylesheet {
     }
   }
 
-  /** The tree that a transformer's form stands for. */
+  /** Converts a node of the XSLT processor to an element. */
   static Element write(XdmNode document) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Serializer serializer = PROCESSOR.newSerializer(out);

@@ -3,7 +3,7 @@ package io.systole.cib.upgrade;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 
-/** A CIB can't be upgraded, since it is not valid to begin with, or would not be at the end. */
+/** A CIB cannot be upgraded, because the original or the result is not valid. */
 public final class UpgradeRefused extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -6,19 +6,19 @@ import io.systole.xml.Element;
 /**
  * The result of an upgrade.
  *
- * @param original as it was given
- * @param result valid by the newest grammar; the original itself if it needed no change
- * @param changes one line each for the administrator, in the order in which they were made
- * @param text the result as people read it, with the comments that the original had
+ * @param original the CIB before the upgrade
+ * @param result the CIB in the newest grammar; the original itself if it needed no change
+ * @param changes the changes for the administrator, in the order in which they were made
+ * @param text the result as indented XML, with the comments of the original
  */
 public record Upgraded(
     Element original, Element result, ImmutableList<Change> changes, String text) {
 
   /**
-   * One change.
+   * One change that the upgrade made.
    *
-   * @param step that made it, by what it does
-   * @param text which element, and what was done
+   * @param step the description of the step that made the change
+   * @param text a message that names the element and the change
    */
   public record Change(String step, String text) {
 

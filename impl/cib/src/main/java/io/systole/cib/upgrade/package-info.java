@@ -1,6 +1,6 @@
 /**
- * Brings CIBs to newer grammars by the steps in {@code schemas/upgrade}. A shell: it reads them
- * from the class path, and drives the transformer's streams.
+ * Upgrades CIBs to newer grammars by the steps in {@code schemas/upgrade}. This package is a shell:
+ * it reads the steps from the class path, and drives the transformer's streams.
  */
 @NullMarked
 package io.systole.cib.upgrade;

@@ -2,14 +2,14 @@ package io.systole.cib.values;
 
 import java.util.Locale;
 
-/** Scores: whole numbers in which plus and minus infinity absorb, and minus infinity wins. */
+/** Score arithmetic. Infinity absorbs any number, and minus infinity wins over plus infinity. */
 public final class Score {
 
   public static final int INFINITY = 1_000_000;
 
   private Score() {}
 
-  /** The sum, kept between the infinities. */
+  /** The sum, clamped to plus and minus infinity. */
   public static int add(int a, int b) {
     if (a <= -INFINITY || b <= -INFINITY) {
       return -INFINITY;
@@ -24,7 +24,7 @@ public final class Score {
     return (int) Math.max(-INFINITY, Math.min(INFINITY, score));
   }
 
-  /** Reads a score; what is not one counts as {@code otherwise}. */
+  /** Parses a score; returns {@code otherwise} if the text is not a score. */
   public static int parse(String text, int otherwise) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
       case "infinity", "+infinity", "inf", "+inf" -> INFINITY;

@@ -24,7 +24,7 @@ public final class TimeZones {
     }
   }
 
-  /** Whether the zone shows UTC all the year. */
+  /** Whether the zone equals UTC all year. */
   public static boolean isUtc(ZoneId zone) {
     return zone.normalized().equals(ZoneOffset.UTC);
   }

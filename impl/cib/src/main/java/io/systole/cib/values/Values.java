@@ -12,20 +12,20 @@ import java.util.OptionalLong;
  * Reads the booleans, numbers and times of attribute values (Pacemaker Explained, "Boolean Values"
  * and "Time Specification").
  *
- * <p>Each kind is read in two ways. The methods that begin with {@code strict} are empty unless the
- * whole text is a value: checks and the table of options need that. The others are as tolerant as
- * Pacemaker's scheduler, which takes what the text begins with.
+ * <p>The methods that begin with {@code strict} return empty unless the whole text is a value, as
+ * checks and options require. The other methods are as tolerant as Pacemaker's scheduler, which
+ * reads only the start of the text.
  */
 public final class Values {
 
-  /** More digits are not read, so that no number overflows. */
+  /** The most digits that are read, so that no number overflows. */
   private static final int MAX_DIGITS = 18;
 
   private static final int MAX_SPAN_DIGITS = 15;
 
   private Values() {}
 
-  // --- the whole text is a value, or there is none ---------------------------------------------
+  // --- strict: the whole text must be a value --------------------------------------------------
 
   /** A boolean, in any of the words that Pacemaker has for it. */
   public static Optional<Boolean> strictFlag(String text) {
@@ -90,7 +90,7 @@ public final class Values {
     return value.isEmpty() ? otherwise : integer(value.get(), otherwise);
   }
 
-  /** The whole number at the start of the text, as near as an int comes, or {@code otherwise}. */
+  /** The whole number at the start of the text, clamped to an int, or {@code otherwise}. */
   public static int integer(String text, int otherwise) {
     OptionalLong number = leadingNumber(text);
     return number.isEmpty()
@@ -160,7 +160,7 @@ public final class Values {
         .findFirst();
   }
 
-  /** Pacemaker counts the whole part alone. */
+  /** Skips a fraction, because Pacemaker uses only the whole part. */
   private static int afterFraction(String text, int from) {
     int at = text.startsWith(".", from) ? from + 1 : from;
     while (at > from && at < text.length() && isDigit(text.charAt(at))) {

@@ -21,18 +21,18 @@ import org.jaxen.saxpath.base.XPathReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression of XPath 1.0 that leads to elements of a CIB. How far it looks is bounded: an
- * expression that would visit more is an error, and not a daemon that does nothing else for hours.
+ * An XPath 1.0 expression that selects elements of a CIB. The number of visited nodes is limited:
+ * an expression that exceeds the limit is an error, so it cannot block a daemon for hours.
  */
 public final class CibXPath {
 
-  /** Most characters of an expression. */
+  /** The maximum length of an expression. */
   public static final int MAX_LENGTH = 4096;
 
-  /** How deep parentheses and conditions may lie in one another. */
+  /** The maximum nesting depth of parentheses and predicates. */
   public static final int MAX_DEPTH = 32;
 
-  /** Most names, numbers and strings in an expression, and so most steps and operators. */
+  /** The most names, numbers and strings in an expression. This also limits steps and operators. */
   public static final int MAX_PARTS = 512;
 
   private static final int PARTS_PER_VISIT = 16;
@@ -48,17 +48,17 @@ public final class CibXPath {
   }
 
   /**
-   * An element that an expression leads to.
+   * An element that an expression selects.
    *
-   * @param indexes the places among siblings on the way from the root's children to it, from 0
-   * @param path the way in words
+   * @param indexes the child indexes from the root down to the element, each from 0
+   * @param path the path by element names and ids
    */
   public record Match(ImmutableList<Integer> indexes, PatchPath path, Element element) {}
 
   /**
-   * Reads an expression.
+   * Parses an expression.
    *
-   * @throws CibException if it is none, or too long, too deep or of too many parts
+   * @throws CibException if the expression is invalid, too long, too deep or has too many parts
    */
   public static CibXPath parse(String text) throws CibException {
     if (text.length() > MAX_LENGTH) {
@@ -89,15 +89,15 @@ public final class CibXPath {
   }
 
   /**
-   * The elements that it leads to, in the order of the document.
+   * The selected elements, in document order.
    *
-   * @throws CibException if it leads to something else than elements, or looks too far
+   * @throws CibException if the expression selects anything but elements, or exceeds its budget
    */
   public ImmutableList<Match> matches(Element root) throws CibException {
     return matches(root, new XPathBudget());
   }
 
-  /** The same, as one of several expressions that have a budget together. */
+  /** The selected elements, charged to a budget that several expressions share. */
   public ImmutableList<Match> matches(Element root, XPathBudget budget) throws CibException {
     ImmutableList.Builder<Match> matches = ImmutableList.builder();
     for (Object found : evaluated(new XPathNode.Document(root, budget, visitCost))) {
@@ -114,9 +114,9 @@ public final class CibXPath {
   }
 
   /**
-   * The elements that it leads to, and those that have the attributes or texts that it leads to.
+   * The selected elements, and the elements that own the selected attributes or texts.
    *
-   * @throws CibException if it leads to something else, or looks too far
+   * @throws CibException if the expression selects anything else, or exceeds its budget
    */
   public ImmutableList<Match> owners(Element root) throws CibException {
     ImmutableList.Builder<Match> matches = ImmutableList.builder();
@@ -137,7 +137,7 @@ public final class CibXPath {
     return "/cib/status/node_state[@uname=" + quoted(node) + "]";
   }
 
-  /** A string as a literal of XPath, whatever quotes are in it. */
+  /** A string as an XPath literal. The string may contain both kinds of quotes. */
   public static String quoted(String value) {
     if (value.indexOf('\'') < 0) {
       return "'" + value + "'";

@@ -16,9 +16,9 @@ import org.jaxen.expr.Step;
 import org.jaxen.expr.UnionExpr;
 
 /**
- * Makes the parts of an expression that bring nodes into the order of the document. The library's
- * own look for a node among all its siblings at each comparison, and so need time that grows with
- * the square of their number. Ours compare places.
+ * Creates the parts of an expression that sort nodes into document order. Jaxen's own versions
+ * search all siblings at each comparison, and so take quadratic time. These versions compare stored
+ * positions.
  */
 @SuppressWarnings("deprecation") // the library still calls simplify()
 final class PathFactory extends DefaultXPathFactory {
@@ -44,7 +44,7 @@ final class PathFactory extends DefaultXPathFactory {
     return ordered;
   }
 
-  /** Steps, one after another. */
+  /** A location path: a sequence of steps. */
   private static final class Path implements LocationPath {
 
     private static final long serialVersionUID = 1L;
@@ -127,7 +127,7 @@ final class PathFactory extends DefaultXPathFactory {
       return new Union(left.simplify(), right.simplify());
     }
 
-    /** A chain of unions leans to the left; it is sorted once. */
+    /** Collects a whole chain of unions, which nests to the left, and sorts the result once. */
     @Override
     public Object evaluate(Context context) throws JaxenException {
       Set<Object> found = new LinkedHashSet<>();

@@ -12,8 +12,8 @@ import org.jaxen.function.SubstringBeforeFunction;
 import org.jaxen.function.TranslateFunction;
 
 /**
- * The functions of XPath 1.0 without the library's own, one of which parses further expressions.
- * Those that look for one string in another are paid for by the lengths of both.
+ * The functions of XPath 1.0, without Jaxen's extensions, one of which parses further expressions.
+ * Substring searches are charged to the budget by the lengths of both strings.
  */
 final class StringFunctions extends XPathFunctionContext {
 

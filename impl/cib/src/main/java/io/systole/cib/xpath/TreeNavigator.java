@@ -8,7 +8,7 @@ import org.jaxen.JaxenException;
 import org.jaxen.XPath;
 import org.jspecify.annotations.Nullable;
 
-/** Leads Jaxen through a tree, and counts its steps. */
+/** Lets Jaxen navigate Systole's XML tree, and counts the visited nodes. */
 final class TreeNavigator extends DefaultNavigator {
 
   private static final long serialVersionUID = 1L;
@@ -154,7 +154,7 @@ final class TreeNavigator extends DefaultNavigator {
     return "";
   }
 
-  /** The text of the element and of all below it. */
+  /** The text of the element and of all its descendants. */
   @Override
   public String getElementStringValue(Object element) {
     StringBuilder text = new StringBuilder();
@@ -193,7 +193,7 @@ final class TreeNavigator extends DefaultNavigator {
     return "";
   }
 
-  /** For a function that is not known here: a part that was read while evaluating has no bound. */
+  /** Always fails, since an expression parsed during evaluation would bypass the size limits. */
   @Override
   public XPath parseXPath(String path) throws JaxenException {
     throw new JaxenException("an expression can't be made of values");

@@ -1,11 +1,11 @@
 package io.systole.cib.xpath;
 
-/** How far the expressions of one request may look together. For one thread. */
+/** The number of node visits left to all expressions of one request. Not thread-safe. */
 public final class XPathBudget {
 
   /**
-   * Most elements, attributes and values that are looked at: some tenths of a second. In an
-   * expression of many parts each counts more, since each may be compared with every part.
+   * The most visits of elements, attributes and values, which take some tenths of a second. In an
+   * expression with many parts each visit costs more, since a node may be compared with every part.
    */
   public static final long MAX_VISITS = 2_000_000;
 

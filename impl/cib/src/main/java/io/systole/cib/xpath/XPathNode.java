@@ -8,15 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of XPath: an element with the way to it, since an element of the tree does not know what
- * it stands in. Each is made when it is first looked at, and once, so that two ways lead to one.
+ * An XPath node with a link to its parent, which the elements of the XML tree do not have. Each
+ * node is created once, on first access, so that all paths to it yield the same object.
  */
 abstract sealed class XPathNode {
 
   final @Nullable XPathNode parent;
   private final int depth;
 
-  /** Among what stands in the same element: attributes, then the text, then elements. */
+  /** The sort position within the parent: attributes first, then the text, then elements. */
   private final int place;
 
   private XPathNode(@Nullable XPathNode parent, int place) {
@@ -160,7 +160,7 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** Counts what was looked at. */
+  /** Charges the visited nodes to the budget. */
   static final class Visits {
 
     private static final int CHARACTERS_PER_VISIT = 256;
@@ -177,7 +177,7 @@ abstract sealed class XPathNode {
       spend(1);
     }
 
-    /** A value was read, which takes longer and may be copied if it is long. */
+    /** Charges the reading of a value. A long value costs more, since it may be copied. */
     String read(String value) {
       spend(1 + value.length() / CHARACTERS_PER_VISIT);
       return value;
@@ -188,7 +188,7 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** The budget is used up. It passes through the library, which knows no such thing. */
+  /** The budget is used up. The exception is unchecked because it must pass through Jaxen. */
   static final class TooFar extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,10 +1,10 @@
 package io.systole.cib.xpath;
 
 /**
- * How large an expression is, found in one pass and before anything parses it.
+ * The size of an expression, measured in one pass before it is parsed.
  *
- * @param depth how many brackets or signs are open in one another at most
- * @param parts names, numbers, strings and the like; each operator and each step needs one
+ * @param depth the greatest nesting depth of brackets or minus signs
+ * @param parts the number of names, numbers and strings; each operator and step needs one
  */
 record XPathSize(int depth, int parts) {
 

@@ -1,4 +1,4 @@
-/** XPath over the immutable tree, with an end to how far it looks. */
+/** XPath over the immutable tree, with a limit on the number of visited nodes. */
 @NullMarked
 package io.systole.cib.xpath;
 

@@ -13,11 +13,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes any state, event or effect as JSON: equal values as equal text, and unequal values as
- * different text within one type. The rules stand in {@code traces/FORMAT.md}.
+ * Writes any state, event or effect as JSON: equal values as equal text, and unequal values of one
+ * type as different text. The rules are in {@code traces/FORMAT.md}.
  *
- * <p>Collections are written in their own order, which is why machines keep none but those whose
- * order is somebody's promise.
+ * <p>Collections are written in their iteration order, so machines only use collections with a
+ * guaranteed order.
  */
 public final class Canonical {
 
@@ -27,9 +27,7 @@ public final class Canonical {
   private final StringBuilder out;
   private final UnaryOperator<Object> shown;
 
-  /**
-   * @param shown what is written in the place of a value, at any depth
-   */
+  /** @param shown a function that replaces a value before it is written, at any depth */
   Canonical(StringBuilder out, UnaryOperator<Object> shown) {
     this.out = out;
     this.shown = shown;
@@ -45,7 +43,7 @@ public final class Canonical {
   /**
    * The value as JSON on one line.
    *
-   * @param shown gives the value to write in the place of a value, at any depth
+   * @param shown a function that replaces a value before it is written, at any depth
    */
   public static String json(@Nullable Object value, UnaryOperator<Object> shown) {
     StringBuilder out = new StringBuilder(256);
@@ -91,7 +89,7 @@ public final class Canonical {
     }
   }
 
-  /** Writes back what was read, so that a digest can be checked without knowing the types. */
+  /** Writes parsed JSON again, so that a digest can be checked without knowing the types. */
   private void json(Json json) {
     switch (json) {
       case Json.Missing() -> out.append("null");
@@ -157,7 +155,7 @@ public final class Canonical {
     out.append(']');
   }
 
-  /** An object if every key is a word, else an array of pairs. */
+  /** Writes a map as an object if all keys are simple values, otherwise as an array of pairs. */
   private void map(Map<?, ?> map) {
     boolean words = map.keySet().stream().allMatch(Canonical::isWord);
     out.append(words ? '{' : '[');
@@ -200,7 +198,7 @@ public final class Canonical {
       } else if (c == '\r') {
         out.append("\\r");
       } else if (c < ' ' || Character.isSurrogate(c) || c == 0x7f) {
-        // Half a surrogate pair has no UTF-8, so all of them are escaped.
+        // A lone surrogate has no UTF-8 encoding, so all surrogates are escaped.
         out.append("\\u");
         for (int shift = 12; shift >= 0; shift -= 4) {
           out.append(Character.forDigit((c >> shift) & 0xf, 16));

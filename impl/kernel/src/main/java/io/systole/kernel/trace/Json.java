@@ -3,7 +3,7 @@ package io.systole.kernel.trace;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 
-/** A JSON value as it stands in a trace. Numbers keep their text and members their order. */
+/** A JSON value in a trace. Numbers keep their text, and members keep their order. */
 public sealed interface Json {
 
   record Missing() implements Json {}
@@ -18,7 +18,7 @@ public sealed interface Json {
 
   record Members(ImmutableMap<String, Json> members) implements Json {
 
-    /** A member, or {@link Missing} where there is none. */
+    /** The member with this name, or {@link Missing}. */
     public Json get(String name) {
       return members.getOrDefault(name, MISSING);
     }
@@ -27,9 +27,9 @@ public sealed interface Json {
   Missing MISSING = new Missing();
 
   /**
-   * Reads one value.
+   * Parses one value.
    *
-   * @throws JsonException if the text is anything but one JSON value, with the place
+   * @throws JsonException with the column, if the text is not exactly one JSON value
    */
   static Json parse(String text) throws JsonException {
     return new JsonParser(text).document();

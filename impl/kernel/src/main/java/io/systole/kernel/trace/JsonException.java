@@ -11,7 +11,7 @@ public final class JsonException extends Exception {
     this.atEnd = atEnd;
   }
 
-  /** Whether the text was good as far as it went, as that of a line that was cut off is. */
+  /** Whether the text is valid so far but ends too early, as a truncated line does. */
   public boolean atEnd() {
     return atEnd;
   }

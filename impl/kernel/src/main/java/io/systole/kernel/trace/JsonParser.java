@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads one JSON value (RFC 8259). A member that comes twice is an error. */
+/** Parses one JSON value (RFC 8259). A duplicate member is an error. */
 final class JsonParser {
 
   /** Deeper values are refused, so that a hostile trace can't exhaust the stack. */

@@ -54,9 +54,9 @@ final class RecordShape {
   }
 
   /**
-   * The text of a value that is no record and no collection.
+   * The text of a value that is neither a record nor a collection.
    *
-   * @throws IllegalArgumentException if its text would be its place in memory
+   * @throws IllegalArgumentException if its class does not override {@code toString}
    */
   static String text(Object value) {
     if (!HAS_TEXT.get(value.getClass())) {
@@ -101,7 +101,7 @@ final class RecordShape {
     return variant;
   }
 
-  /** Whether it only gives a type to a value, as a node's name does. */
+  /** Whether the record only wraps a single value, as {@code NodeName} does. */
   boolean isWrapper() {
     return wrapper;
   }
@@ -112,7 +112,7 @@ final class RecordShape {
 
   private static MethodHandle accessor(Class<?> type, RecordComponent component) {
     try {
-      // Records that are not public are looked into as well: a machine may keep some to itself.
+      // Use private access, because a machine may have records that are not public.
       return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
           .unreflect(component.getAccessor())
           .asType(MethodType.methodType(Object.class, Object.class));

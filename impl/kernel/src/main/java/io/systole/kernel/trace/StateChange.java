@@ -8,8 +8,8 @@ import java.util.Set;
 /**
  * One difference between two states of a machine in a trace.
  *
- * @param path from the whole to the part, such as {@code round.phases.n2}; empty for the whole
- * @param before {@link Json#MISSING} if there was nothing
+ * @param path the path to the changed part, such as {@code round.phases.n2}; empty for the whole
+ * @param before the old value; {@link Json#MISSING} if the part did not exist
  */
 public record StateChange(String path, Json before, Json after) {
 
@@ -42,7 +42,7 @@ public record StateChange(String path, Json before, Json after) {
     }
   }
 
-  /** Two variants of one sealed type have no parts in common, whatever their names. */
+  /** Whether the types match. Different variants of a sealed type are not compared by part. */
   private static boolean isSameKind(
       ImmutableMap<String, Json> one, ImmutableMap<String, Json> other) {
     return one.getOrDefault("type", Json.MISSING).equals(other.getOrDefault("type", Json.MISSING));

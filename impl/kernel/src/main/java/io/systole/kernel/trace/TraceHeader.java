@@ -6,12 +6,12 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 
 /**
- * The first line of a trace: all that is needed to make the run again.
+ * The first line of a trace, with all data needed to repeat the run.
  *
  * @param v the format's version, {@link #VERSION}
  * @param spec the name of the specification that the run is to be checked against
- * @param build what ran: the project's version, or a commit
- * @param seed from which all draws of the run came; 0 if it drew none
+ * @param build the project's version or the commit that ran
+ * @param seed the seed of all random numbers of the run; 0 if the run used none
  * @param constants the specification's constants, such as bounds and options
  */
 public record TraceHeader(
@@ -39,7 +39,7 @@ public record TraceHeader(
     return new TraceHeader(VERSION, spec, build, seed, nodes, ImmutableSortedMap.of());
   }
 
-  /** Of one process of a run, which drew nothing. */
+  /** The header for the trace of one process of a run, without a seed. */
   public static TraceHeader ofProcess(
       String spec, String build, NodeName node, Iterable<NodeName> expected) {
     return new TraceHeader(

@@ -14,13 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes one trace of several of one run, such as one of each process: in an order that agrees with
- * the order of each and in which no message is received before it was sent. Where that leaves a
- * choice, the traces go on by turns.
+ * Merges several traces of one run, such as one trace per process. The result keeps the order of
+ * each trace, and no message is received before it was sent. Where that leaves a choice, the traces
+ * take turns.
  *
- * <p>Invalid lines are kept, so that {@link TraceReader} reports them. Traces of processes that
- * still run were read one after another, so that one may have received what another had not yet
- * sent when it was read: from there on the former is left out.
+ * <p>Invalid lines are kept, so that {@link TraceReader} reports them. Traces of running processes
+ * are read one after another, so a trace may receive a message that the sender's trace does not
+ * have yet. The receiving trace is cut off at that point.
  */
 public final class TraceMerge {
 
@@ -35,7 +35,7 @@ public final class TraceMerge {
 
   private TraceMerge() {}
 
-  /** One trace, with how far it was taken over. */
+  /** One input trace, and the position up to which it has been merged. */
   private static final class Part {
     final ImmutableList<Line> lines;
     int next;
@@ -57,16 +57,16 @@ public final class TraceMerge {
   /**
    * A step or a fault.
    *
-   * @param awaits the message that led to it
-   * @param sends messages by their IDs
+   * @param awaits the id of the message that caused the step
+   * @param sends the ids of the messages that the step sends
    */
   private record Line(String text, Optional<String> awaits, ImmutableList<String> sends) {}
 
   /**
-   * The lines of one trace that has the steps and faults of {@code traces}.
+   * Merges the steps and faults of {@code traces} into the lines of one trace.
    *
-   * @param traces each the lines of a trace, with its header
-   * @throws JsonException if a line is not JSON, or no object
+   * @param traces the lines of each trace, including its header
+   * @throws JsonException if a line is not a JSON object
    */
   public static ImmutableList<String> merge(List<? extends List<String>> traces)
       throws JsonException {
@@ -139,7 +139,7 @@ public final class TraceMerge {
     }
   }
 
-  /** Whose turn it is: of those that wait for nothing, the one that is the least far. */
+  /** The trace to continue with: the least advanced trace that waits for no message. */
   private Optional<Part> next() {
     Optional<Part> ready = Optional.empty();
     Optional<Part> waiting = Optional.empty();
@@ -186,7 +186,7 @@ public final class TraceMerge {
     sent.addAll(line.sends());
   }
 
-  /** The first header, with the nodes and the specifications of all. */
+  /** The first header, with the nodes and the specifications of all headers. */
   private static Json.Members header(List<Json.Members> headers) {
     Set<String> nodes = new TreeSet<>();
     Set<String> specs = new TreeSet<>();

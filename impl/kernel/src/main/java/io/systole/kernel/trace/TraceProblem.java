@@ -1,9 +1,9 @@
 package io.systole.kernel.trace;
 
 /**
- * Why a trace is not one that a run wrote.
+ * A reason why a trace cannot have been written by a correct run.
  *
- * @param line in the file, from 1
+ * @param line the line in the file, from 1
  */
 public record TraceProblem(Kind kind, long line, String detail) {
 
@@ -13,27 +13,27 @@ public record TraceProblem(Kind kind, long line, String detail) {
     TRUNCATED,
     /** A line is not JSON. */
     NOT_JSON,
-    /** The header is not there, or is of a version that this code does not read. */
+    /** The header is missing, or has a version that this code does not read. */
     BAD_HEADER,
     /** A line lacks a field, or a field is of the wrong kind. */
     BAD_SHAPE,
-    /** {@code i} does not count the lines: some are gone, added or out of their order. */
+    /** {@code i} is not consecutive: lines are missing, added or out of order. */
     BROKEN_INDEX,
-    /** {@code seq} does not count a machine's steps. */
+    /** {@code seq} is not consecutive over a machine's steps. */
     BROKEN_SEQUENCE,
-    /** A step begins in another state than the one before it ended in. */
+    /** A step does not begin in the state in which the previous step ended. */
     BROKEN_CHAIN,
-    /** A state, or a step, is not the one that its digest stands for. */
+    /** A state or a step does not match its digest. */
     WRONG_DIGEST,
     /** A refused step has changed the state or had effects. */
     REFUSAL_WITH_EFFECT,
-    /** A message was received that no step before had sent. */
+    /** A message was received that no earlier step had sent. */
     UNKNOWN_MESSAGE,
-    /** Two steps sent one message. */
+    /** Two steps sent a message with the same id. */
     MESSAGE_SENT_TWICE,
-    /** The specification takes another step from this state and event. */
+    /** The specification takes a different step from this state and event. */
     NOT_AS_SPECIFIED,
-    /** A machine receives another value than the one that was sent to it. */
+    /** A machine received a value that differs from the value sent. */
     NOT_AS_SENT,
     /** The steps of the run together break a promise. */
     BROKEN_PROMISE

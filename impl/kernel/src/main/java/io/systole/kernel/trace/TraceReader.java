@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads a trace and checks what can be checked without a specification: the shape of each line,
- * that no line is gone or changed, that each machine's steps form a chain of states, and that no
- * message came from nowhere.
+ * Reads a trace and runs the checks that need no specification: each line has the right shape, no
+ * line is missing or changed, each machine's steps form a chain of states, and each received
+ * message was sent.
  */
 public final class TraceReader {
 
-  /** Further problems would add no information. */
+  /** The most problems that are reported. Further problems would add no information. */
   public static final int MAX_PROBLEMS = 100;
 
   private final List<TraceProblem> problems = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class TraceReader {
 
   private record Last(String seq, String post, boolean sealed) {}
 
-  /** Checks the lines of one trace, given without their ends. */
+  /** Checks the lines of one trace, given without line terminators. */
   public static TraceReport read(Iterable<String> lines) {
     return new TraceReader().readAll(lines.iterator());
   }
@@ -144,7 +144,7 @@ public final class TraceReader {
     }
   }
 
-  /** The index is left out, since it changes when traces are merged. */
+  /** Checks the digest of a whole step, without the index, which changes in a merge. */
   private void checkWhole(String who, Json.Members step) {
     String actual =
         Canonical.digest(
@@ -164,7 +164,7 @@ public final class TraceReader {
       for (Json send : sends) {
         String message = Canonical.json(send);
         sent.add(message.substring(1, message.length() - 1));
-        // Two processes of a node that started in one millisecond may use one name each.
+        // Two processes of a node that started in the same millisecond may use the same message id.
         if (!senders.add(text(step, "machine") + " " + message)) {
           problem(Kind.MESSAGE_SENT_TWICE, message);
         }

@@ -5,10 +5,10 @@ import com.google.common.collect.ImmutableMap;
 import java.util.regex.Pattern;
 
 /**
- * The fields of a line, as {@code traces/trace.schema.json} has them.
+ * The fields of a line, as defined in {@code traces/trace.schema.json}.
  *
- * @param fields what each has to be
- * @param optional those that may be missing
+ * @param fields the required type of each field
+ * @param optional the fields that may be missing
  */
 record TraceShape(ImmutableMap<String, Kind> fields, ImmutableList<String> optional) {
 

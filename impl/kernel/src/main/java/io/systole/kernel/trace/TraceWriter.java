@@ -20,15 +20,15 @@ public final class TraceWriter implements Trace {
   private final Map<String, Last> last = new TreeMap<>();
   private long index;
 
-  /** Writes the header; {@code lines} gets each line without its end. */
+  /** Writes the header. {@code lines} receives each line without a line terminator. */
   public TraceWriter(TraceHeader header, Consumer<String> lines) {
     this(header, lines, UnaryOperator.identity());
   }
 
   /**
-   * As above, without what is not for the readers of the trace. Digests are of what is shown.
+   * Writes the header of a trace that hides some values. Digests cover the written values.
    *
-   * @param shown what is written in the place of a value, at any depth
+   * @param shown a function that replaces a value before it is written, at any depth
    */
   public TraceWriter(TraceHeader header, Consumer<String> lines, UnaryOperator<Object> shown) {
     this.lines = lines;
@@ -36,7 +36,7 @@ public final class TraceWriter implements Trace {
     lines.accept(Canonical.json(header));
   }
 
-  /** The state that a machine was left in, so that the next step need not digest it again. */
+  /** A machine's last state and its digest, so that the next step need not compute it again. */
   private record Last(Object state, String digest) {}
 
   @Override
@@ -113,7 +113,7 @@ public final class TraceWriter implements Trace {
     return ids.stream().map(MessageId::toString).collect(ImmutableList.toImmutableList());
   }
 
-  /** Identity is enough to save a digest, and comparing two states costs as much as one. */
+  /** Compares by identity, because comparing two states costs as much as a digest. */
   @SuppressWarnings("ReferenceEquality")
   private static boolean isSame(Object one, Object other) {
     return one == other;
