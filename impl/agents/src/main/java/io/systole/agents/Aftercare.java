@@ -21,12 +21,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Explains the timeout of one run, and sweeps after its failure. A file in {@code /proc} can hang
- * together with its process, so another thread reads them.
+ * Explains the timeout of an agent, and kills its remaining processes after a failure. A file in
+ * {@code /proc} can hang together with its process, so another thread reads these files.
  */
 final class Aftercare {
 
-  /** The longest time by which the description of its processes delays the kill of an agent. */
+  /** The longest time by which describing an agent's processes may delay their kill. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private static final Executor READERS = Threads.pool("aftercare", 0);
@@ -36,7 +36,7 @@ final class Aftercare {
   private final ProcessGroups groups;
   private Aftermath aftermath = Aftermath.NONE;
 
-  /** The kill of their parents hides the processes that have left the session. */
+  /** Recorded before the kill, which hides the descendants that have left the session. */
   private List<ProcessHandle> seen = List.of();
 
   Aftercare(Command command, long leader, ProcessGroups groups) {
@@ -47,7 +47,7 @@ final class Aftercare {
 
   private record Look(List<ProcessHandle> processes, Aftermath aftermath) {}
 
-  /** The timeout has passed. */
+  /** Describes the agent's processes when its timeout has passed. */
   void beforeKill() throws InterruptedException {
     if (wants(Care.EXPLAIN)) {
       Look look =
@@ -65,7 +65,7 @@ final class Aftercare {
     }
   }
 
-  /** The result with its aftermath. */
+  /** Kills the remaining processes if that is requested, and adds the findings to the result. */
   CommandResult after(CommandResult result) throws InterruptedException {
     boolean failed = result.ending() == Ending.TIMED_OUT || result.exitCode() != 0;
     String survivors =

@@ -8,15 +8,14 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * One operation of a resource, as its agent is to be asked for it.
+ * The input for one call of a resource agent.
  *
- * @param agent which agent
  * @param resource the resource's id, without the number of an anonymous clone's instance
  * @param action {@code start}, {@code monitor}, ...
- * @param parameters what the agent finds as {@code OCF_RESKEY_*}, the {@code CRM_meta_*} included
- * @param limits when it is ended, and how much of its output is kept
- * @param mark put into the environment as {@link #MARK} if not empty, so that its processes can be
- *     found when whoever started them is gone
+ * @param parameters the agent's variables {@code OCF_RESKEY_*}, including {@code CRM_meta_*}
+ * @param limits the timeout, and the amount of output that is kept
+ * @param mark the value of the variable {@link #MARK}, or empty for none. It identifies the call's
+ *     processes after the process that started them has ended
  */
 public record AgentCall(
     AgentName agent,
@@ -29,12 +28,12 @@ public record AgentCall(
   /** The environment variable that identifies the call to which a process belongs. */
   public static final String MARK = "SYSTOLE_CALL";
 
-  /** The parameter that marks the call of a preview. Commands then leave the cluster alone. */
+  /** Marks the call of a preview. Commands that the agent runs leave the cluster unchanged. */
   public static final String PREVIEW = "CRM_meta_preview";
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,200}");
 
-  /** The beginning of the name of a resource's file. It is safe for any id. */
+  /** The base name of a resource's files: its id, or a hash if the id is no safe file name. */
   public static String fileName(String resource) {
     return PLAIN_NAME.matcher(resource).matches()
         ? resource
@@ -55,7 +54,6 @@ public record AgentCall(
     return parameters.containsKey(PREVIEW);
   }
 
-  /** The kind of the action. */
   public Task task() {
     return Task.of(action);
   }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class AgentEnvironment {
 
-  /** Without a facility, agents do not log to syslog, where no secret would be hidden. */
+  /** The log facility is "none": in syslog, the secrets in an agent's lines would be visible. */
   private static final ImmutableSortedMap<String, String> DEFAULTS =
       ImmutableSortedMap.of(
           "HA_LOGFACILITY", "none",
@@ -36,7 +36,7 @@ final class AgentEnvironment {
     return with(ImmutableSortedMap.of(AgentLogFile.VARIABLE, "/dev/stderr"), settings);
   }
 
-  /** This exact name switches off the built-in timeouts of the fence agents' library. */
+  /** This exact service name switches off the built-in timeouts of the fence agents' library. */
   static ImmutableSortedMap<String, String> ofFenceAgents(AgentSettings settings) {
     return with(ImmutableSortedMap.of("PCMK_service", "pacemaker-fenced"), settings);
   }

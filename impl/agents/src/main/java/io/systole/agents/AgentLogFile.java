@@ -21,7 +21,7 @@ import java.util.Optional;
 public final class AgentLogFile {
   static final String VARIABLE = "HA_LOGFILE";
 
-  /** A longer file is emptied by {@link #trim}. */
+  /** {@link #trim} empties a log file that is longer than this. */
   static final int MAX_BYTES = 1 << 20;
 
   private static final String PREVIEW = ":preview";
@@ -33,14 +33,14 @@ public final class AgentLogFile {
   }
 
   /**
-   * The file of a call. A preview runs beside the monitors of its resource and has other secrets,
-   * so they must not take each other's lines.
+   * The log file of a call. A preview gets its own file: it runs beside the monitors of its
+   * resource and has other secrets, so their lines must not be mixed.
    */
   static Optional<AgentLogFile> of(Path folder, AgentCall call) {
     return of(folder, call.resource() + (call.isPreview() ? PREVIEW : ""));
   }
 
-  /** Empty if this user can't have the folder. Its parent is not created. */
+  /** A resource's log file; empty if the folder is unusable. Creates no parent folders. */
   static Optional<AgentLogFile> of(Path folder, String resource) {
     if (!Files.isWritable(folder)) {
       try {
@@ -48,7 +48,7 @@ public final class AgentLogFile {
             folder,
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       } catch (IOException e) {
-        // Another operation may just have made it.
+        // Another operation may just have created the folder.
         if (!Files.isWritable(folder)) {
           return Optional.empty();
         }
@@ -76,8 +76,8 @@ public final class AgentLogFile {
   }
 
   /**
-   * Adds the logged lines to the standard error of an operation. The last line of that explains a
-   * failure, so they come last only if they end with an error.
+   * Adds the logged lines to the standard error of an operation. The last line of standard error
+   * explains a failure, so the logged lines come last only if they end with an error.
    */
   CommandResult movedInto(CommandResult result, String action) {
     if (!Files.exists(file)) {
@@ -102,7 +102,7 @@ public final class AgentLogFile {
         result.output(), new Output(text, logged.dropped() + result.errors().dropped()));
   }
 
-  /** The file of an active resource stays, since a child may hold it open. */
+  /** Reads and empties the file. Deletes it unless {@code active}: a child may hold it open. */
   Output take(boolean active, int keptBytes) {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

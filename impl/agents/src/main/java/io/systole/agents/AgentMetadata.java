@@ -11,12 +11,11 @@ import java.util.Optional;
 /**
  * The metadata of an agent.
  *
- * @param name the agent's name
- * @param version of the agent
- * @param ocfVersion of the standard that it follows, or empty
- * @param description in one line, or empty
- * @param parameters in its order
- * @param actions in its order; one name may come several times, with different intervals or roles
+ * @param version the agent's version
+ * @param ocfVersion the version of the OCF standard that the agent follows, or empty
+ * @param description a description in one line, or empty
+ * @param parameters the parameters, in the agent's order
+ * @param actions the actions, in the agent's order; a name may repeat with other intervals or roles
  */
 public record AgentMetadata(
     String name,
@@ -29,13 +28,11 @@ public record AgentMetadata(
   /**
    * One parameter.
    *
-   * @param required whether there is no running without it
-   * @param uniqueGroup parameters of one group have together a value that no other resource has;
-   *     empty if it is in none
+   * @param uniqueGroup the group of parameters whose combined values no other resource may have, or
+   *     empty
    * @param reloadable whether a change needs no restart
-   * @param type of the content, such as {@code string}
-   * @param defaultValue if the agent has one
-   * @param description in one line, or empty
+   * @param type the type of the value, such as {@code string}
+   * @param description a description in one line, or empty
    */
   public record Parameter(
       String name,
@@ -49,11 +46,11 @@ public record AgentMetadata(
   /**
    * One action.
    *
-   * @param timeout as the agent writes it, such as {@code 20s}, or empty
-   * @param interval as the agent writes it, or empty
-   * @param role of which it is the monitor, or empty
-   * @param automatic of a fence agent's {@code on}: to be done when a node joins (unfencing)
-   * @param onTarget of a fence agent: to be run on the very node that it is about
+   * @param timeout the timeout as the agent writes it, such as {@code 20s}, or empty
+   * @param interval the interval as the agent writes it, or empty
+   * @param role the resource role that a monitor is for, or empty
+   * @param automatic whether a fence agent's {@code on} must run when a node joins (unfencing)
+   * @param onTarget whether a fence agent must run the action on the target node itself
    */
   public record Action(
       String name,
@@ -64,9 +61,9 @@ public record AgentMetadata(
       boolean onTarget) {}
 
   /**
-   * Understands the output of {@code meta-data}.
+   * Parses the output of {@code meta-data}.
    *
-   * @throws XmlException if it is no XML, or not a {@code resource-agent}
+   * @throws XmlException if the output is no XML, or not a {@code resource-agent}
    */
   public static AgentMetadata parse(String document) throws XmlException {
     Element root = Xml.parse(withoutDocumentType(document));
@@ -90,19 +87,17 @@ public record AgentMetadata(
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** Whether the agent has a parameter of that name. */
   public boolean hasParameter(String parameter) {
     return parameters.stream().anyMatch(p -> p.name().equals(parameter));
   }
 
-  /** Whether the agent has an action of that name. */
   public boolean hasAction(String action) {
     return actions.stream().anyMatch(a -> a.name().equals(action));
   }
 
   /**
-   * The action by which the agent takes new parameters while its resource runs, if it can. Since
-   * OCF 1.1 {@code reload} is about the service's own configuration.
+   * The action that gives new parameters to a running resource, if the agent has such an action.
+   * Since OCF 1.1, {@code reload} only reloads the service's own configuration.
    */
   public Optional<String> reloadAction() {
     boolean old = ocfVersion.isEmpty() || ocfVersion.equals("1.0") || ocfVersion.startsWith("0");
@@ -159,8 +154,8 @@ public record AgentMetadata(
   }
 
   /**
-   * Many agents name a document type that defines nothing. Documents with one are refused
-   * everywhere else, so it is taken off here, and only if it is of that simple kind.
+   * Removes a {@code DOCTYPE} that defines nothing. Many agents print such a declaration, and the
+   * XML parser refuses every document that has a {@code DOCTYPE}.
    */
   static String withoutDocumentType(String document) {
     String xml = document.strip();

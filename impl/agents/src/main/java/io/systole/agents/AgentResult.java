@@ -8,13 +8,12 @@ import java.util.Arrays;
  * The result of an operation.
  *
  * @param status whether the agent ran to its end
- * @param exitCode the agent's exit code, see {@link OcfExitCode}; codes outside of that list may
- *     come
+ * @param exitCode the agent's exit code, which may also be outside of {@link OcfExitCode}
  * @param reason the cause of a failure, for the administrator, or empty
  * @param output the agent's standard output
  * @param errors the agent's standard error
- * @param took how long it ran
- * @param report after a timeout, lines with its processes and the node's pressure; else empty
+ * @param took the agent's run time
+ * @param report after a timeout, the agent's processes and the node's resource pressure; else empty
  */
 public record AgentResult(
     OperationStatus status,
@@ -46,22 +45,19 @@ public record AgentResult(
     return status == OperationStatus.DONE && exitCode == OcfExitCode.OK.code();
   }
 
-  /** The same result with another reason. */
   public AgentResult withReason(String newReason) {
     return new AgentResult(status, exitCode, newReason, output, errors, took, report);
   }
 
-  /** The same result with another status. */
   public AgentResult withStatus(OperationStatus newStatus) {
     return new AgentResult(newStatus, exitCode, reason, output, errors, took, report);
   }
 
-  /** The same result without its standard output. */
   public AgentResult withoutOutput() {
     return new AgentResult(status, exitCode, reason, Output.NONE, errors, took, report);
   }
 
-  /** The same result, with its report at the end of its standard error. */
+  /** A copy with the timeout report moved to the end of the standard error. */
   public AgentResult withReportInErrors() {
     if (report.isEmpty()) {
       return this;
@@ -72,8 +68,8 @@ public record AgentResult(
   }
 
   /**
-   * The result of an operation that has failed. Most agents give no exit reason, so the last line
-   * of their standard error takes its place. After a timeout it shows how far the agent came.
+   * Adds a reason to a failed result. Most agents give no exit reason, so the last line of standard
+   * error is used. After a timeout, that line shows how far the agent came.
    */
   public AgentResult explained() {
     String last = PlainText.line(AgentResults.message(errors.lastLine()));
@@ -83,7 +79,7 @@ public record AgentResult(
     return withReason(reason.isEmpty() ? last : reason + "; its last line: " + last);
   }
 
-  /** A result of the CIB in words, such as "not installed" or "timed out". */
+  /** Describes the result codes of the CIB in words, such as "not installed" or "timed out". */
   public static String describe(int opStatus, int exitCode) {
     return Arrays.stream(OperationStatus.values())
         .filter(status -> status.code() == opStatus && status != OperationStatus.DONE)

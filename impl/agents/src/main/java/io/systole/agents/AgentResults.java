@@ -14,29 +14,29 @@ final class AgentResults {
    */
   static final String EXIT_REASON_PREFIX = "ocf-exit-reason:";
 
-  /** Most characters of a reason: each node keeps it with the history of the resource. */
+  /** The most characters of an exit reason. Each node stores it in the resource's history. */
   static final int MAX_REASON = 4096;
 
-  /** Signals other than those for real time; a shell adds them to 128. */
+  /** The highest signal that is no real-time signal. A shell exits with 128 plus the signal. */
   private static final int LAST_SIGNAL = 31;
 
   /** The prefixes of error messages from the programs that start an agent. */
   private static final ImmutableList<String> STARTERS =
       ImmutableList.of("setsid: ", "setpriv: ", "prlimit: failed to execute");
 
-  /** How they end when they cannot run the program: not found, and all else. */
+  /** The exit code of these starters for a program that exists but cannot be run. */
   private static final int CANNOT_RUN = 126;
 
   private static final int NOT_FOUND = 127;
 
-  /** All before the level, in a line of the shell library or the Python library of OCF agents. */
+  /** Matches the text before the log level, in a line of the OCF shell or Python library. */
   private static final Pattern LOG_PREFIX =
       Pattern.compile(
           "^.{0,300}?\\[\\d+\\]:\\s.{0,40}?(?=(CRIT|CRITICAL|ERROR|WARNING|INFO|DEBUG): )");
 
   private AgentResults() {}
 
-  /** A failure whose processes go on is a hard one, so that no second try runs beside them. */
+  /** A failure with surviving processes is a hard error, so that no retry runs beside them. */
   static AgentResult of(CommandResult command, String what) {
     AgentResult plain = ended(command, what);
     CommandResult.Aftermath aftermath = command.aftermath();

@@ -3,7 +3,7 @@ package io.systole.agents;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An agent at work, or one that has ended. Safe to use from any thread. */
+/** A call of an agent that is running or has ended. Safe to use from any thread. */
 public final class AgentRun {
 
   private final CompletableFuture<AgentResult> result;
@@ -15,7 +15,7 @@ public final class AgentRun {
     this(result, cancel, Optional.empty());
   }
 
-  /** A run whose timeout is longer by its {@code pauses}. */
+  /** A run whose timeout is extended by the length of its {@code pauses}. */
   public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel, Optional<Pauses> pauses) {
     this.result = result;
     this.cancel = cancel;
@@ -27,7 +27,7 @@ public final class AgentRun {
     return pauses;
   }
 
-  /** The same run, whose result comes after an action. */
+  /** This run, with a result that completes only after {@code action} has run. */
   public AgentRun followedBy(Runnable action) {
     return new AgentRun(result.whenComplete((_, _) -> action.run()), cancel, pauses);
   }
@@ -42,7 +42,7 @@ public final class AgentRun {
   }
 
   /**
-   * Kills the agent and all that is in its process group. The result comes as {@link
+   * Kills the agent's whole process group. The result has the status {@link
    * OperationStatus#CANCELLED}, unless the agent had ended before.
    */
   public void cancel() {

@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Runs resource agents as the outside world expects to be run. Whatever is wrong with a call (an
- * agent that is not there, a class that is not supported, a name that leads out of the folder of
- * agents) comes back as a result. Safe to use from any thread.
+ * Runs resource agents by their standard calling conventions. Every fault of a call (a missing
+ * agent, an unsupported class, a name that leads out of the folder of agents) is returned as a
+ * result. Safe to use from any thread.
  *
  * <p>Source: OCF Resource Agent API 1.1.
  */
@@ -31,7 +31,7 @@ public final class AgentRunner {
   private final ImmutableSortedMap<String, String> ocfEnvironment;
   private final RecentLaunches launches = new RecentLaunches();
 
-  /** The resource that stands for the connection to a remote node. */
+  /** The agent name of a resource that is the connection to a remote node. */
   private static final AgentName REMOTE = AgentName.ocf("pacemaker", "remote");
 
   public AgentRunner(AgentSettings settings) {
@@ -68,7 +68,7 @@ public final class AgentRunner {
     };
   }
 
-  /** The unit of systemd that an agent stands for. Pacemaker too prefers a script to a unit. */
+  /** The systemd unit of an agent. As in Pacemaker, {@code service} prefers an init script. */
   public Optional<String> unit(AgentName agent) {
     return ResourceClass.of(agent.standard())
         .filter(kind ->
@@ -96,9 +96,9 @@ public final class AgentRunner {
   }
 
   /**
-   * The same as the agent prints it.
+   * Returns the metadata of an agent as XML text.
    *
-   * @throws AgentException if it does not
+   * @throws AgentException if the agent does not return its metadata
    */
   public String metadataText(AgentName agent) throws AgentException {
     if (agent.isFenceDevice()) {
@@ -120,9 +120,9 @@ public final class AgentRunner {
   }
 
   /**
-   * The connection to a remote node is no program. There is none yet, so nothing can be started,
-   * and nothing is left to stop. A stop that failed would have the cluster fence the node that
-   * should connect, then the next one, although none of them is at fault.
+   * Handles a remote node's connection resource, which has no program. This class makes no
+   * connections, so a start fails and a stop succeeds. A failed stop would have the cluster fence
+   * the node that should connect, and then the next node, although no node is at fault.
    */
   private AgentRun startConnection(AgentCall call) {
     return switch (call.action()) {

@@ -16,10 +16,10 @@ import java.util.TreeMap;
  * @param ocfRoots folders with {@code resource.d/PROVIDER/TYPE}, searched in order; the first is
  *     {@code OCF_ROOT} for agents of our own
  * @param fenceFolders folders with {@code fence_TYPE}, searched in order
- * @param environment given to every agent beside what its kind prescribes
- * @param services where the node's own services are found
- * @param logs the folder of the {@link AgentLogFile log files} of OCF agents; without one they log
- *     to standard error
+ * @param environment the variables that every agent receives, beside those of its class
+ * @param services the locations of the node's init scripts and of systemd
+ * @param logs the folder of the {@link AgentLogFile log files} of OCF agents; if empty, the agents
+ *     log to standard error
  */
 public record AgentSettings(
     Path own,
@@ -41,7 +41,7 @@ public record AgentSettings(
     }
   }
 
-  /** Agents that log to standard error. */
+  /** Settings with which agents log to standard error. */
   public AgentSettings(
       Path own,
       ImmutableList<Path> ocfRoots,
@@ -51,7 +51,7 @@ public record AgentSettings(
     this(own, ocfRoots, fenceFolders, environment, services, Optional.empty());
   }
 
-  /** Agents alone, on a node whose own services are left alone. */
+  /** Settings without access to the node's init scripts and systemd units. */
   public AgentSettings(
       Path own,
       ImmutableList<Path> ocfRoots,
@@ -68,7 +68,7 @@ public record AgentSettings(
         own, ocfRoots, fenceFolders, ImmutableSortedMap.copyOfSorted(all), services, logs);
   }
 
-  /** Pacemaker's folders of agents and ours, and nothing special in the environment. */
+  /** Settings with Pacemaker's and Systole's folders of agents, and no additional variables. */
   public static AgentSettings standard(Path own) {
     return new AgentSettings(
         own, ImmutableList.of(OCF_ROOT), ImmutableList.of(FENCE_FOLDER), ImmutableSortedMap.of());

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** Runs alert agents. They receive all input as environment variables. */
 public final class AlertAgents {
 
-  /** Becomes another user, without a session or a password. */
+  /** The program that runs a command as another user, without a session or a password. */
   private static final String SETPRIV = "/usr/bin/setpriv";
 
   /** The error message of {@link #SETPRIV} for an unknown user or group. */
@@ -32,9 +32,9 @@ public final class AlertAgents {
   public record Account(String user, String group) {}
 
   /**
-   * Agents of a node.
+   * Creates the runner of a node's alert agents.
    *
-   * @param account whose rights they have; empty for those of this process
+   * @param account the account under which the agents run; empty for the account of this process
    */
   public AlertAgents(AgentSettings settings, CommandRunner commands, Optional<Account> account) {
     this.settings = settings;
@@ -45,9 +45,9 @@ public final class AlertAgents {
   /**
    * Starts an agent and returns at once.
    *
-   * @param program its absolute path
-   * @param environment added to what all agents of the node find
-   * @param timeout after which the agent and all that it has started are killed
+   * @param program the agent's absolute path
+   * @param environment variables in addition to those that all agents of the node receive
+   * @param timeout the time after which the agent and its child processes are killed
    */
   public AgentRun start(
       String program, ImmutableSortedMap<String, String> environment, Duration timeout) {

@@ -12,9 +12,9 @@ import java.util.Locale;
  * A program to be run in a process group of its own.
  *
  * @param argv the program's path and its arguments
- * @param environment added to what agents inherit, see {@link CommandRunner}
- * @param input all that it finds on its standard input
- * @param limits when it is ended, and how much of its output is kept
+ * @param environment variables in addition to the inherited ones, see {@link CommandRunner}
+ * @param input the program's whole standard input
+ * @param limits the timeout, and the amount of output that is kept
  */
 public record Command(
     ImmutableList<String> argv,
@@ -30,14 +30,14 @@ public record Command(
   /** Bytes of each output stream that are kept with a result. */
   public static final int KEPT_OUTPUT_BYTES = 65_536;
 
-  /** Bytes of an agent's description that are read. */
+  /** The most bytes of an agent's metadata that are read. */
   public static final int METADATA_BYTES = 1 << 20;
 
   /**
    * Limits the run time of a command and the output that is kept.
    *
-   * @param timeout after which the whole process group is killed
-   * @param keptBytes of each of its output streams
+   * @param timeout the time after which the whole process group is killed
+   * @param keptBytes the number of bytes that are kept of each output stream
    */
   public record Limits(Duration timeout, int keptBytes, ImmutableSet<Care> care) {
 
@@ -60,15 +60,15 @@ public record Command(
     }
   }
 
-  /** Work that a run costs only on request. */
+  /** Optional diagnosis and cleanup for a command. Each is done only on request. */
   public enum Care {
-    /** At its timeout, its processes are described before they are killed. */
+    /** At the timeout, the command's processes are described before they are killed. */
     EXPLAIN,
 
-    /** After a failure, all its processes are killed and awaited. */
+    /** After a failure, all processes of the command are killed and awaited. */
     SWEEP,
 
-    /** An OCF agent in shell has its trace in place of its standard output. */
+    /** An OCF agent that is a shell script is traced. The trace replaces its standard output. */
     TRACE
   }
 

@@ -5,12 +5,11 @@ import java.time.Duration;
 /**
  * How a command ended.
  *
- * @param ending why it ended
- * @param exitCode as the shell counts: 128 and the signal's number for a process that was killed;
- *     meaningful only if it exited
- * @param output what it wrote to its standard output
- * @param errors what it wrote to its standard error
- * @param took from start to end
+ * @param exitCode the exit code, which is 128 plus the signal's number for a killed process;
+ *     meaningful only if the command exited
+ * @param output the command's standard output
+ * @param errors the command's standard error
+ * @param took the command's run time
  */
 public record CommandResult(
     Ending ending, int exitCode, Output output, Output errors, Duration took, Aftermath aftermath) {
@@ -26,9 +25,9 @@ public record CommandResult(
   /**
    * The findings of {@link Command.Care}. Each text may be empty.
    *
-   * @param cause of a timeout, such as "psql waited 58 s for the disk"
-   * @param report lines with the processes and the pressure at the timeout
-   * @param survivors the processes that a sweep has not ended
+   * @param cause the cause of a timeout, such as "psql waited 58 s for the disk"
+   * @param report lines with the processes and the node's resource pressure at the timeout
+   * @param survivors the processes that still exist after the kill of all remaining processes
    */
   public record Aftermath(String cause, String report, String survivors) {
     static final Aftermath NONE = new Aftermath("", "", "");
@@ -36,16 +35,16 @@ public record CommandResult(
 
   /** Why a command ended. */
   public enum Ending {
-    /** By itself, or by a signal of somebody else. */
+    /** The command ended by itself, or by a signal from another process. */
     EXITED,
 
-    /** Its time was over. */
+    /** The command was killed at its timeout. */
     TIMED_OUT,
 
-    /** Whoever had started it wanted it to end. */
+    /** The caller cancelled the command. */
     CANCELLED,
 
-    /** It never began; {@link CommandResult#errors} has the reason. */
+    /** The command never began; {@link CommandResult#errors} has the reason. */
     NOT_STARTED
   }
 }

@@ -31,25 +31,25 @@ public final class CommandRunner {
   /** Makes the program the leader of a new session; its process id is then the group's. */
   private static final String SETSID = "/usr/bin/setsid";
 
-  /** Where programs are that an agent calls, unless its environment names other places. */
+  /** The search path of agents, unless their configured environment has another. */
   public static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  /** In the C locale tools print what agents look for. UTF-8 keeps all letters in names. */
+  /** Agents parse the output of tools in the C locale. UTF-8 keeps all letters in names. */
   private static final String LOCALE = "C.UTF-8";
 
   /** The environment variables that every program receives. */
   private static final ImmutableMap<String, String> COMMON = common();
 
-  /** How long a killed process may take to be gone before it is no longer waited for. */
+  /** The longest wait for a killed process to disappear. */
   private static final Duration KILL_GRACE = Duration.ofSeconds(5);
 
-  /** Most agents have ended by then, and have written less than a pipe holds. */
+  /** The wait before output is first read. Most agents end sooner, without filling a pipe. */
   private static final long FIRST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long SHORTEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long LONGEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** A thread for each running program. A virtual one costs each call more processor time. */
+  /** A platform thread per running program. Virtual threads cost more processor time per call. */
   private static final Executor WATCHERS = Threads.pool("command", 0);
 
   private final ProcessGroups groups;
@@ -67,7 +67,7 @@ public final class CommandRunner {
     this.nanos = nanos;
   }
 
-  /** A runner whose first start takes longer, and each further one much less. */
+  /** A runner that calls posix_spawn: its first start is slower, later starts are much faster. */
   public static CommandRunner forManyStarts(ProcessGroups groups) {
     return new CommandRunner(groups, /* direct= */ true, System::nanoTime);
   }
@@ -82,7 +82,7 @@ public final class CommandRunner {
       this.command = command;
     }
 
-    /** Empty if the direct way is not possible, or has failed. */
+    /** Starts the command with posix_spawn; empty if that is not possible, or has failed. */
     private Optional<Process> startDirectly() throws IOException {
       if (spawn.isEmpty() && command.input().isEmpty()) {
         spawn = Spawn.of(ordinary(command.argv()), environment(command));
@@ -115,7 +115,7 @@ public final class CommandRunner {
     long started = nanos.getAsLong();
     try {
       Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
-      // The way through setsid also runs a script without #!, and names the cause of a failure.
+      // The fallback, setsid, also runs a script without #!, and names the cause of a failure.
       Process process = spawned.isPresent() ? spawned.get() : builder(launch.command).start();
       run.started(process);
       return carryOut(launch.command, run, process, started);
@@ -172,7 +172,7 @@ public final class CommandRunner {
         .buildKeepingLast();
   }
 
-  /** A program that ends without reading its input is judged by its exit code, not by that. */
+  /** Writes the standard input. A program that ends without reading it has not thereby failed. */
   private static void give(Process process, String input) {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input.getBytes(StandardCharsets.UTF_8));
@@ -212,7 +212,7 @@ public final class CommandRunner {
     CommandResult until(Command command, CommandRun run) throws IOException, InterruptedException {
       Duration timeout = command.limits().timeout();
       Aftercare care = new Aftercare(command, process.pid(), groups);
-      // A configured timeout may be longer than a long has nanoseconds.
+      // A configured timeout may overflow a long of nanoseconds.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
       long look = Math.min(FIRST_LOOK_NANOS, deadline - started);
       long paused = 0;

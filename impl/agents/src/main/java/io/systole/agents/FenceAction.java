@@ -8,13 +8,13 @@ public enum FenceAction {
   ON("on"),
   REBOOT("reboot"),
 
-  /** Whether one node's plug has power: exit code 0 for yes, 2 for no. */
+  /** Asks whether the target's plug has power: exit code 0 for yes, 2 for no. */
   STATUS("status"),
 
-  /** Whether the device itself can be reached. */
+  /** Checks that the device itself can be reached. */
   MONITOR("monitor"),
 
-  /** Which nodes the device can fence. */
+  /** Lists the nodes that the device can fence. */
   LIST("list"),
   VALIDATE("validate-all");
 
@@ -34,7 +34,7 @@ public enum FenceAction {
     return Optional.empty();
   }
 
-  /** Whether it is about one node. */
+  /** Whether the action needs a target node. */
   public boolean hasTarget() {
     return switch (this) {
       case OFF, ON, REBOOT, STATUS -> true;
@@ -42,7 +42,7 @@ public enum FenceAction {
     };
   }
 
-  /** The name in Pacemaker's parameters, where a dash would not do. */
+  /** The action's name in the parameters {@code pcmk_ACTION_*}, where it cannot have a dash. */
   String parameterName() {
     return this == VALIDATE ? "validate" : value;
   }

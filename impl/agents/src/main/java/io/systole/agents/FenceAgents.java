@@ -30,9 +30,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /**
- * Runs fence agents as the outside world expects to be run: options on standard input, a name and a
- * value a line. {@link FencePlugins} has the differences of Linux-HA's plugins. Whatever is wrong
- * with a call comes back as a result. Safe to use from any thread.
+ * Runs fence agents by their standard calling convention: options on standard input, one name and
+ * value per line. {@link FencePlugins} has the differences of Linux-HA's plugins. Every fault of a
+ * call is returned as a result. Safe to use from any thread.
  *
  * <p>Source: the fence agent API of the fence-agents project.
  */
@@ -41,24 +41,24 @@ public final class FenceAgents {
   private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Agents that read no arguments are asked on standard input. Without an action they would do
-   * their default one, which is a reboot.
+   * Requests the metadata on standard input, for agents that read no arguments. Without an action,
+   * these agents would run their default action, which is a reboot.
    */
   private static final String METADATA_INPUT = "action=metadata\n";
 
   private static final String HOST_ARGUMENT = "pcmk_host_argument";
 
-  /** Each real call has a target, and agents refuse to validate without one. */
+  /** A placeholder for {@code validate-all}, since agents refuse to validate without a target. */
   private static final FenceTarget ANY_TARGET = FenceTarget.named("node1");
 
   private static final String NOT_INSTALLED = "; install it on this node";
 
   private static final String NODE_ID = "nodeid";
 
-  /** The value of a parameter that has the cluster put the target in its place. */
+  /** A parameter value that the cluster replaces with the target. */
   private static final String DYNAMIC = "dynamic";
 
-  /** Configured on a device for the cluster rather than for the agent. */
+  /** Device parameters that the cluster reads, and that are not passed to the agent. */
   private static final ImmutableSet<String> FOR_THE_CLUSTER =
       ImmutableSet.of("action", "crm_feature_set", "provides", "stonith-timeout", "priority");
 
@@ -103,7 +103,7 @@ public final class FenceAgents {
         .build();
   }
 
-  /** The names of all that are installed. */
+  /** The names of all installed fence agents and plugins. */
   public ImmutableSortedSet<String> installed() throws AgentException {
     ImmutableSortedSet.Builder<String> names = ImmutableSortedSet.naturalOrder();
     names.addAll(plugins.installed());
@@ -115,7 +115,7 @@ public final class FenceAgents {
           }
         }
       } catch (IOException | DirectoryIteratorException e) {
-        // A folder that is not there has no agents. Most nodes lack one of them.
+        // A missing folder has no agents. Most nodes lack one of the folders.
       }
     }
     return names.build();
@@ -150,9 +150,7 @@ public final class FenceAgents {
     }
   }
 
-  /**
-   * The metadata for whoever configures a device: what the fencer gives is not required of them.
-   */
+  /** The metadata for administrators: parameters that the fencer supplies are marked optional. */
   String metadataText(String agent) throws AgentException {
     String text =
         askForMetadata(agent, find(agent).orElseThrow(() -> new AgentException(missing(agent))));
@@ -171,7 +169,7 @@ public final class FenceAgents {
             element.children().stream().map(FenceAgents::withOptionalTarget).toList());
   }
 
-  /** Starts what is asked and returns at once; see {@link AgentRun#result}. */
+  /** Starts a fence agent and returns at once; see {@link AgentRun#result}. */
   public AgentRun start(FenceCall call) {
     FenceDevice device = call.device();
     Optional<Path> program = find(device.agent());
@@ -204,14 +202,14 @@ public final class FenceAgents {
     return new AgentRun(attempts.begin(), attempts::cancel);
   }
 
-  /** Runs what is asked to its end. */
+  /** Runs a fence agent to its end. */
   public AgentResult run(FenceCall call) {
     return start(call).result().join();
   }
 
   /**
-   * A fence device seen as a resource: it is started once it answers, and stopping it has nothing
-   * to do. Whether it is started is known to whoever asks, not here.
+   * Runs a resource operation on a fence device. A start succeeds if the device answers, and a stop
+   * does nothing. The caller keeps track of whether the device is started.
    */
   AgentRun startResource(AgentCall call) {
     FenceDevice device = new FenceDevice(call.resource(), call.agent().type(), call.parameters());
@@ -251,7 +249,7 @@ public final class FenceAgents {
     }
   }
 
-  /** The program describes any name below {@code external/}, and fails at it without a reason. */
+  /** Needed as {@code stonith} accepts any name in {@code external/}, then fails with no reason. */
   private void requirePlugin(String agent) throws AgentException {
     if (!plugins.installed().contains(agent)) {
       throw new AgentException(missing(agent));
@@ -354,8 +352,7 @@ public final class FenceAgents {
           : Optional.of(configured);
     }
     ImmutableList<String> known = hostArguments(device.agent());
-    // The two are one parameter to an agent that has both, so one of them must not contradict the
-    // other.
+    // An agent treats "plug" and "port" as one parameter, so they must not contradict each other.
     boolean fixed =
         known.stream()
             .map(device.parameters()::get)
@@ -363,7 +360,7 @@ public final class FenceAgents {
     return fixed ? Optional.empty() : known.stream().findFirst();
   }
 
-  /** The parameters of an agent that name an outlet, the preferred one first. */
+  /** The agent's parameters that name an outlet, in order of preference. */
   private ImmutableList<String> hostArguments(String agent) {
     try {
       AgentMetadata metadata = metadata(agent);
@@ -371,7 +368,7 @@ public final class FenceAgents {
           .filter(metadata::hasParameter)
           .collect(ImmutableList.toImmutableList());
     } catch (AgentException notTold) {
-      // To fence matters more than to know: this is what agents without metadata understand.
+      // The fencing goes on without metadata. Agents that have no metadata understand "port".
       return ImmutableList.of("port");
     }
   }

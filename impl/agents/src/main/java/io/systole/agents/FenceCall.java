@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * One thing to be asked of a fence device.
+ * One request to a fence device.
  *
- * @param target the node it is about, for actions that have one
- * @param timeout of all tries together, unless the device is configured with another
+ * @param target the target node, for actions that need a target
+ * @param timeout the limit for all tries together, unless the device has its own timeout
  */
 public record FenceCall(
     FenceDevice device, FenceAction action, Optional<FenceTarget> target, Duration timeout) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param id the resource's id
  * @param agent the program's name, such as {@code fence_ipmilan}
- * @param parameters as configured: the agent's own, and those for the cluster
+ * @param parameters all configured parameters, both for the agent and for the cluster
  */
 public record FenceDevice(String id, String agent, ImmutableSortedMap<String, String> parameters) {
 
@@ -43,7 +43,7 @@ public record FenceDevice(String id, String agent, ImmutableSortedMap<String, St
     return Math.max(1, Integer.parseInt(value));
   }
 
-  /** A time among the parameters; empty if it is not there or not understood. */
+  /** Parses a parameter as a duration; empty if the parameter is missing or invalid. */
   private Optional<Duration> duration(String name) {
     Matcher time = TIME.matcher(parameters.getOrDefault(name, ""));
     if (!time.matches()) {

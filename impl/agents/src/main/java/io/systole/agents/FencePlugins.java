@@ -26,7 +26,7 @@ final class FencePlugins {
   private static final Pattern NAME = Pattern.compile("(?:external/|rhcs/)?\\w[\\w.-]{0,127}");
   private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The metadata of a plugin has the actions of a resource, and none of these. */
+  /** The fence actions to add to a plugin's metadata, which lists only resource actions. */
   private static final ImmutableList<String> ACTIONS =
       ImmutableList.of("on", "off", "reboot", "list", "validate-all");
 
@@ -77,8 +77,8 @@ final class FencePlugins {
   }
 
   /**
-   * The metadata with the actions of a fence agent. A plugin's {@code status} is that of the device
-   * and not of a node's power, so it is left out.
+   * Adds the actions of a fence agent to a plugin's metadata. Removes {@code status}, which in a
+   * plugin reports the state of the device and not the power of a node.
    */
   static Element withFenceActions(Element metadata) {
     Stream<Element> own =
@@ -94,7 +94,7 @@ final class FencePlugins {
   /**
    * The command for a call.
    *
-   * @param parameters those of the device that are for the plugin
+   * @param parameters the device's parameters that are meant for the plugin
    * @throws IllegalArgumentException if no plugin has the action
    */
   Command command(FenceCall call, Path program, Map<String, String> parameters, Duration timeout) {
@@ -131,9 +131,9 @@ final class FencePlugins {
   }
 
   /**
-   * Most plugins switch their one machine whatever node is named. If a healthy device counted as
-   * knowing a node, it would reset the wrong machine and report a success. So that takes the
-   * administrator's word.
+   * Most plugins switch their only machine, whatever node is named. If a healthy device counted as
+   * able to fence the target, it would reset the wrong machine and report success. So a node's
+   * status is refused unless the administrator has set {@code pcmk_host_check=status}.
    */
   private static ImmutableList<String> status(FenceCall call) {
     boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));

@@ -3,11 +3,11 @@ package io.systole.agents;
 import java.util.OptionalLong;
 
 /**
- * A node that a fence device is asked about.
+ * The target node of a request to a fence device.
  *
  * @param node the node's name in the cluster
- * @param port what the device calls it: an outlet, a virtual machine, or the node's name again
- * @param id the node's number in the cluster, if it has one
+ * @param port the device's name for the node: an outlet, a virtual machine, or the node's name
+ * @param id the node's number in the cluster, if it has a number
  */
 public record FenceTarget(String node, String port, OptionalLong id) {
 

@@ -6,11 +6,10 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 
 /**
- * The output of a fence agent's {@code list}.
+ * Parses the output of a fence agent's {@code list}.
  *
  * <p>Agents print one target per line, several per line, or the number, the name and the state of
- * an outlet. So each word counts as a name. Words that are states, and lines that are complaints,
- * do not.
+ * an outlet. So each word counts as a name, except for states and lines with error messages.
  *
  * <p>Source: the behaviour of Pacemaker's fencer.
  */
@@ -24,7 +23,7 @@ public final class FenceTargetList {
   private static final Splitter WORDS =
       Splitter.on(CharMatcher.whitespace()).omitEmptyStrings().trimResults();
 
-  /** A name ends at the first other character, as in {@code node1(running)}. */
+  /** The characters that end a name, such as the parenthesis in {@code node1(running)}. */
   private static final CharMatcher NOT_OF_A_NAME =
       CharMatcher.inRange('a', 'z')
           .or(CharMatcher.inRange('A', 'Z'))

@@ -11,15 +11,15 @@ import java.util.Map;
 
 /** Chooses the variables that agents inherit from this process. The others may hold secrets. */
 final class InheritedVariables {
-  /** The launcher lists in it the names that the node's unit has set. */
+  /** The variable in which the launcher lists the variables set by the node's systemd unit. */
   private static final String OF_UNIT = "SYSTOLE_AGENT_VARIABLES";
 
   private static final ImmutableSet<String> NAMES = ImmutableSet.of("HOME", "TZ");
 
-  /** Beginnings of names: what the commands read that agents call. */
+  /** Prefixes of inherited variables. The commands that agents call read these variables. */
   private static final ImmutableList<String> FAMILIES = ImmutableList.of("CIB_", "SYSTOLE_");
 
-  /** Names in those families that describe this process alone. */
+  /** Variables that have an inherited prefix, but apply to this process only. */
   private static final ImmutableSet<String> FOR_DAEMONS =
       ImmutableSet.of(
           OrdinaryStanding.OPEN_FILES, OrdinaryStanding.CORE_BYTES, MemoryLock.VARIABLE, OF_UNIT);

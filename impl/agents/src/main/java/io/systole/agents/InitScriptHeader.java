@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * <p>Source: Linux Standard Base Core 5.0, chapter "Comment Conventions for Init Scripts".
  *
- * @param fields by their names, such as {@code Short-Description}
+ * @param fields the header's values by field name, such as {@code Short-Description}
  */
 record InitScriptHeader(ImmutableMap<String, String> fields) {
 
@@ -40,11 +40,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
           Element.of("action", "name", "force-reload", "timeout", "15s"),
           Element.of("action", "name", "monitor", "timeout", "15s", "interval", "15s"));
 
-  /**
-   * Reads the header; a script without one has no fields.
-   *
-   * @param script its whole text
-   */
+  /** Reads the header from the text of a script. A script without a header has no fields. */
   static InitScriptHeader of(String script) {
     Map<String, String> fields = new LinkedHashMap<>();
     boolean inside = false;
@@ -68,7 +64,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
     return new InitScriptHeader(ImmutableMap.copyOf(fields));
   }
 
-  /** The description of an agent that the script would give if it could. */
+  /** Generates agent metadata from the header, since init scripts print no metadata. */
   Element metadata(String name) {
     Element.Builder special = Element.builder("special").attribute("tag", "LSB");
     for (String field : SPECIAL) {

@@ -51,7 +51,7 @@ final class InitScripts {
     return AgentName.isSafe(name) && Files.isRegularFile(folder.resolve(name));
   }
 
-  /** The names of all that can be run. */
+  /** The names of all executable init scripts. */
   ImmutableSortedSet<String> installed() {
     ImmutableSortedSet.Builder<String> names = ImmutableSortedSet.naturalOrder();
     try (DirectoryStream<Path> scripts = Files.newDirectoryStream(folder)) {
@@ -62,7 +62,7 @@ final class InitScripts {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // Many nodes have no such folder, and so no scripts.
+      // Many nodes have no folder of init scripts.
     }
     return names.build();
   }
@@ -157,7 +157,7 @@ final class InitScripts {
     };
   }
 
-  /** All other actions have the first codes of OCF, which took them from here. */
+  /** Maps the exit code of any action but {@code status}. LSB and OCF share the codes 0 to 7. */
   private static AgentResult changed(CommandResult command, String action) {
     int code = command.exitCode();
     if (code == OcfExitCode.OK.code()

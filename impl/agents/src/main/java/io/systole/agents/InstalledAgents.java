@@ -19,9 +19,9 @@ public final class InstalledAgents {
   }
 
   /**
-   * The agents of a class by their types.
+   * The type names of the installed agents of a class.
    *
-   * @param provider of OCF agents; empty for those of all
+   * @param provider the provider of OCF agents; empty for all providers
    * @throws AgentException if systemd or cluster-glue can't be asked
    */
   public ImmutableSortedSet<String> types(ResourceClass standard, String provider)
@@ -42,11 +42,7 @@ public final class InstalledAgents {
     };
   }
 
-  /**
-   * The providers of OCF agents.
-   *
-   * @param type that they have; empty for any
-   */
+  /** The providers that have an OCF agent of this type; with an empty type, any agent. */
   public ImmutableSortedSet<String> providers(String type) {
     return names(
         providerFolders()
@@ -78,7 +74,7 @@ public final class InstalledAgents {
         files.map(file -> String.valueOf(file.getFileName())).toList());
   }
 
-  /** A folder that is not there has nothing in it. Hidden files are no agents. */
+  /** The entries of a folder, without hidden files. Empty if the folder is missing. */
   private static ImmutableList<Path> entries(Path folder) {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, "[!.]*")) {
       return ImmutableList.copyOf(all);

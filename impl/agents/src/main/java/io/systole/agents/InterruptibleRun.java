@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs an operation that is no process in a thread of its own, which is interrupted when its time
- * is over. The result comes only when the thread has ended, since whoever gets it may order the
- * opposite at once.
+ * Runs an operation that is no process in its own thread, and interrupts the thread at the timeout.
+ * The result waits for the end of the thread, since the caller may begin the opposite operation at
+ * once.
  */
 final class InterruptibleRun {
 
@@ -26,16 +26,12 @@ final class InterruptibleRun {
     /**
      * Carries the operation out.
      *
-     * @param isOver whether the result no longer counts
+     * @param isOver whether the operation was cancelled or has timed out
      */
     AgentResult carryOut(BooleanSupplier isOver) throws InterruptedException;
   }
 
-  /**
-   * Starts it and returns at once.
-   *
-   * @param what for its results
-   */
+  /** Starts the work and returns at once. {@code what} names the operation in its result. */
   static AgentRun start(String what, Duration timeout, Work work) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     AtomicReference<AgentResult> done = new AtomicReference<>();
@@ -43,7 +39,7 @@ final class InterruptibleRun {
     AtomicBoolean late = new AtomicBoolean();
     long started = System.nanoTime();
     Thread worker =
-        // No virtual one: the library may loop while it waits, and would keep its carrier.
+        // Not a virtual thread: the library may loop while it waits, and would block its carrier.
         Thread.ofPlatform()
             .daemon()
             .name(what)
@@ -51,7 +47,7 @@ final class InterruptibleRun {
               try {
                 done.set(work.carryOut(() -> cancelled.get() || late.get()));
               } catch (InterruptedException e) {
-                // Whoever interrupted it knows the result.
+                // Cancelled or timed out: the thread that keeps the time sets the result.
               } catch (RuntimeException | LinkageError e) {
                 done.set(
                     AgentResult.notRun(

@@ -10,18 +10,19 @@ import java.util.TreeMap;
 /**
  * Builds the environment of an OCF agent.
  *
- * <p>Source: OCF Resource Agent API 1.1, and what the agents of the resource-agents project read.
+ * <p>Source: OCF Resource Agent API 1.1, and the variables that the agents of the resource-agents
+ * project read.
  */
 final class OcfEnvironment {
 
-  /** The feature set whose attributes and meta-attributes agents are given. */
+  /** The Pacemaker feature set whose attributes and meta-attributes the agents receive. */
   private static final String FEATURE_SET = "3.20.5";
 
   private static final String LEVEL = "OCF_CHECK_LEVEL";
 
   private OcfEnvironment() {}
 
-  /** The reason why {@code parameters} cannot be passed on by environment, if there is one. */
+  /** The reason why {@code parameters} cannot become environment variables, if any. */
   static Optional<String> notPassable(Map<String, String> parameters) {
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {
       String name = parameter.getKey();
@@ -45,7 +46,7 @@ final class OcfEnvironment {
     return ImmutableSortedMap.copyOfSorted(all);
   }
 
-  /** Adds what belongs to one call. */
+  /** Adds the variables that are specific to one call. */
   static void add(AgentCall call, Path root, Map<String, String> all) {
     all.put("OCF_ROOT", root.toString());
     all.put("OCF_RESOURCE_INSTANCE", call.resource());
@@ -53,7 +54,7 @@ final class OcfEnvironment {
     all.put("OCF_RESOURCE_PROVIDER", call.agent().provider());
     all.put("__OCF_ACTION", call.action());
     call.parameters().forEach((name, value) -> all.put("OCF_RESKEY_" + name, value));
-    // The cluster judges the result; Pacemaker does not pass this on either.
+    // The cluster judges the result. Pacemaker hides the expected exit code from agents too.
     all.remove("OCF_RESKEY_CRM_meta_op_target_rc");
     String level = call.parameters().get(LEVEL);
     if (level != null) {

@@ -35,7 +35,7 @@ public enum OcfExitCode {
     return Optional.empty();
   }
 
-  /** The meaning of {@code code} for people. */
+  /** A readable description of an exit code. */
   public static String describe(int code) {
     return of(code).map(OcfExitCode::meaning).orElse("unknown exit code " + code);
   }
@@ -44,7 +44,7 @@ public enum OcfExitCode {
     return code;
   }
 
-  /** In a word or two, for people. */
+  /** A short description, such as "not running". */
   public String meaning() {
     return meaning;
   }

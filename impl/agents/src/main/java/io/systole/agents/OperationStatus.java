@@ -10,16 +10,16 @@ public enum OperationStatus {
   TIMEOUT(2, "timed out"),
   NOT_SUPPORTED(3, "not supported"),
 
-  /** It could not be carried out; trying again may help. */
+  /** The operation could not be carried out. Another try may succeed. */
   ERROR(4, "error"),
 
-  /** It cannot work on this node. */
+  /** The operation cannot succeed on this node. */
   ERROR_HARD(5, "hard error"),
 
-  /** It cannot work on any node. */
+  /** The operation cannot succeed on any node. */
   ERROR_FATAL(6, "fatal error"),
 
-  /** The agent, or what it manages, is not on this node. */
+  /** The agent, or the software that it manages, is not installed on this node. */
   NOT_INSTALLED(7, "not installed"),
   NOT_CONNECTED(8, "no executor"),
   INVALID(9, "invalid"),
@@ -39,7 +39,7 @@ public enum OperationStatus {
     return code;
   }
 
-  /** In a word or two, for people. */
+  /** A short description, such as "timed out". */
   public String meaning() {
     return meaning;
   }

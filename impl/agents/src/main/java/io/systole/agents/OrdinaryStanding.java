@@ -10,26 +10,26 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Takes the protection and the raised limits of the daemons from a program that they start.
+ * Keeps a started program from inheriting the daemons' priority, OOM protection and raised limits.
  *
- * <p>Neither the JDK nor {@code posix_spawn} can do that between fork and exec, and after the exec
- * it would be too late. So programs of the system do it, each of which becomes the next. A shell
- * would need fewer of them, but drops variables with a dash in their name.
+ * <p>Neither the JDK nor {@code posix_spawn} can reset these between fork and exec, and after the
+ * exec it would be too late. So a chain of system programs resets them, and each executes the next.
+ * A shell would need fewer programs, but drops variables with a dash in their name.
  */
 final class OrdinaryStanding {
-  /** Set by the launchers, before a JVM has raised its own limit. */
+  /** The variable in which the launchers record the limit before the JVM raises it. */
   static final String OPEN_FILES = "SYSTOLE_AGENT_OPEN_FILES";
 
   static final String CORE_BYTES = "SYSTOLE_AGENT_CORE_BYTES";
 
-  /** Empty until a reading has succeeded: one may fail for want of a descriptor. */
+  /** The cached prefix. Empty until reading it succeeds, which needs a free file descriptor. */
   private static final AtomicReference<Optional<ImmutableList<String>>> KNOWN =
       new AtomicReference<>(Optional.empty());
 
   private OrdinaryStanding() {}
 
   /**
-   * The words before a program's own. Empty if this process has nothing special.
+   * The commands to put before a program's command line. Empty if nothing needs a reset.
    *
    * @throws IOException if {@code /proc} can't be read
    */
@@ -40,7 +40,7 @@ final class OrdinaryStanding {
     return KNOWN.get().orElseThrow();
   }
 
-  /** The last program is always {@code prlimit}, whose errors {@link AgentResults} knows. */
+  /** The last program is always {@code prlimit}, whose errors {@link AgentResults} recognises. */
   static ImmutableList<String> prefix(ProcessStanding own, Map<String, String> environment) {
     List<String> words = new ArrayList<>();
     if (own.realTime()) {
@@ -55,7 +55,7 @@ final class OrdinaryStanding {
     String files = environment.getOrDefault(OPEN_FILES, own.openFiles());
     String core = environment.getOrDefault(CORE_BYTES, own.coreBytes());
     if (!words.isEmpty() || !files.equals(own.openFiles()) || !core.equals(own.coreBytes())) {
-      // Without any limit to set, it would print them.
+      // Always set one limit. Otherwise prlimit would only print the limits.
       words.addAll(List.of("/usr/bin/prlimit", "--core=" + core + ":"));
       if (!files.equals(own.openFiles())) {
         words.add("--nofile=" + files + ":");

@@ -3,7 +3,7 @@ package io.systole.agents;
 /**
  * One output stream of a process.
  *
- * @param text the end of it, as UTF-8
+ * @param text the end of the stream, decoded as UTF-8
  * @param dropped how many bytes came before {@code text} and were not kept
  */
 public record Output(String text, long dropped) {

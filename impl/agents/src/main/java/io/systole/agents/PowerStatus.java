@@ -8,13 +8,13 @@ public enum PowerStatus {
   UNCONFIRMED,
   FAILED;
 
-  /** The agents' library prints this line with each real answer "off". */
+  /** The fence agents' library prints this line whenever it has found the power off. */
   public static final String OFF_LINE = "Status: OFF";
 
-  /** Also the library's code for wrong arguments, and a shell's for a syntax error. */
+  /** The exit code for "off". Wrong arguments and shell syntax errors also exit with 2. */
   private static final int OFF_CODE = 2;
 
-  /** Reads a result. Silence proves nothing, since the parameter {@code quiet} hides errors. */
+  /** "Off" needs its line: no error output proves nothing, as {@code quiet} hides errors. */
   public static PowerStatus of(AgentResult result) {
     if (result.isOk()) {
       return ON;

@@ -20,27 +20,27 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Ends processes for good: by group, and by a mark in their environment. */
+/** Kills processes, either by process group or by a mark in their environment. */
 public final class ProcessGroups {
 
   private static final Splitter VARIABLES = Splitter.on('\0');
 
   private static final Path PROC = Path.of("/proc");
 
-  /** Longer than the kernel needs to end a process that is not stuck in it. */
+  /** The longest wait for killed processes. Only those stuck in the kernel need longer. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** A process that is just being started shows no environment for a moment. */
+  /** Searches in a row that must find nothing: a new process briefly shows no environment. */
   private static final int CLEAN_LOOKS = 2;
 
   private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final int MAX_DOUBLINGS = 7;
 
-  /** Kills the group that {@code leader} leads, and {@code leader} if it does not lead one yet. */
+  /** Kills the process group of {@code leader}, and the leader, which may have no group yet. */
   void kill(Process leader) {
     boolean _ = Signals.killGroup(leader.pid());
     if (leader.supportsNormalTermination()) {
-      // By its handle, since a process of the JDK that is destroyed loses what it has written.
+      // Use the handle: Process.destroy of the JDK would discard the output not yet read.
       leader.toHandle().destroyForcibly();
     } else {
       leader.destroy();
@@ -48,8 +48,8 @@ public final class ProcessGroups {
   }
 
   /**
-   * The values of the variable {@code name} in the environments with which living processes were
-   * started, as far as they may be read.
+   * The values of the variable {@code name} in the initial environments of all living processes
+   * that this user may read.
    *
    * @throws IOException if {@code /proc} cannot be read
    */
@@ -121,7 +121,7 @@ public final class ProcessGroups {
   /**
    * Kills processes until a search finds no more. Returns the ids of those that do not end in time.
    *
-   * @param killed has those that are known already, and receives the others
+   * @param killed the processes that are known already; newly found processes are added
    */
   List<Long> killAll(Search search, Set<ProcessHandle> killed) throws IOException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -145,9 +145,8 @@ public final class ProcessGroups {
   }
 
   /**
-   * Whether a process has given back all that it held. A dying one loses its environment before its
-   * files; one that is dead but not yet reaped holds nothing. Its first thread may be dead long
-   * before the others.
+   * Whether a process has released all its resources. A dying process loses its environment before
+   * its files, and a zombie holds nothing. The first thread may die long before the others.
    */
   private static boolean isGone(ProcessHandle process) {
     if (!process.isAlive()) {
@@ -162,9 +161,7 @@ public final class ProcessGroups {
     }
   }
 
-  /**
-   * The environment of a process. One whose first thread has ended shows it at the others alone.
-   */
+  /** The environment of a process. If its first thread has ended, it is read from another. */
   private static String environment(Path entry) {
     String first = environ(entry);
     if (!first.isEmpty()) {
@@ -183,7 +180,7 @@ public final class ProcessGroups {
     return "";
   }
 
-  /** Empty for a thread that has ended meanwhile or belongs to somebody else: neither is ours. */
+  /** A thread's environment; empty if the thread has ended or belongs to another user. */
   private static String environ(Path thread) {
     try {
       return new String(Files.readAllBytes(thread.resolve("environ")), StandardCharsets.UTF_8);

@@ -28,7 +28,7 @@ final class ProcessTable {
   /** One process. */
   record Row(long pid, ProcessStatus status, Duration age) {
 
-    /** One of its files, such as {@code wchan}; empty if it has ended or may not be read. */
+    /** Reads a {@code /proc} file of the process; empty if it has ended or may not be read. */
     String read(String file) {
       return text(PROC.resolve(pid + "/" + file));
     }
@@ -45,7 +45,7 @@ final class ProcessTable {
     return table;
   }
 
-  /** A file below {@code /proc}; empty if this kernel or this user has none. */
+  /** Reads the beginning of a file; empty if the file is missing or may not be read. */
   static String text(Path file) {
     try (var in = Files.newInputStream(file)) {
       return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
@@ -86,7 +86,7 @@ final class ProcessTable {
             children.put(row.status.parent(), row);
           });
     } catch (IOException notOurs) {
-      // An agent's processes can be read by the user who has started them.
+      // An unreadable process is not an agent's: this user can read the processes it has started.
     }
   }
 

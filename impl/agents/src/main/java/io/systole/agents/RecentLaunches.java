@@ -6,19 +6,19 @@ import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
 /**
- * The launches of the monitors that ran last. An idle node repeats the same few, and to make their
- * environments anew would be much of its work. Safe to use from any thread.
+ * Caches the launches of recent monitors. An idle node repeats the same few monitors, and building
+ * their environments anew would be much of its work. Safe to use from any thread.
  */
 final class RecentLaunches {
 
-  /** On a node with more monitors the code is compiled soon, and then takes little time. */
+  /** With more monitors, the JIT soon compiles the code, so that a cache miss costs little. */
   static final int MAX_COUNT = 128;
 
   private final LinkedHashMap<String, Recent> byMark = new LinkedHashMap<>();
 
   private record Recent(AgentCall call, Path program, CommandRunner.Launch launch) {}
 
-  /** The launch that was made for an equal call of the same program, or else a new one. */
+  /** The cached launch for an equal call of the same program, or else a new launch. */
   synchronized CommandRunner.Launch of(
       AgentCall call, Path program, Supplier<CommandRunner.Launch> make) {
     if (call.task() != Task.MONITOR) {

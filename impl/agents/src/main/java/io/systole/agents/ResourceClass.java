@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** The standards that an agent may follow, named as in the CIB's {@code class}. */
 public enum ResourceClass {
-  /** Agents with a provider, parameters by name and exit codes with a meaning. */
+  /** Open Cluster Framework agents, with a provider, named parameters and defined exit codes. */
   OCF("ocf"),
 
   /** A device that fences nodes, seen as a resource. */
@@ -16,7 +16,7 @@ public enum ResourceClass {
   /** A script of System V init. */
   LSB("lsb"),
 
-  /** Whichever of systemd and LSB a node has. */
+  /** An init script if the node has it, or else a unit of systemd. */
   SERVICE("service");
 
   private final String value;

@@ -3,13 +3,13 @@ package io.systole.agents;
 import java.nio.file.Path;
 
 /**
- * Where a node's own services are found: those that resources of the classes {@code lsb}, {@code
+ * The locations of a node's system services, which resources of the classes {@code lsb}, {@code
  * systemd} and {@code service} manage.
  *
  * @param initScripts the folder of the scripts of System V init
  * @param bus the socket of the system's D-Bus, by which systemd is reached
- * @param units the folder of systemd's units that last until the machine stops; where systemd is
- *     not the machine's init, there is none
+ * @param units the folder of systemd's runtime units, which a reboot removes; it exists only if
+ *     systemd is the machine's init
  */
 public record ServiceSettings(Path initScripts, Path bus, Path units) {
 
@@ -22,7 +22,7 @@ public record ServiceSettings(Path initScripts, Path bus, Path units) {
   /** Source: systemd.unit(5), "Unit File Load Path", and sd_booted(3). */
   public static final Path UNITS = Path.of("/run/systemd/system");
 
-  /** A node without any such service. Nothing can be below a device that is no folder. */
+  /** Settings that find no services, since no path below {@code /dev/null} can exist. */
   public static final ServiceSettings NONE =
       new ServiceSettings(
           Path.of("/dev/null/init.d"), Path.of("/dev/null/bus"), Path.of("/dev/null/units"));

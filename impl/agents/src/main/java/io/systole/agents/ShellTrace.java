@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs a shell script with a trace. Only bash can write that to a file of its own. On standard
- * error it would end up in the output that the script captures.
+ * Runs a shell script with a trace ({@code set -x}). It uses bash, the only shell that can write
+ * the trace to a separate file. On standard error, the trace would end up in captured output.
  *
- * @param file not a pipe: a subshell that outlives the call would be killed by its next line
+ * @param file the trace file. A pipe would kill a subshell that outlives the call and writes a line
  */
 record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
 
@@ -42,7 +42,7 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
       shell.add("--posix");
     }
     if (first.group(1).equals("da") || (first.group(1).isEmpty() && !isBash(Path.of("/bin/sh")))) {
-      // The echo of other shells reads escapes.
+      // Imitate shells other than bash, whose echo interprets escapes.
       shell.add("-O", "xpg_echo");
     }
     Optional.ofNullable(first.group(2)).ifPresent(shell::add);

@@ -26,15 +26,15 @@ final class SystemdUnits {
   private static final ImmutableSortedSet<String> ACTIONS =
       ImmutableSortedSet.of("start", "stop", "restart", "monitor", "status", "meta-data");
 
-  /** States from which a unit leaves by itself. */
+  /** The transient states, which a unit leaves by itself. */
   private static final ImmutableSet<String> PASSING = ImmutableSet.of("activating", "deactivating");
 
   private static final ImmutableSet<String> RUNNING = ImmutableSet.of("active", "reloading");
 
-  /** A masked unit is there, although it can't be started. */
+  /** The load states of an installed unit. A masked unit counts, although it can't be started. */
   private static final ImmutableSet<String> INSTALLED = ImmutableSet.of("loaded", "masked");
 
-  /** systemd is away for about this time when it executes itself again, or the bus restarts. */
+  /** The pause before a retry: about as long as systemd's re-execution or a bus restart takes. */
   private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final ServiceSettings settings;
@@ -46,7 +46,7 @@ final class SystemdUnits {
   }
 
   /**
-   * The names of all units that resources can manage, as resources name them.
+   * The units that resources can manage, each named as in a resource's type.
    *
    * @throws AgentException if systemd can't be asked
    */
@@ -96,7 +96,7 @@ final class SystemdUnits {
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 
-  /** Repeats an action while systemd or the bus is away. A repeated job joins the first one. */
+  /** Retries while systemd or the bus is unreachable. A repeated job merges with the first. */
   private AgentResult carryOut(String action, String unit, BooleanSupplier isOver)
       throws InterruptedException {
     while (true) {
@@ -147,7 +147,7 @@ final class SystemdUnits {
     }
   }
 
-  /** A node that is about to leave may still be ordered to start something. */
+  /** Whether the cluster's own unit is stopping. The node may still receive a start order then. */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {
@@ -162,7 +162,8 @@ final class SystemdUnits {
     try (Systemd systemd = Systemd.connect(settings.bus(), isOver)) {
       Systemd.State before = systemd.state(unit);
       if (!INSTALLED.contains(before.load()) && Systemd.STOPPED.contains(before.active())) {
-        // systemd would refuse to stop it, and a failed stop would have the node fenced.
+        // systemd would refuse to stop the missing unit, and a failed stop would get the node
+        // fenced.
         return result(OcfExitCode.OK, "");
       }
       systemd.subscribe();
@@ -176,11 +177,11 @@ final class SystemdUnits {
   }
 
   /**
-   * Gives a unit back to systemd. That comes before the stop, which would otherwise wait for the
-   * end of this node's daemons while these wait for the stop. The reload does not depend on the
-   * file: an earlier attempt may have removed it.
+   * Removes a unit's drop-in file, so that systemd controls the unit again. Must precede the stop,
+   * which would otherwise wait for this node's daemons to end while they wait for the stop. systemd
+   * is reloaded even without a file, since an earlier attempt may have removed the file.
    *
-   * @return what went wrong; the stop is tried nevertheless
+   * @return a description of the failure, or empty; the stop is tried in either case
    */
   private String release(Systemd systemd, String unit) throws SystemdException {
     try {
@@ -214,7 +215,7 @@ final class SystemdUnits {
     }
   }
 
-  /** The state that a unit comes to. */
+  /** Waits until a unit is neither activating nor deactivating, and returns its state. */
   private static Systemd.State settled(Systemd systemd, String unit)
       throws SystemdException, InterruptedException {
     Systemd.State state = systemd.state(unit);

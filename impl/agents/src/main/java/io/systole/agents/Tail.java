@@ -5,12 +5,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads what a stream has to give without blocking, and keeps the last of it. */
+/** Reads a stream without blocking, and keeps only its last bytes. */
 final class Tail {
 
   private static final int CHUNK = 8192;
 
-  /** So much is taken at a time, that a process which never stops to write is still timed out. */
+  /** The most bytes per read pass, so that a process that writes endlessly still times out. */
   private static final int MAX_AT_ONCE = 1 << 20;
 
   private final InputStream from;
@@ -24,7 +24,7 @@ final class Tail {
     this.limit = limit;
   }
 
-  /** Takes what is there now; whether there was anything. */
+  /** Reads the available bytes, and returns whether there were any. */
   boolean drain() throws IOException {
     int taken = 0;
     while (taken < MAX_AT_ONCE) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Describes the processes of an agent at its timeout. The commands may have secrets.
+ * Describes the processes of an agent at its timeout. Their command lines may contain secrets.
  *
  * <p>Source: proc_pid_stat(5), proc_pid_wchan(5), and the kernel's "Pressure Stall Information".
  */
@@ -34,7 +34,7 @@ final class TimeoutReport {
   private static final ImmutableMap<String, String> PRESSURES =
       ImmutableMap.of("cpu", "the processor", "memory", "memory", "io", "disks");
 
-  /** By the kernel function in which a process sleeps. The first match counts. */
+  /** Maps the kernel function in which a process sleeps to a reason. The first match counts. */
   private static final ImmutableMap<String, String> WAITS =
       ImmutableMap.of(
           ".*(nfs|rpc_|cifs|ceph).*", "for a network file system",
@@ -83,7 +83,7 @@ final class TimeoutReport {
     return new Aftermath(String.join("; ", cause), String.join("\n", lines) + "\n", "");
   }
 
-  /** The kernel does not record since when a process waits, so this gives its age. */
+  /** Describes a process's wait. The time is its age, as the kernel records no start of a wait. */
   private static String sentence(Row process) {
     String time = " " + process.age().toSeconds() + " s";
     return name(process)
@@ -117,7 +117,7 @@ final class TimeoutReport {
         + command;
   }
 
-  /** It is cut between arguments, since a part of a secret could not be recognised. */
+  /** The command line, cut only between arguments: a partial secret could not be recognised. */
   private static String command(Row process) {
     StringBuilder command = new StringBuilder();
     for (String word : Splitter.on('\0').omitEmptyStrings().split(process.read("cmdline"))) {
@@ -158,7 +158,7 @@ final class TimeoutReport {
     return process.status().state() == 'D';
   }
 
-  /** All threads of the kernel are outside of any session. */
+  /** Whether a process is a kernel thread. Kernel threads belong to no session. */
   private static boolean isKernel(Row process) {
     return process.status().session() == 0 && process.status().parent() <= 2 && process.pid() != 1;
   }

@@ -10,7 +10,7 @@ import java.nio.file.StandardCopyOption;
 /**
  * The drop-in file that overrides a unit's settings while the cluster runs it. A reboot removes it.
  *
- * @param units the folder of units that last until the machine stops
+ * @param units the folder of systemd's runtime units
  */
 record UnitDropIn(Path units) {
 
@@ -19,8 +19,8 @@ record UnitDropIn(Path units) {
       ImmutableList.of("systole.service", "systole-remote.service");
 
   /**
-   * Units stop in the reverse order, so the cluster stops the resource at a shutdown before systemd
-   * would. Pacemaker's names are for machines that are taken over from it.
+   * Units stop in reverse order, so at a shutdown the cluster stops the resource before systemd
+   * would. Pacemaker's units are listed for machines that are taken over from Pacemaker.
    */
   private static final String ORDER =
       "Before=" + String.join(" ", MANAGERS) + " pacemaker.service pacemaker_remote.service\n";
@@ -35,9 +35,9 @@ record UnitDropIn(Path units) {
   }
 
   /**
-   * Has to be followed by a reload.
+   * Writes the drop-in file. The caller must then reload systemd.
    *
-   * @param ordered whether the unit is to stop after the cluster. If so, none of its jobs runs
+   * @param ordered whether the unit is to stop after the cluster. If so, no job of the unit runs
    *     while the cluster's own unit is being stopped
    */
   void write(String unit, boolean ordered) throws IOException {
@@ -52,7 +52,7 @@ record UnitDropIn(Path units) {
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Has to be followed by a reload. */
+  /** Removes the drop-in file. The caller must then reload systemd. */
   void remove(String unit) throws IOException {
     Files.deleteIfExists(file(unit));
     try {

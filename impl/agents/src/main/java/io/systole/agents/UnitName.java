@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import java.util.Optional;
 
 /**
- * The name of a unit of systemd, with its ending.
+ * The name of a unit of systemd, with its suffix.
  *
  * <p>Source: systemd.unit(5).
  */
@@ -16,9 +16,9 @@ record UnitName(String name) {
   private static final int MAX_CHARACTERS = 255;
 
   /**
-   * The unit that a resource names. Without an ending it is a service.
+   * The unit that a resource's type names. A type without a suffix names a service.
    *
-   * @param forTemplate whether a template may stand without an instance, as for its description
+   * @param forTemplate whether a template may lack an instance, as when its metadata is read
    */
   static UnitName of(String type, boolean forTemplate) {
     String ending = ENDINGS.stream().filter(type::endsWith).findFirst().orElse("");
@@ -27,7 +27,7 @@ record UnitName(String name) {
     return new UnitName(base + instance + (ending.isEmpty() ? ".service" : ending));
   }
 
-  /** The name by which a resource manages the unit of a file, if one should. */
+  /** The resource type for a unit file; empty if resources should not manage the unit. */
   static Optional<String> manageable(String file) {
     if (file.endsWith(".service")) {
       return Optional.of(file.substring(0, file.length() - ".service".length()));
@@ -36,7 +36,7 @@ record UnitName(String name) {
     return other && !file.endsWith(".target") ? Optional.of(file) : Optional.empty();
   }
 
-  /** Whether systemd could have such a unit. Only then the name is safe as that of a folder. */
+  /** Whether this is a valid unit name. Only a valid name is safe to use as a folder name. */
   boolean isValid() {
     String base = name.substring(0, name.lastIndexOf('.'));
     return !base.isEmpty()

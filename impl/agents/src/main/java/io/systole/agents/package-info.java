@@ -1,4 +1,4 @@
-/** OCF and fence agents as the outside world sees them. */
+/** Runs OCF agents, fence agents and system services by their standard calling conventions. */
 @NullMarked
 package io.systole.agents;
 

@@ -11,7 +11,7 @@ import java.util.logging.Logger;
  * The users that may connect to a server: root, the server's user, and the members of one group.
  *
  * @param owner the user that the server runs as
- * @param group whose members may talk as well
+ * @param group the group whose members may also connect
  */
 public record Access(String owner, Optional<String> group) {
 
@@ -25,13 +25,13 @@ public record Access(String owner, Optional<String> group) {
   }
 
   /**
-   * These and the members of {@code group}.
+   * Root, the user of this process, and the members of {@code group}.
    *
    * @throws IpcException if there is no such group
    */
   public static Access withGroup(String group) throws IpcException {
     try {
-      // Java's own way, since this is called whenever a daemon starts (decision 21).
+      // Look up with the JDK, not natively, since this runs at each daemon's start (decision 21).
       var _ =
           FileSystems.getDefault()
               .getUserPrincipalLookupService()
@@ -45,14 +45,14 @@ public record Access(String owner, Optional<String> group) {
               "create it (groupadd --system " + group + ") or correct the configuration"),
           e);
     }
-    // Its thread is made now, and not for the first client.
+    // Create the thread for group lookups now, and not when the first client connects.
     Memberships _ = Memberships.system();
     return new Access(System.getProperty("user.name"), Optional.of(group));
   }
 
   /**
-   * Whether {@code peer} may talk to the server. The system is asked again after a moment, so that
-   * a new member of the group need not wait for a restart.
+   * Whether {@code peer} may connect. Group memberships are cached only briefly, so that a new
+   * member of the group need not wait for a restart.
    */
   public boolean allows(Credentials peer) {
     return peer.user().equals(ROOT)

@@ -4,8 +4,7 @@ import io.systole.xml.Element;
 
 /**
  * Receives the events that a server sends to a client. Called on the client's reading thread, one
- * call after another: a listener hands over and returns, and never waits for a reply on that
- * thread.
+ * call after another. A listener must return quickly, and never wait for a reply on that thread.
  */
 public interface ClientListener {
 

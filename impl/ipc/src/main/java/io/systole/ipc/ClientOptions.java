@@ -7,14 +7,14 @@ import java.util.Optional;
 /**
  * How a client connects.
  *
- * @param socket where the server listens
- * @param role what the client calls itself
+ * @param socket the socket on which the server listens
+ * @param role the name under which the client introduces itself
  * @param build the client's build id
- * @param connectTimeout until the server has sent its welcome
- * @param requestTimeout until a blocking request is answered
- * @param compressed whether messages are to be compressed if the server can; on one machine that
- *     costs more than it saves (docs/reference/ipc.md)
- * @param user whose rights count in place of those of this process
+ * @param connectTimeout the longest wait for the server's welcome
+ * @param requestTimeout the longest wait for the reply to a blocking request
+ * @param compressed whether to compress messages if the server can; on one machine that costs more
+ *     than it saves (docs/reference/ipc.md)
+ * @param user the user whose rights apply in place of the rights of this process
  */
 public record ClientOptions(
     Path socket,
@@ -40,12 +40,11 @@ public record ClientOptions(
     return new ClientOptions(socket, role, build, timeout, requestTimeout, compressed, user);
   }
 
-  /** The same with compression. */
   public ClientOptions withCompression() {
     return new ClientOptions(socket, role, build, connectTimeout, requestTimeout, true, user);
   }
 
-  /** The same with the rights of another user. Only root and the server's own user may do that. */
+  /** These options with another user's rights. Only root and the server's user may use them. */
   public ClientOptions onBehalfOf(String other) {
     return new ClientOptions(
         socket, role, build, connectTimeout, requestTimeout, compressed, Optional.of(other));

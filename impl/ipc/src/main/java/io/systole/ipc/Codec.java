@@ -12,11 +12,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** How payloads are packed in a conversation, by what its hello has agreed on. */
+/** The encoding of a connection's payloads, as agreed in the client's hello. */
 enum Codec {
   /** XML in UTF-8. */
   NONE(0),
-  /** {@link Zstandard}, and plain where that would not pay. */
+  /** {@link Zstandard}. Payloads that would not gain from compression stay plain. */
   ZSTANDARD(1);
 
   private static final String NONE_NAME = "none";
@@ -28,7 +28,7 @@ enum Codec {
     this.number = number;
   }
 
-  /** The name in a hello and its welcome. */
+  /** The codec's name in the hello and welcome messages. */
   String text() {
     return switch (this) {
       case NONE -> NONE_NAME;
@@ -36,9 +36,7 @@ enum Codec {
     };
   }
 
-  /**
-   * Returns the names of all codecs for a client's hello, with this one first as the preferred one.
-   */
+  /** The codec names for a client's hello: this codec first, then plain as the fallback. */
   String offer() {
     return switch (this) {
       case NONE -> NONE_NAME;
@@ -46,7 +44,7 @@ enum Codec {
     };
   }
 
-  /** The first that this side knows of those that a client offers. */
+  /** The first of a client's offered codecs that this side supports. */
   static Optional<Codec> choose(String offered) {
     for (String name : Splitter.on(' ').omitEmptyStrings().split(offered)) {
       Optional<Codec> known = of(name);
@@ -57,7 +55,7 @@ enum Codec {
     return Optional.empty();
   }
 
-  /** The codec of that name; a Zstandard of another dictionary is none. */
+  /** The codec of that name; empty if it is unknown, or Zstandard with another dictionary. */
   static Optional<Codec> of(String name) {
     if (name.startsWith(ZSTANDARD_PREFIX)) {
       return name.equals(ZSTANDARD.text()) ? Optional.of(ZSTANDARD) : Optional.empty();
@@ -90,9 +88,9 @@ enum Codec {
   }
 
   /**
-   * Plain payloads are always agreed on.
+   * Checks the codec number of a received frame. Plain payloads are always allowed.
    *
-   * @throws IpcException if payloads of that codec's number are not
+   * @throws IpcException if the number is neither plain nor this codec
    */
   void refuseUnlessAgreed(int codec) throws IpcException {
     if (codec != NONE.number && codec != number) {
@@ -101,9 +99,9 @@ enum Codec {
   }
 
   /**
-   * Reads a payload of that codec's number.
+   * Decodes a payload, given the codec number of its frame.
    *
-   * @throws IpcException if it was not agreed on, or the payload is invalid
+   * @throws IpcException if that codec was not agreed on, or the payload is invalid
    */
   Element unpack(int codec, byte[] payload, XmlLimits limits) throws IpcException {
     refuseUnlessAgreed(codec);

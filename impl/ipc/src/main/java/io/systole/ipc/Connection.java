@@ -14,12 +14,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * One side of a conversation. What is sent waits in an outbox, so that nobody who sends waits for a
- * peer that does not read.
+ * One side of a local connection. Outgoing messages wait in an outbox, so that a sender never
+ * blocks on a peer that does not read.
  */
 abstract sealed class Connection permits SocketConnection, DirectConnection {
 
-  /** How long a peer may take to read the last words before the connection is closed anyway. */
+  /** How long a peer may take to read the last messages before the connection is closed. */
   private static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
   final Outbox outbox;
@@ -32,10 +32,10 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   }
 
   /**
-   * Lets messages go out.
+   * Starts sending the queued messages.
    *
-   * @param writer makes the thread that writes, if one is needed
-   * @param ended is called when no more will, because all were sent or because the peer has gone
+   * @param writer the builder of the writing thread, if a thread is needed
+   * @param ended called when sending ends, because all messages were sent or the peer has gone
    */
   abstract void startWriting(Thread.Builder writer, Runnable ended) throws IOException;
 
@@ -45,7 +45,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   /** Sets the codec for outgoing messages. */
   abstract void packBy(Codec agreed);
 
-  /** See {@link FrameReader#next}; for the reading thread alone. */
+  /** Reads a message, see {@link FrameReader#next}. Only the reading thread may call this. */
   abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;
 
   /** Returns the user and group of the peer. */
@@ -53,13 +53,13 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
 
   abstract boolean isOpen();
 
-  /** Has {@link #read} come to an end. */
+  /** Ends the input, so that a blocked {@link #read} returns. */
   abstract void stopReading();
 
-  /** Lets go of the other side. */
+  /** Closes the underlying socket or in-memory link. */
   abstract void release();
 
-  /** Begins a wait after which nothing more is read from the peer. */
+  /** Starts a timeout. When it expires, nothing more is read from the peer. */
   FrameReader.Patience.Waiting beginWaiting(Duration limit) {
     AtomicBoolean over = new AtomicBoolean();
     Runnable stop =
@@ -71,7 +71,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     try {
       end = Optional.of(timers.schedule(stop, limit.toMillis(), TimeUnit.MILLISECONDS));
     } catch (RejectedExecutionException closed) {
-      // The server was closed while its peer was speaking.
+      // The server was closed while its peer was sending.
       stop.run();
       end = Optional.empty();
     }
@@ -110,7 +110,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
         () -> new Outbox.Message(whole.get(), Connection::nothing));
   }
 
-  /** Closes when what was sent has been read, or a moment later. */
+  /** Closes once the queued messages are sent, or at the latest after a short grace period. */
   void finish() {
     outbox.end();
     closeSoon();

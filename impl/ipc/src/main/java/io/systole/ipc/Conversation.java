@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 public interface Conversation extends AutoCloseable {
 
   /**
-   * Sends a request. Actions that depend on {@code answer} already run in the server's order of
-   * replies and events. It fails with an {@link IpcException}.
+   * Sends a request. Callbacks that are already attached to {@code answer} run in the server's
+   * order of replies and events. On an error, {@code answer} fails with an {@link IpcException}.
    */
   void send(Element body, CompletableFuture<Element> answer);
 
-  /** Sends a request. Later events can overtake an action that is added to the returned future. */
+  /** Sends a request. Later events can overtake a callback attached to the returned future. */
   default CompletableFuture<Element> requestAsync(Element body) {
     CompletableFuture<Element> answer = new CompletableFuture<>();
     send(body, answer);

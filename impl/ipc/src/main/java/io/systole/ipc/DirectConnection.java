@@ -14,8 +14,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side of a conversation within a process. It reads from the outbox of the other side, so
- * nothing is written or parsed, and both share the elements of a CIB.
+ * One side of a connection within a process. It reads from the outbox of the other side, so nothing
+ * is serialised or parsed, and both sides share the elements of a CIB.
  */
 final class DirectConnection extends Connection {
 
@@ -23,7 +23,7 @@ final class DirectConnection extends Connection {
   private volatile Runnable ended = () -> {};
   private volatile boolean open = true;
 
-  /** For the reading thread alone. */
+  /** Messages taken from the other outbox but not yet read. Used only by the reading thread. */
   private Iterator<Outbox.Message> taken = Collections.emptyIterator();
 
   DirectConnection(int maxQueued, ScheduledExecutorService timers) {
@@ -43,12 +43,12 @@ final class DirectConnection extends Connection {
 
   @Override
   void unpackBy(Codec agreed) {
-    // Nothing is packed.
+    // Messages in memory are not encoded.
   }
 
   @Override
   void packBy(Codec agreed) {
-    // Nothing is packed.
+    // Messages in memory are not encoded.
   }
 
   @Override
@@ -73,7 +73,7 @@ final class DirectConnection extends Connection {
     return Optional.of(message.content());
   }
 
-  /** The process's own user, whose group no rule asks for. */
+  /** The user of this process. The group is empty, since no access rule needs it. */
   @Override
   Credentials peer() {
     return new Credentials(System.getProperty("user.name"), "");

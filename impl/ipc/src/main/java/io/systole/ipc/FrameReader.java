@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class FrameReader {
 
-  /** Length and codec. */
+  /** The size of a frame's header: four bytes for the length, and one for the codec. */
   static final int HEADER = 5;
 
   private static final int CHUNK = 32 << 10;
@@ -26,17 +26,14 @@ final class FrameReader {
   private Codec codec = Codec.NONE;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(CHUNK).flip();
 
-  /** Cuts a wait short. */
+  /** Starts timeouts that end a blocked read. */
   @FunctionalInterface
   interface Patience {
 
-    /**
-     * From now on the peer has {@code limit} to send the rest; closing what is returned calls that
-     * off.
-     */
+    /** Gives the peer {@code limit} to send the rest. Closing the result cancels the timeout. */
     Waiting begin(Duration limit);
 
-    /** One such wait. */
+    /** A running timeout. */
     interface Waiting extends AutoCloseable {
 
       boolean over();
@@ -57,10 +54,10 @@ final class FrameReader {
   }
 
   /**
-   * The next message; empty if the peer ended the conversation between two frames.
+   * The next message; empty if the peer closed the connection between two frames.
    *
    * @param rest how long the rest of a frame may take once it has begun
-   * @throws IpcException if it is no frame, or no message, or too much, or took too long
+   * @throws IpcException if the frame or its message is malformed, too large or too slow
    */
   Optional<Element> next(XmlLimits limits, Duration rest) throws IOException, IpcException {
     if (!buffer.hasRemaining() && !fill()) {

@@ -26,17 +26,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A conversation with a role on this node. Safe to use from any thread. */
+/** A client's connection to a role on this node. Safe to use from any thread. */
 public final class IpcClient implements Conversation {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Requests that may wait for the server to read them. */
+  /** The most requests that may be queued while the server does not read. */
   private static final int MAX_QUEUED = 4096;
 
-  /** A server sends what it sends as a whole, unless it is stuck. */
+  /** The timeout for the rest of a frame. A server sends whole frames unless it is stuck. */
   private static final Duration FRAME_TIMEOUT = Duration.ofSeconds(60);
 
-  /** For all clients of this process. Its tasks only close connections. */
+  /** Timers shared by all clients of this process. Their tasks only close connections. */
   private static final ScheduledExecutorService TIMERS = Threads.timers("ipc-client-timers", 1);
 
   private static final ScopedValue<Map<Path, IpcServer>> NEIGHBOURS = ScopedValue.newInstance();
@@ -74,8 +74,8 @@ public final class IpcClient implements Conversation {
   /**
    * Connects and exchanges hello and welcome.
    *
-   * @throws IpcException {@code ABSENT} if nobody listens, {@code REFUSED} if the server does not
-   *     want us, {@code TIMED_OUT} if it does not answer
+   * @throws IpcException {@code ABSENT} if nobody listens, {@code REFUSED} if the server refuses
+   *     this client, {@code TIMED_OUT} if the server does not answer
    */
   public static IpcClient connect(ClientOptions options, ClientListener listener)
       throws IpcException {
@@ -96,7 +96,7 @@ public final class IpcClient implements Conversation {
     return client.begin(() -> client.reach(channel));
   }
 
-  /** The same with a server of this process, without its socket. */
+  /** Connects to a server of this process in memory, without its socket. */
   public static IpcClient connect(IpcServer server, ClientOptions options, ClientListener listener)
       throws IpcException {
     IpcClient client =
@@ -142,20 +142,21 @@ public final class IpcClient implements Conversation {
   /**
    * Sends a request and waits for the reply, at most for the configured timeout.
    *
-   * @throws IpcException {@code FAILED} with the server's words if it did not do it
+   * @throws IpcException {@code FAILED} with the server's error if it did not run the request
    */
   public Element request(Element body) throws IpcException {
     return request(body, options.requestTimeout());
   }
 
-  /** Asks and waits for the answer. */
+  /** Sends a request and waits for the reply, at most for {@code timeout}. */
   public Element request(Element body, Duration timeout) throws IpcException {
     return request(body, timeout, Function.identity());
   }
 
   /**
-   * Asks, and returns when the request is done. After two seconds it is enough that the server has
-   * queued it. The answer to {@code query} shows that, since a server takes requests in order.
+   * Sends a request and waits two seconds for its reply. After that, it only confirms that the
+   * server has queued the request. A reply to {@code query} proves this, since a server takes
+   * requests in order.
    */
   public void queue(Element body, Element query) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
@@ -186,7 +187,7 @@ public final class IpcClient implements Conversation {
     }
   }
 
-  /** Asks and waits. The reading thread passes the answer to {@code first}, before later events. */
+  /** Sends a request and waits. The reading thread calls {@code first} before later events. */
   public void subscribe(Element body, Consumer<Element> first) throws IpcException {
     Element _ =
         request(
@@ -199,8 +200,8 @@ public final class IpcClient implements Conversation {
   }
 
   /**
-   * Asks and returns at once. The future fails with an {@link IpcException} if the request was not
-   * done, or if the connection ends before its answer has come; it has no timeout of its own. It is
+   * Sends a request and returns at once. The future fails with an {@link IpcException} if the
+   * request failed, or if the connection ends before the reply. The future has no timeout, and is
    * completed on the reading thread.
    */
   @Override
@@ -219,7 +220,7 @@ public final class IpcClient implements Conversation {
     pending.put(id, answer);
     switch (connection.send(IpcMessages.request(id, body))) {
       case TAKEN -> {
-        // The end may have come just before, when this answer was not there to be failed.
+        // The connection may have ended just before this request was registered as pending.
         end.ifPresent(reason -> fail(id, reason));
       }
       case ENDED -> fail(id, end.orElseGet(this::closedError));
@@ -288,8 +289,8 @@ public final class IpcClient implements Conversation {
   }
 
   /**
-   * Not a virtual thread: the JVM's thread that waits for their sockets keeps it from ending for a
-   * third of a second, which is most of what a command takes.
+   * A platform thread. With virtual threads, the JVM's socket poller delays the JVM's exit by a
+   * third of a second, which is most of a command's run time.
    */
   private Thread.Builder thread(String part) {
     return Thread.ofPlatform().daemon().name("ipc-client-" + options.role() + "-" + part);

@@ -1,15 +1,15 @@
 package io.systole.ipc;
 
 /**
- * Why something was not done.
+ * The error with which a request or a connection failed.
  *
- * @param code a word for programs, of small letters and dashes
- * @param reason what is the matter, naming the thing and the value
- * @param remedy what the administrator or the caller can do about it
+ * @param code an identifier for programs, of lower-case letters and dashes
+ * @param reason the problem, with the object and the value concerned
+ * @param remedy the step by which the administrator or the caller can solve the problem
  */
 public record IpcError(String code, String reason, String remedy) {
 
-  /** The request is not one that this role knows. */
+  /** The error for a request that the role does not know. */
   public static IpcError unknownRequest(String role, String request) {
     return new IpcError(
         "unknown-request",
@@ -17,7 +17,7 @@ public record IpcError(String code, String reason, String remedy) {
         "use a tool of the same version as the daemons");
   }
 
-  /** The request lacks something or has something that it should not have. */
+  /** The error for a request with missing or invalid content. */
   public static IpcError badRequest(String reason) {
     return new IpcError("bad-request", reason, "correct the request and send it again");
   }

@@ -12,13 +12,13 @@ public final class IpcException extends Exception {
   public enum Kind {
     /** Nobody listens at the socket. */
     ABSENT,
-    /** The other side does not talk to us, or has cut us off. */
+    /** The peer has refused the connection, or has cut it off. */
     REFUSED,
     /** No answer within the time given. */
     TIMED_OUT,
     /** The connection ended. */
     CLOSED,
-    /** More is waiting to be sent than is allowed. */
+    /** The queue of outgoing requests is full. */
     BUSY,
     /** A received message violates the protocol. */
     MALFORMED,
@@ -47,7 +47,7 @@ public final class IpcException extends Exception {
     return kind;
   }
 
-  /** Returns the error. For {@link Kind#FAILED} it is the one that the peer sent. */
+  /** Returns the error. For {@link Kind#FAILED}, this is the error that the peer sent. */
   public IpcError error() {
     return error;
   }

@@ -6,12 +6,12 @@ import java.time.Duration;
 /**
  * A server's limits, for all clients together and for each.
  *
- * @param maxConnections at one time; more are refused
- * @param maxInFlight requests of one client that are not answered yet; more are not read
- * @param maxQueued messages that wait to be read by one client; with more it is cut off
- * @param helloTimeout from the connection to the whole hello
- * @param frameTimeout from the first byte of a frame to its last
- * @param message size and depth of one message
+ * @param maxConnections the most simultaneous connections; more are refused
+ * @param maxInFlight the most unanswered requests of one client; more are not read
+ * @param maxQueued the most unread messages for one client; with more, the client is cut off
+ * @param helloTimeout the longest time from connecting to the end of the hello
+ * @param frameTimeout the longest time from the first byte of a frame to its last
+ * @param message the largest size and depth of one message
  */
 public record IpcLimits(
     int maxConnections,
@@ -22,8 +22,8 @@ public record IpcLimits(
     XmlLimits message) {
 
   /**
-   * In memory a message takes several times its length, and more than a kilobyte an element with
-   * what is made of it.
+   * A parsed message needs several times its length in heap, and more than a kilobyte per element,
+   * including the objects derived from the element.
    */
   private static final int HEAP_PER_BYTE = 20;
 
@@ -35,7 +35,7 @@ public record IpcLimits(
   public static final IpcLimits DEFAULT =
       new IpcLimits(4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), MESSAGE);
 
-  /** For servers that are sent whole CIBs by other daemons, which have no smaller ones to send. */
+  /** For servers that receive whole CIBs from other daemons, which cannot send less. */
   public static final IpcLimits WHOLE_CIBS =
       new IpcLimits(
           4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), XmlLimits.MESSAGE);

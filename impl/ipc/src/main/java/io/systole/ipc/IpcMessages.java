@@ -11,7 +11,7 @@ final class IpcMessages {
   /** The only version of the protocol so far. */
   static final int VERSION = 1;
 
-  /** In a hello it names the user whose rights count. The welcome confirms it. */
+  /** The hello's attribute for the user whose rights apply. The welcome confirms it. */
   static final String USER = "user";
 
   private static final String HELLO = "hello";
@@ -190,7 +190,7 @@ final class IpcMessages {
         said.attribute("remedy", ""));
   }
 
-  /** A name from outside may be of any length. */
+  /** An element's name for an error message, shortened because a peer may send any length. */
   private static String name(Element said) {
     String name = said.name();
     return "<" + (name.length() > 40 ? name.substring(0, 40) + "..." : name) + ">";

@@ -13,14 +13,14 @@ public interface IpcRequest {
   Peer peer();
 
   /**
-   * The request was done.
+   * Reports that the request succeeded.
    *
    * @throws IllegalStateException if the request was answered before
    */
   void reply(Element answer);
 
   /**
-   * The request was not done.
+   * Reports that the request was not carried out.
    *
    * @throws IllegalStateException if the request was answered before
    */

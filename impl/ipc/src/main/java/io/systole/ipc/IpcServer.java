@@ -16,15 +16,15 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Serves a role's clients at a Unix domain socket. Each connection has a thread that reads and one
- * that writes, so that no client can hold up another: not by silence, not by rubbish, not by asking
- * too much, and not by not reading.
+ * Serves a role's clients at a Unix domain socket. Each connection has its own reading and writing
+ * thread, so no client can delay another by staying silent, sending garbage, sending too many
+ * requests, or not reading.
  */
 public final class IpcServer implements AutoCloseable {
 
   private static final Logger LOG = Logger.getLogger(IpcServer.class.getName());
 
-  /** After a failure to accept, such as for want of descriptors: time for some to be freed. */
+  /** The pause after a failed accept, which gives time to free file descriptors, for example. */
   private static final long ACCEPT_PAUSE_MILLIS = 100;
 
   /** How long the last answers may take to be read when the server closes. */
@@ -50,9 +50,9 @@ public final class IpcServer implements AutoCloseable {
   }
 
   /**
-   * Listens and serves from now on.
+   * Starts listening and serving.
    *
-   * @throws IpcException if the socket can't be made, or if another living process has it
+   * @throws IpcException if the socket can't be created, or if another living process owns it
    */
   public static IpcServer open(ServerOptions options, ServerHandler handler) throws IpcException {
     return open(options, handler, () -> Threads.timers("ipc-" + options.role() + "-timers", 1));
@@ -69,14 +69,14 @@ public final class IpcServer implements AutoCloseable {
   }
 
   /**
-   * The process that serves {@code socket} now, be it stopped or stuck; empty if nobody does. It
-   * does not wait for an answer.
+   * The id of the process that serves {@code socket}, even if that process is stopped or stuck;
+   * empty if there is none. Does not wait for an answer.
    */
   public static OptionalLong owner(Path socket) {
     return SocketFile.owner(socket);
   }
 
-  /** Removes what a killed server left at {@code socket}; a living one's is left alone. */
+  /** Removes the socket and lock file of a killed server. A living server's files stay. */
   public static void sweep(Path socket) throws IOException {
     SocketFile.sweep(socket);
   }
@@ -117,7 +117,7 @@ public final class IpcServer implements AutoCloseable {
     connections.remove(connection.number());
   }
 
-  /** Serves a client of this process. A server that is closing ends the conversation at once. */
+  /** Serves a client of this process. A server that is closing ends the connection at once. */
   void accept(DirectConnection client) {
     DirectConnection served = new DirectConnection(options.limits().maxQueued(), timers);
     DirectConnection.join(client, served);
@@ -173,7 +173,7 @@ public final class IpcServer implements AutoCloseable {
         "close some clients and try again");
   }
 
-  /** Whether the server is closing. */
+  /** Pauses after a failed accept. Returns whether the server is closing. */
   private boolean pause() {
     try {
       return closing.await(ACCEPT_PAUSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -28,13 +28,13 @@ record LockFile(Path file) {
   private static final Path OWN_PROCESS = Path.of("/proc/self");
 
   /**
-   * The lock of this process. The kernel gives a lock back when its process closes the file, by
-   * whatever channel. So the one by which the file was looked at stays open too.
+   * A lock that this process holds. The kernel releases a lock when the process closes any channel
+   * to the file. So the channel that verified the file stays open too.
    */
   record Held(Path file, FileLock lock, FileChannel writer, FileChannel reader)
       implements AutoCloseable {
 
-    /** Removes the file and gives the lock back. */
+    /** Removes the file and releases the lock. */
     @Override
     public void close() throws IOException {
       try (writer;
@@ -44,7 +44,7 @@ record LockFile(Path file) {
     }
   }
 
-  /** Takes the lock; empty if another process has it. */
+  /** Takes the lock; empty if another process holds it. */
   Optional<Held> take() throws IOException {
     while (true) {
       FileChannel writer =
@@ -63,7 +63,7 @@ record LockFile(Path file) {
     }
   }
 
-  /** The process that wrote itself into the file; empty if others could have written it. */
+  /** The process id in the file; empty if other users could have written the file. */
   OptionalLong writer() throws IOException {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
         || isOfStranger(file)
@@ -76,8 +76,8 @@ record LockFile(Path file) {
   }
 
   /**
-   * Whether something is in the place of the file that others may have made, or may hold a lock on.
-   * Earlier versions made the file readable, and so much is enough for a lock.
+   * Whether the path has a file that other users may have created or may have locked. Earlier
+   * versions made the file readable, and read access is enough to take a lock.
    */
   boolean isOpenToOthers() throws IOException {
     return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
@@ -90,13 +90,13 @@ record LockFile(Path file) {
                 PosixFilePermission.OTHERS_WRITE));
   }
 
-  /** Whether a user has made it who is neither root nor the one that this process runs as. */
+  /** Whether the file's owner is neither root nor the user of this process. */
   static boolean isOfStranger(Path file) throws IOException {
     int owner = (int) Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS);
     return owner != 0 && owner != (int) Files.getAttribute(OWN_PROCESS, "unix:uid");
   }
 
-  /** Frees a place, whatever is there. */
+  /** Deletes the file at a path. A folder that is not empty is renamed instead. */
   static void clear(Path place) throws IOException {
     try {
       Files.deleteIfExists(place);

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface MessageCheck {
 
-  /** Has no objection to anything. */
+  /** Accepts every message. */
   MessageCheck NONE =
       new MessageCheck() {
         @Override
@@ -24,7 +24,7 @@ public interface MessageCheck {
         }
       };
 
-  /** Whether the messages of a client are judged. It has sent its hello. */
+  /** Whether a client's messages are validated. Called after the client has sent its hello. */
   default boolean concerns(Peer client) {
     return true;
   }

@@ -12,12 +12,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The queue of messages for one peer. A message with a key removes an older one with that key and
- * goes to the end, so the peer never receives newer state before older state.
+ * The queue of messages for one peer. A message with a key replaces the older message with that key
+ * and goes to the end, so the peer never receives newer state before older state.
  */
 final class Outbox {
 
-  /** Changes of one family that may wait. Then the whole is cheaper. */
+  /** The most queued changes of one family. Beyond that, sending the whole state is cheaper. */
   static final int MAX_CHANGES = 64;
 
   private final int maxQueued;
@@ -29,9 +29,9 @@ final class Outbox {
   private boolean ended;
 
   /**
-   * A message on its way out.
+   * A queued message.
    *
-   * @param written called when it has been written, and not if it never is
+   * @param written called after the message was written; not called if the message is dropped
    */
   record Message(Element content, Runnable written) {}
 
@@ -64,7 +64,7 @@ final class Outbox {
     }
   }
 
-  /** Never full: there is at most one message a key. */
+  /** Queues a message, replacing any with the same key. So the queue is never full. */
   void offerLatest(String key, Message message) {
     lock.lock();
     try {
@@ -78,7 +78,7 @@ final class Outbox {
     }
   }
 
-  /** Never full: of a family there wait some changes, then the newest whole for each key. */
+  /** Queues a change, or the whole state under its key if too many changes wait. Never full. */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();
     try {
@@ -98,7 +98,7 @@ final class Outbox {
     }
   }
 
-  /** Lets what waits go out, and takes nothing more. */
+  /** Accepts no more messages. Queued messages are still sent. */
   void end() {
     lock.lock();
     try {
@@ -109,7 +109,7 @@ final class Outbox {
     }
   }
 
-  /** Drops what waits, sends {@code last} and takes nothing more. */
+  /** Drops the queued messages, sends {@code last} and accepts no more. */
   void endWith(Message last) {
     lock.lock();
     try {
@@ -124,7 +124,7 @@ final class Outbox {
     }
   }
 
-  /** Waits for messages; empty when the outbox has ended and all was taken. */
+  /** Waits for messages and takes all; empty when the outbox has ended and is drained. */
   List<Message> take() throws InterruptedException {
     lock.lock();
     try {

@@ -8,7 +8,7 @@ public interface Peer {
   /** The {@link #role} of the connection on which an agent's command pauses its timeout. */
   String WAITING_AGENT = "waiting-agent";
 
-  /** Differs between any two connections to one server. */
+  /** The connection's number, which is unique within its server. */
   long number();
 
   /**
@@ -23,25 +23,26 @@ public interface Peer {
   Credentials credentials();
 
   /**
-   * Sends an event that must not be missed. Returns at once. A client that lets {@link
-   * IpcLimits#maxQueued} messages pile up is cut off: it will connect again and ask for all.
+   * Sends an event that must not be missed. Returns at once. A client with {@link
+   * IpcLimits#maxQueued} unread messages is cut off, and must reconnect and ask for the whole
+   * state.
    */
   void event(Element body);
 
   /**
-   * Sends an event that makes older ones of the same key pointless: a slow client gets the latest
-   * alone, so this never cuts it off. Returns at once.
+   * Sends an event that supersedes older events with the same key. A slow client receives only the
+   * latest, so this method never cuts a client off. Returns at once.
    */
   void latest(String key, Element body);
 
   /**
-   * Sends an event with the changes since the last one. A client for which 64 such events wait gets
-   * the newest whole after them, so this never cuts it off. Returns at once.
+   * Sends an event with the changes since the last event. If 64 changes are queued, the client
+   * receives the newest whole state after them, so it is never cut off. Returns at once.
    *
-   * @param key of the whole, as for {@link #latest}
-   * @param family names the thing that has changed
-   * @param change made of the last event of the family
-   * @param whole asked for if too many changes wait
+   * @param key the key of the whole state, as for {@link #latest}
+   * @param family the name of the object that has changed
+   * @param change the difference from the previous event of the family
+   * @param whole the supplier of the whole state, called if too many changes are queued
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 

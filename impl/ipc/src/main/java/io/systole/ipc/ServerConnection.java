@@ -83,7 +83,7 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** Whoever misses an event must know that it does, so it is cut off rather than left without. */
+  /** Validates an event. If it is invalid, the client is cut off, so that it notices the gap. */
   private boolean isSayable(Element event) {
     Optional<IpcError> objection = check().ofServer(event);
     objection.ifPresent(this::cutOff);
@@ -137,7 +137,7 @@ final class ServerConnection implements Peer {
       // The client disconnected in the middle of a message, so no error can be sent.
       connection.close();
     } catch (RuntimeException e) {
-      // A fault of ours: the client must not wait for an answer that will not come.
+      // A bug in the server. Close, so that the client does not wait for an answer forever.
       LOG.log(Level.SEVERE, "the connection of " + Thread.currentThread().getName() + " fails", e);
       connection.close();
     } finally {
@@ -149,7 +149,7 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** The other user gets no group of this process. */
+  /** The credentials of the user for whom the client acts, without the client's own group. */
   private Credentials onBehalfOf(String user) throws IpcException {
     if (user.equals(credentials.user())) {
       return credentials;
@@ -228,7 +228,7 @@ final class ServerConnection implements Peer {
             "begin with <hello>"));
   }
 
-  /** Why this client may not talk to the server, if it may not. */
+  /** The refusal for a client whose user may not connect; empty if the user may. */
   private Optional<IpcException> objection() {
     Access access = server.options().access();
     if (access.allows(credentials)) {
@@ -273,7 +273,7 @@ final class ServerConnection implements Peer {
     return server.options().check();
   }
 
-  /** A reader that waits for its client to read answers must notice the end. */
+  /** Wakes a reading thread that waits at the limit of open requests, so it notices the end. */
   private void unblock() {
     inFlight.release(server.options().limits().maxInFlight());
   }
@@ -293,7 +293,7 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** A request on its way to its answer. */
+  /** A request that has not been answered yet. */
   private final class Pending implements IpcRequest {
 
     private final long id;

@@ -1,9 +1,9 @@
 package io.systole.ipc;
 
 /**
- * Handles the clients of a server. The methods are called on the thread of the connection, for
- * different clients at the same time; they hand over and return. While one blocks nothing more is
- * read from that client, and others are served.
+ * Handles the clients of a server. The methods run on each connection's thread, concurrently for
+ * different clients, and should return quickly. While a method blocks, nothing more is read from
+ * its client, but other clients are served.
  */
 public interface ServerHandler {
 

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 /**
  * The settings of a server.
  *
- * @param socket where to listen; its folder must exist
- * @param role the server's name for people
+ * @param socket the path to listen on; its folder must exist
+ * @param role the server's name in logs and errors
  * @param build the server's build id
- * @param check validates the messages in both directions
+ * @param check the validator of messages in both directions
  */
 public record ServerOptions(
     Path socket, String role, String build, Access access, IpcLimits limits, MessageCheck check) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import jdk.net.ExtendedSocketOptions;
 
-/** One side of a conversation in frames on a socket, which a thread of its own writes. */
+/** One side of a connection that sends frames over a socket, with its own writing thread. */
 final class SocketConnection extends Connection {
 
   private static final int CHUNK = 64 << 10;
@@ -96,7 +96,7 @@ final class SocketConnection extends Connection {
       }
       close();
     } catch (IOException e) {
-      // The peer reads no more. Its last words may still be on their way in: the reader closes.
+      // The peer reads no more, but its last messages may still arrive. So the reader closes.
       outbox.end();
     } catch (InterruptedException e) {
       close();
@@ -107,7 +107,7 @@ final class SocketConnection extends Connection {
     ByteBuffer frame = codec.frame(message);
     int end = frame.limit();
     while (frame.position() < end) {
-      // In pieces, because the JDK copies each into memory of the same size outside of the heap.
+      // Write in chunks, because the JDK copies each write into off-heap memory of that size.
       frame.limit(Math.min(end, frame.position() + CHUNK));
       channel.write(frame);
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A listening socket's place in the file system. A lock beside it shows whether its owner is alive,
- * so that what a killed process left behind is replaced and a living one's never is.
+ * The file of a listening socket. A lock file beside it shows whether its owner is alive, so that
+ * the socket of a killed process is replaced, and the socket of a living process never is.
  */
 final class SocketFile implements AutoCloseable {
 
@@ -38,7 +38,7 @@ final class SocketFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Whether {@code socket} has a name that the kernel takes. */
+  /** Throws if the path of {@code socket} is too long for the kernel. */
   static void checkPath(Path socket) throws IpcException {
     int bytes = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_PATH_BYTES) {
@@ -56,7 +56,7 @@ final class SocketFile implements AutoCloseable {
   /**
    * Begins to listen.
    *
-   * @throws IpcException if somebody alive has the place, or the file system does not allow it
+   * @throws IpcException if a living process owns the socket, or the file system refuses it
    */
   static SocketFile listen(Path socket, Optional<String> group) throws IpcException {
     checkPath(socket);
@@ -87,12 +87,12 @@ final class SocketFile implements AutoCloseable {
     try {
       return isServed(socket) ? lockFile(socket).writer() : OptionalLong.empty();
     } catch (IOException e) {
-      // It went away between two looks.
+      // The socket or its lock file has disappeared meanwhile.
       return OptionalLong.empty();
     }
   }
 
-  /** Removes what a killed process left at {@code socket}; a living one's is left alone. */
+  /** Removes the socket and lock file of a killed process. A living process's files stay. */
   static void sweep(Path socket) throws IOException {
     LockFile lockFile = lockFile(socket);
     if (!Files.exists(socket) && !Files.exists(lockFile.file())) {
@@ -127,8 +127,9 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Removes what users that are none of the daemons' have put here. A lock that they may hold
-   * counts only as long as the socket is served: then it is a daemon of an earlier version.
+   * Removes a socket or lock file that another user may have created. A lock file that others can
+   * open is kept only while the socket is served: then it belongs to a daemon of an earlier
+   * version.
    */
   private static void removeOfStrangers(Path socket, LockFile lockFile) throws IOException {
     if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS) && LockFile.isOfStranger(socket)) {

@@ -16,14 +16,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * Zstandard with a dictionary of our own words, without which a short message would not shrink. The
- * codec's name has the dictionary's id: two builds that have different dictionaries do not agree on
- * it, and speak plainly. A frame identifies both by itself, by its magic number and the id in its
- * header. Safe to use from any thread.
+ * Zstandard compression with a dictionary of Systole's vocabulary, without which short messages
+ * would not shrink. The codec's name includes the dictionary's id, so builds with different
+ * dictionaries fall back to plain messages. A frame identifies the format by its magic number, and
+ * the dictionary by the id in its header. Safe to use from any thread.
  */
 public final class Zstandard {
 
-  /** Shorter payloads stay plain: they would gain less than it costs. */
+  /** Shorter payloads stay plain, since compressing them costs more than it saves. */
   public static final int LEAST_BYTES = 256;
 
   /**
@@ -34,13 +34,13 @@ public final class Zstandard {
   private static final String DICTIONARY = "words.zdict";
   private static final int MAGIC = 0xFD2FB528;
 
-  /** Frames of so little are unpacked at once, which is quicker. */
+  /** Frames up to this size are decompressed in one call, which is quicker than streaming. */
   private static final int SMALL_BYTES = 64 << 10;
 
-  /** At most 8 MB have to be remembered to unpack a frame. */
+  /** Limits the decompression window of a frame to 8 MB. */
   private static final int MAX_WINDOW_LOG = 23;
 
-  /** Loaded for the first compressed message, and not in processes that speak plainly. */
+  /** Loaded for the first compressed message, so never in processes without compression. */
   private static final Supplier<Zstandard> SHARED = Suppliers.memoize(Zstandard::load);
 
   static {
@@ -57,12 +57,12 @@ public final class Zstandard {
     this.unpacking = new ZstdDictDecompress(dictionary);
   }
 
-  /** With this build's dictionary. */
+  /** The codec with this build's dictionary. */
   public static Zstandard shared() {
     return SHARED.get();
   }
 
-  /** With another dictionary, as {@code zstd --train} makes it. */
+  /** A codec with another dictionary, such as one from {@code zstd --train}. */
   public static Zstandard with(byte[] dictionary) {
     return new Zstandard(dictionary);
   }
@@ -79,10 +79,10 @@ public final class Zstandard {
   }
 
   /**
-   * The content of a frame. A long one is unpacked while it is read, so that memory grows with the
-   * bytes read, and not with the declared size.
+   * Decompresses a frame. A long frame is decompressed while it is read, so that memory grows with
+   * the bytes read, and not with the declared size.
    *
-   * @throws IOException if it is no frame of this dictionary
+   * @throws IOException if the input is no frame, or needs another dictionary
    */
   public InputStream unpack(byte[] packed) throws IOException {
     if (!isFrame(packed)) {

@@ -19,7 +19,7 @@ public final class AgentEnvironment {
 
   private AgentEnvironment() {}
 
-  /** The folder in which agents keep the state of resources. A machine loses it with its power. */
+  /** The folder in which agents keep the state of resources. A power loss erases it. */
   public static Path memory(NodeConfiguration configuration) {
     return configuration.run().resolve("agents");
   }
@@ -32,7 +32,7 @@ public final class AgentEnvironment {
   /**
    * The settings for agents of any kind.
    *
-   * @param running the folder of the image that runs, if there is one
+   * @param running the folder of the running image, if there is an image
    */
   public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
     return settings(configuration, running, HostSettings.ofFiles(configuration));
@@ -43,17 +43,17 @@ public final class AgentEnvironment {
     NodeConfiguration.Agents configured = configuration.agents();
     Path image = running.orElse(INSTALLED);
     Map<String, String> environment = new TreeMap<>(ofHost);
-    // As with Pacemaker, no file changes the language of the messages that agents parse.
+    // As in Pacemaker, the host's files cannot change the language of output that agents parse.
     environment.remove("LC_ALL");
     String commands = image.resolve("bin").toString();
-    // Agents call Pacemaker's commands, by their name or in HA_SBIN_DIR. They find those of the
-    // running image, which ask the node that the agent belongs to.
+    // Agents call Pacemaker's commands by name or in HA_SBIN_DIR. Both lead to the commands of the
+    // running image, which contact the agent's own node.
     environment.put("PATH", commands + ":" + ofHost.getOrDefault("PATH", CommandRunner.PATH));
     environment.put("HA_SBIN_DIR", new SystemCommands(configuration, image).folder().toString());
     environment.put(
         "PCMK_watchdog", Boolean.toString(configuration.supervision().watchdog().isPresent()));
     if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
-      // Agents that read these call Corosync's commands.
+      // Agents read these variables to decide whether to call Corosync's commands.
       Stream.of("HA_cluster_type", "HA_quorum_type", "PCMK_cluster_type", "PCMK_quorum_type")
           .forEach(name -> environment.put(name, "corosync"));
     }
@@ -64,7 +64,7 @@ public final class AgentEnvironment {
     environment.put(
         "SYSTOLE_JAVA", Path.of(System.getProperty("java.home"), "bin/java").toString());
     if (!configuration.isOnlyNode()) {
-      // Several nodes share a machine: they must not take each other's resources for their own.
+      // Nodes that share a machine must not mistake each other's resources for their own.
       environment.put("HA_RSCTMP", memory(configuration).toString());
       environment.put("HA_VARRUN", memory(configuration).toString());
     }

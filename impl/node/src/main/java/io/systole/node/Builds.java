@@ -15,7 +15,7 @@ public final class Builds {
   /** The system property that names the image's folder; {@code bin/systoled} sets it. */
   public static final String IMAGE = "systole.home";
 
-  /** The file in the image. */
+  /** The name of the image's file that has the build id. */
   public static final String FILE = "build-id";
 
   /** The build id of a program that runs without an image. */
@@ -46,14 +46,14 @@ public final class Builds {
     try {
       return Files.readString(file.get()).strip();
     } catch (IOException e) {
-      // Half of an image is a build of its own: nothing that runs may be mixed with it.
+      // An incomplete image counts as another build, so it is never mixed with running processes.
       return "unreadable: " + e.getClass().getSimpleName();
     }
   }
 
   /**
    * Opens all jars of the class path. A class that is first needed after an update then still comes
-   * from the build that runs.
+   * from the running build.
    */
   public static void holdFiles() {
     var _ = ClassLoader.getSystemResource("in-no-jar");

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The devices that a fencing is expected to use, according to the configuration. A device that has
- * to be asked for its targets counts for all.
+ * The devices that a fencing is expected to use, according to the configuration. A device that must
+ * be queried for its targets is assumed to cover all nodes.
  *
- * @param delay the sum of their delays
+ * @param delay the sum of the devices' delays
  */
 public record FencingMeans(ImmutableList<String> devices, DelayRange delay) {
 
@@ -32,7 +32,7 @@ public record FencingMeans(ImmutableList<String> devices, DelayRange delay) {
         FenceDeviceConfig.devices(cib, nowSeconds, node), AgentAbilities.UNKNOWN, _ -> {});
   }
 
-  /** The first level that these fencers can run without the broken devices. */
+  /** The devices of the first fencing level that the fencers can run without a broken device. */
   public static Optional<FencingMeans> of(
       List<FencingConfiguration> fencers, NodeName target, Set<String> broken) {
     List<FenceDevice> able =
@@ -53,7 +53,7 @@ public record FencingMeans(ImmutableList<String> devices, DelayRange delay) {
     return device.hosts().mustAsk() || device.hosts().include(target);
   }
 
-  /** A random part of the delay counts with its half. */
+  /** The expected delay: the fixed part plus half of the random part. */
   public Duration meanDelay() {
     return delay.base().plus(delay.max()).dividedBy(2);
   }

@@ -18,7 +18,7 @@ import java.util.logging.Logger;
 
 /**
  * The variables that Pacemaker's unit reads from files (Pacemaker Explained, "Host-Local
- * Configuration"). Agents receive all of them. The daemons obey the two that are named here.
+ * Configuration"). Agents receive all of them. The daemons obey only the two in {@code OBEYED}.
  */
 public final class HostSettings {
   /** Whether a node begins in standby or online. */
@@ -27,7 +27,7 @@ public final class HostSettings {
   private static final ImmutableSet<String> OBEYED =
       ImmutableSet.of(START_STATE, NodePlaces.VARIABLE);
 
-  /** A later file replaces the values of an earlier one. */
+  /** Values in a later file override the values in an earlier file. */
   private static final ImmutableList<Path> FILES =
       ImmutableList.of(
           Path.of("/etc/default/pacemaker"),
@@ -74,7 +74,7 @@ public final class HostSettings {
   static ImmutableSortedMap<String, String> read(List<Path> files) {
     Map<String, String> all = new TreeMap<>();
     for (Path file : files) {
-      // A command of an ordinary user may lack the right.
+      // A command that an ordinary user runs may not be allowed to read the file.
       if (Files.isReadable(file)) {
         try (InputStream in = Files.newInputStream(file)) {
           all.putAll(

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 
 /**
  * The folder {@code HA_SBIN_DIR}. Agents look there for Pacemaker's commands and for programs of
- * the system, such as {@code sm-notify}. It is {@code /usr/sbin} where that has the commands of the
- * running image. Elsewhere it is a folder with links to both.
+ * the system, such as {@code sm-notify}. It is {@code /usr/sbin} if the running image's commands
+ * are installed there. Otherwise it is a folder with links to the image's and the system's
+ * programs.
  */
 public final class SystemCommands {
 
@@ -38,7 +39,7 @@ public final class SystemCommands {
     this.links = links;
   }
 
-  /** Where no daemon has made the links, only the image's commands are found. */
+  /** The value of {@code HA_SBIN_DIR}. Until a daemon makes the links, it is the image's bin. */
   Path folder() {
     if (isInstalled()) {
       return system;

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The system's users and groups, wherever it keeps them (see nsswitch.conf(5)). Each call asks the
  * system again, so a new member of a group is recognized without a restart. Only a cache of the
- * system itself, such as that of nscd, may delay it.
+ * system itself, such as that of nscd, may delay this.
  *
- * <p>A directory service that does not answer blocks the caller and all others that look something
- * up. Call this where waiting is allowed.
+ * <p>A directory service that does not answer blocks the caller and all other lookups. Call this
+ * class only where blocking is allowed.
  */
 public final class Accounts {
 
@@ -35,17 +35,16 @@ public final class Accounts {
   /**
    * A user.
    *
-   * @param id its number
-   * @param group the number of the group that it logs in with
+   * @param id the user's number
+   * @param group the number of the user's primary group
    */
   public record User(String name, long id, long group) {}
 
   /**
    * A group.
    *
-   * @param id its number
-   * @param members the users whom the group itself lists; those that log in with it are not among
-   *     them
+   * @param id the group's number
+   * @param members the users that the group lists, without those who only have it as primary group
    */
   public record Group(String name, long id, ImmutableSortedSet<String> members) {}
 
@@ -84,9 +83,9 @@ public final class Accounts {
   }
 
   /**
-   * The names of all groups that a user is in, including the one that it logs in with.
+   * The names of all groups that a user is in, including the primary group.
    *
-   * @return empty if there is no such user
+   * @return the names; empty if there is no such user
    * @throws PosixException if the lookup fails, or jnr-posix can't be loaded
    */
   public static ImmutableSortedSet<String> groupsOf(String user) throws PosixException {
@@ -136,7 +135,7 @@ public final class Accounts {
           throw new PosixException(
               "can't look up " + what + ": " + posix.strerror(error),
               "see that 'getent' works, and how many files are open on this machine");
-      // All others mean that there is no such entry, see getpwnam(3).
+      // All other errors mean that there is no such entry, see getpwnam(3).
       default -> Optional.empty();
     };
   }

@@ -13,12 +13,12 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /**
- * The owner, group and mode of a file or folder. Java itself can read and set this, so it costs a
- * process start nothing.
+ * The owner, group and mode of a file or folder. The JDK can read and set these, so no native
+ * library delays the start of a process.
  *
  * @param owner a user's name or number
  * @param group a group's name or number
- * @param mode what {@code ls -l} prints, without the type: {@code rw-r-----}
+ * @param mode the mode as {@code ls -l} prints it, without the type: {@code rw-r-----}
  */
 public record FileAccess(String owner, String group, String mode) {
 
@@ -46,9 +46,9 @@ public record FileAccess(String owner, String group, String mode) {
 
   /**
    * Sets owner, group and mode of a regular file or a folder. A symbolic link is refused, since
-   * whoever may write to the folder could lead us to any file by one.
+   * anyone who may write to the folder could point a link at any file.
    *
-   * @throws PosixException if an account does not exist, or this user may not do that
+   * @throws PosixException if an account does not exist, or this user may not make the change
    */
   public void applyTo(Path file) throws PosixException {
     UserPrincipalLookupService accounts = file.getFileSystem().getUserPrincipalLookupService();
@@ -61,7 +61,7 @@ public record FileAccess(String owner, String group, String mode) {
           "create it, or give the path that a link leads to");
     }
     try {
-      // The mode is last: a change of the owner takes some bits away.
+      // Set the mode last, since a change of the owner clears some bits.
       PosixFileAttributeView view = view(file);
       view.setOwner(newOwner);
       view.setGroup(newGroup);

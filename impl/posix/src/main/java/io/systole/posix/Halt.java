@@ -5,13 +5,13 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Ends a process that can't go on. A process without one of its threads would stay and do nothing,
- * and nobody would replace it.
+ * Ends a process that can't go on. A process that has lost an essential thread would stay alive and
+ * do nothing, and so would not be restarted.
  */
 public final class Halt {
   private Halt() {}
 
-  /** Ends the process, whatever {@code lastWords} throws. That needs no thread, memory or disk. */
+  /** Runs {@code lastWords}, then always halts. Halting needs no thread, memory or disk. */
   public static void after(Runnable lastWords, int status) {
     try {
       lastWords.run();
@@ -21,8 +21,8 @@ public final class Halt {
   }
 
   /**
-   * Passes each exception that ends a thread to {@code fatal}. A defect in a virtual thread is only
-   * logged: it has served one peer, whose input must not end the process.
+   * Passes each exception that ends a thread to {@code fatal}. A bug in a virtual thread is only
+   * logged: that thread serves one peer, whose input must not end the process.
    */
   public static void onUncaught(Consumer<Throwable> fatal) {
     Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> {

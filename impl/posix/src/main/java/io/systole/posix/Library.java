@@ -32,9 +32,9 @@ public final class Library {
   /**
    * Opens a library for as long as the process lives.
    *
-   * @param file as the loader knows it, with its version
-   * @param remedy what to do where it is not there, or too old
-   * @throws MissingLibraryException if it is not there
+   * @param file the library's name for the dynamic loader, with its version
+   * @param remedy the advice for the case that the library is missing or too old
+   * @throws MissingLibraryException if the library is missing
    */
   public static Library open(String file, String remedy) {
     try {
@@ -60,16 +60,16 @@ public final class Library {
   }
 
   /**
-   * A function of it.
+   * Returns a handle to a function of this library.
    *
-   * @throws MissingLibraryException if it has none of that name
+   * @throws MissingLibraryException if the library has no function of that name
    */
   public MethodHandle function(
       String symbol, FunctionDescriptor descriptor, Linker.Option... options) {
     return LINKER.downcallHandle(address(symbol), descriptor, options);
   }
 
-  /** Where a function is. Fails as {@link #function} does. */
+  /** The address of a function. Fails as {@link #function} does. */
   public MemorySegment address(String symbol) {
     return symbols
         .find(symbol)

@@ -30,8 +30,8 @@ public final class Limits {
   /**
    * A limit. {@link #UNLIMITED} stands for none.
    *
-   * @param soft what holds
-   * @param hard the most that {@code soft} may be raised to; only root may raise it
+   * @param soft the limit in effect
+   * @param hard the ceiling of {@code soft}; only root may raise the ceiling
    */
   public record Limit(long soft, long hard) {
 

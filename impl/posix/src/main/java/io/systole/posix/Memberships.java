@@ -12,11 +12,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
- * Which groups users are in. An answer of the system is used for {@link #KEPT}, so a new member of
- * a group is recognized after that time at the latest.
+ * Looks up and caches the groups of users. An answer of the system is used for {@link #KEPT}, so a
+ * new member of a group is recognized after that time at the latest.
  *
- * <p>The system is asked on a thread of its own. The first question loads a library, and a
- * directory service may not answer at all. Neither may hold up the callers of others.
+ * <p>Lookups run on a separate thread. The first lookup loads a library, and a directory service
+ * may not answer at all. Neither may block callers that need no lookup.
  */
 public final class Memberships {
 
@@ -26,10 +26,10 @@ public final class Memberships {
   /** How long the system may take to answer. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** From this number of users on, old answers are removed. */
+  /** When this many users are cached, old answers are removed. */
   private static final int MANY = 1000;
 
-  /** Most look-ups that wait for one that hangs. */
+  /** The most lookups that may queue behind a hung lookup. */
   private static final int MAX_WAITING = 100;
 
   private static final long OLD_NANOS = Duration.ofMinutes(1).toNanos();
@@ -46,11 +46,11 @@ public final class Memberships {
     /**
      * The system has answered.
      *
-     * @param names of all groups that the user is in; empty if the system has no such user
+     * @param names the names of the user's groups; empty if the system has no such user
      */
     record Known(ImmutableSortedSet<String> names) implements Groups {}
 
-    /** Whoever needs the groups to decide has to refuse. */
+    /** The lookup has failed. A caller whose decision depends on the groups must refuse. */
     record Unknown(String reason) implements Groups {}
   }
 
@@ -77,7 +77,7 @@ public final class Memberships {
     this.patience = patience;
   }
 
-  /** Those of this system. */
+  /** The shared instance, which asks this system's accounts. */
   public static Memberships system() {
     return Shared.SYSTEM;
   }

@@ -5,12 +5,12 @@ public final class MemoryLock {
   /** With the value {@code yes}, daemons lock their memory. */
   public static final String VARIABLE = "SYSTOLE_LOCK_MEMORY";
 
-  /** MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT: a JVM reserves far more than it ever touches. */
+  /** MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT: lock only used pages, as a JVM reserves far more. */
   private static final int USED_PAGES = 1 | 2 | 4;
 
   private MemoryLock() {}
 
-  /** Returns false if the process lacks the privilege. */
+  /** Locks the memory. Returns false if the process lacks the privilege. */
   public static boolean lock() {
     return WordCall.call("mlockall", Library.standard().address("mlockall"), USED_PAGES) == 0;
   }

@@ -4,8 +4,8 @@ import jnr.posix.POSIX;
 import jnr.posix.POSIXFactory;
 
 /**
- * The one instance of jnr-posix. Loading it takes longer than all else that a command does, so this
- * class must be initialized by the first call that needs it and by nothing before.
+ * The single instance of jnr-posix. Loading it takes longer than the whole rest of a command, so
+ * this class must not be initialized before the first call that needs it.
  */
 final class Native {
 
@@ -13,7 +13,7 @@ final class Native {
 
   private Native() {}
 
-  /** How loading ended. It is not tried again, since jnr-ffi keeps a failure too. */
+  /** The outcome of loading. A failure is not retried, since jnr-ffi also remembers it. */
   private sealed interface Loading {
     record Loaded(POSIX posix) implements Loading {}
 

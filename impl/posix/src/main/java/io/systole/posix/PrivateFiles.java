@@ -46,12 +46,12 @@ public final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** Makes a folder and those above it. One that is there stays as it is. */
+  /** Creates a folder and its parents. An existing folder keeps its mode. */
   public static Path folder(Path folder) throws IOException {
     return Files.isDirectory(folder) ? folder : Files.createDirectories(folder, FOLDER);
   }
 
-  /** Opens a file as {@link FileChannel#open} does. One that is there keeps its mode. */
+  /** Opens a file as {@link FileChannel#open} does. An existing file keeps its mode. */
   public static FileChannel open(Path file, OpenOption... options) throws IOException {
     return FileChannel.open(file, ImmutableSet.copyOf(options), FILE);
   }
@@ -68,12 +68,12 @@ public final class PrivateFiles {
                 StandardOpenOption.WRITE));
   }
 
-  /** Writes a text in the place of what the file has. */
+  /** Overwrites a file's content with a text. */
   public static void write(Path file, String text) throws IOException {
     write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes bytes in the place of what the file has. */
+  /** Overwrites a file's content with bytes. */
   public static void write(Path file, byte[] content) throws IOException {
     try (OutputStream out = stream(file)) {
       out.write(content);
@@ -81,8 +81,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Writes a document into the very file that is there, for a caller who holds it open. The file
-   * grows by white space first, so that a full disk leaves the old document.
+   * Overwrites a document in place, for a caller that holds the file open. The file is first padded
+   * with white space to the new size, so that a full disk leaves the old document intact.
    */
   public static void overwrite(Path file, String document) throws IOException {
     byte[] bytes = document.getBytes(StandardCharsets.UTF_8);
@@ -117,7 +117,7 @@ public final class PrivateFiles {
     synchronise(Objects.requireNonNull(to.toAbsolutePath().getParent()));
   }
 
-  /** Writes a file, or the names in a folder, to the disk. */
+  /** Flushes a file, or a folder's entries, to the disk (fsync). */
   public static void synchronise(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
@@ -135,8 +135,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Makes a file for what a process prints, with the folders above it. If it is there, others than
-   * its owner and group lose their rights.
+   * Creates a log file for a process's output, and its parent folders. If the file exists, all
+   * users but its owner and group lose their rights.
    */
   public static void log(Path file) throws IOException {
     Path absolute = file.toAbsolutePath();
@@ -169,17 +169,17 @@ public final class PrivateFiles {
       view.setOwner(old.owner());
       view.setGroup(old.group());
     } catch (IOException onlyRootMayGiveFilesAway) {
-      // The group's rights were meant for another group.
+      // The old group could not be set, so its rights must not pass to another group.
       mode = Sets.difference(mode, OF_GROUP);
     }
     view.setPermissions(mode);
   }
 
   /**
-   * Takes all rights from everybody but the owner, in a folder and in all below it. Sockets and
-   * links are left alone.
+   * Takes all rights from everybody but the owner, in a folder and recursively below it. Sockets
+   * and links are left alone.
    *
-   * @return what could not be corrected, with the reason
+   * @return the paths that could not be corrected, each with the reason
    */
   public static ImmutableList<String> correct(Path folder) throws IOException {
     Correction correction = new Correction();
@@ -187,7 +187,7 @@ public final class PrivateFiles {
     return correction.failures.build();
   }
 
-  /** Takes all rights from others than the owner and the group of a file. */
+  /** Takes all rights to a file from everybody but its owner and group. */
   public static void hide(Path file) throws IOException {
     keep(file, Sets.union(OF_OWNER, OF_GROUP));
   }
@@ -198,8 +198,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * How a file is open to others than its owner and group, and the command that corrects that.
-   * Empty if it is not.
+   * If everyone can read or change a file, describes that and names the command that corrects it.
+   * Otherwise empty.
    */
   public static Optional<String> exposure(Path file) throws IOException {
     Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
@@ -231,7 +231,7 @@ public final class PrivateFiles {
         file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Other daemons may replace and remove files meanwhile. */
+  /** Corrects a tree of files. It tolerates files that other daemons remove meanwhile. */
   private static final class Correction extends SimpleFileVisitor<Path> {
 
     private final ImmutableList.Builder<String> failures = ImmutableList.builder();

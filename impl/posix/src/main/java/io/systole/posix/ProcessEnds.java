@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Waits for the end of any of many processes, which need not be children. Each costs a descriptor,
- * and no processor time. For one thread, except {@link #wake}.
+ * Waits for the end of any of many processes, which need not be children. Each process costs a
+ * descriptor, and no processor time. Not thread-safe, except for {@link #wake}.
  *
  * <p>Source: pidfd_open(2), eventfd(2), poll(2).
  *
- * @param <K> names a process for the caller
+ * @param <K> the key by which the caller identifies a process
  */
 public final class ProcessEnds<K> {
   private static final int CLOEXEC_AND_NONBLOCK = 0x80800;
@@ -47,7 +47,7 @@ public final class ProcessEnds<K> {
   }
 
   /**
-   * Returns false if the process is gone, or its id is another's by now.
+   * Begins to watch a process. Returns false if the process is gone, or its id was reused.
    *
    * @throws IOException if there is no free descriptor
    */
@@ -82,7 +82,7 @@ public final class ProcessEnds<K> {
     return descriptors.size();
   }
 
-  /** Ends the present or the next wait. For any thread. */
+  /** Ends the current or the next wait. Any thread may call this. */
   public void wake() {
     try (Arena arena = Arena.ofConfined()) {
       int _ = SpawnCalls.WRITE.call(bell, arena.allocateFrom(JAVA_LONG, 1).address(), Long.BYTES);
@@ -90,9 +90,9 @@ public final class ProcessEnds<K> {
   }
 
   /**
-   * Returns the processes that have ended, and removes them. It may return early with none.
+   * Waits for processes to end, and removes and returns them. It may return early with none.
    *
-   * @param timeoutMillis negative to wait for an end or {@link #wake}
+   * @param timeoutMillis the longest wait; negative to wait until a process ends or {@link #wake}
    */
   public ImmutableList<K> await(int timeoutMillis) {
     List<K> keys = List.copyOf(descriptors.keySet());

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A process that can be recognized later, also by another process and after a reboot. The kernel
- * uses the numbers of processes again, and after a reboot two processes may have started after the
- * same time.
+ * Identifies a process so that it can be recognized later, also by another process and after a
+ * reboot. The kernel reuses process ids, and processes of different boots may have equal start
+ * ticks.
  *
- * @param pid its number
- * @param startTicks when it started, in clock ticks since the machine started
- * @param boot the kernel's identifier of that start of the machine
+ * @param pid the process id
+ * @param startTicks the start time, in clock ticks since the machine's boot
+ * @param boot the kernel's id of that boot
  */
 public record ProcessIdentity(long pid, long startTicks, String boot) {
 
@@ -29,8 +29,7 @@ public record ProcessIdentity(long pid, long startTicks, String boot) {
   }
 
   /**
-   * Whether this very process is still there. A process that has ended is there until its parent
-   * has taken its exit status.
+   * Whether exactly this process still exists. An ended process exists until its parent reaps it.
    *
    * @throws PosixException if {@code /proc} can't be read
    */

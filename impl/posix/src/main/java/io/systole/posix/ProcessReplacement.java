@@ -15,8 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A program that can take this one's place in the same process, with the same id. All that this
- * needs is loaded when it is made, since the files of the running program may be replaced by then.
+ * Replaces the running program with another in the same process (execv). The constructor loads all
+ * that this needs, since the running program's files may be replaced before the call.
  */
 @SuppressWarnings("restricted") // calling C is what it is for
 public final class ProcessReplacement {
@@ -25,7 +25,7 @@ public final class ProcessReplacement {
   private static final int SET_FLAGS = 2;
   private static final int CLOSE_ON_EXEC = 1;
 
-  /** Input, output and errors stay as they are. */
+  /** Descriptors from this number on are closed. The three standard streams stay open. */
   private static final int FIRST_OF_OURS = 3;
 
   private final MethodHandle execv;
@@ -34,7 +34,7 @@ public final class ProcessReplacement {
   private final MemorySegment arguments;
 
   /**
-   * Prepares a succession.
+   * Prepares the replacement.
    *
    * @param command the path of a program and its arguments
    */
@@ -56,9 +56,9 @@ public final class ProcessReplacement {
   }
 
   /**
-   * Ends this program and begins the other.
+   * Ends this program and starts the new program.
    *
-   * @throws IOException if it can't be started; this program goes on then
+   * @throws IOException if the new program can't be started; this program then goes on
    */
   public void begin() throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(OPEN_FILES)) {

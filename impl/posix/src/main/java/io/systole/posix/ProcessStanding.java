@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the kernel grants a process, and passes on to its children.
+ * The priorities and limits of a process, which its children inherit.
  *
- * @param nice below 0 for a greater share of the processors
+ * @param nice the nice value; below 0 for a greater share of the processors
  * @param realTime whether the scheduling policy is FIFO or round robin
  * @param oomScore {@code oom_score_adj}; below 0 the OOM killer prefers other processes
- * @param openFiles the soft limit: a number, or {@code unlimited}
- * @param coreBytes the soft limit, in the same form
+ * @param openFiles the soft limit of open files: a number, or {@code unlimited}
+ * @param coreBytes the soft limit of the size of core dumps: a number, or {@code unlimited}
  */
 public record ProcessStanding(
     int nice, boolean realTime, int oomScore, String openFiles, String coreBytes) {
@@ -22,7 +22,7 @@ public record ProcessStanding(
   private static final int POLICY = 38;
 
   /**
-   * That of this process.
+   * The priorities and limits of this process.
    *
    * @throws IOException if {@code /proc} can't be read
    */

@@ -14,9 +14,9 @@ import java.util.Optional;
 /**
  * The fields of proc_pid_stat(5) that Systole uses.
  *
- * @param name at most 15 characters, which the process may choose
- * @param state of the first thread, such as {@code S} or {@code D}
- * @param startTicks in clock ticks since the machine started
+ * @param name the process's name of at most 15 characters, which the process may choose
+ * @param state the state of the first thread, such as {@code S} or {@code D}
+ * @param startTicks the start time, in clock ticks since the machine's boot
  */
 public record ProcessStatus(
     String name,
@@ -30,7 +30,7 @@ public record ProcessStatus(
   private static final int MAX_BYTES = 4096;
   private static final int MILLIS_PER_TICK = 10;
 
-  // Counted from the first field after the name.
+  // Indexes of fields, counted from the first field after the name.
   private static final int PARENT = 1;
   private static final int SESSION = 3;
   private static final int USER_TIME = 11;
@@ -53,7 +53,7 @@ public record ProcessStatus(
    * @throws IOException if {@code /proc} can't be read
    */
   public static long nowTicks() throws IOException {
-    // Seconds, always with two decimals.
+    // The uptime has seconds with two decimals, so without the point it counts ticks of 10 ms.
     String uptime = read(PROC.resolve("uptime"));
     return Long.parseLong(uptime.substring(0, uptime.indexOf(' ')).replace(".", ""));
   }
@@ -68,7 +68,7 @@ public record ProcessStatus(
     return state == 'Z' || state == 'X';
   }
 
-  /** Its age at a time from {@link #nowTicks}. */
+  /** The age of the process at a time from {@link #nowTicks}. */
   public Duration age(long nowTicks) {
     return Duration.ofMillis(Math.max(0, nowTicks - startTicks) * MILLIS_PER_TICK);
   }
@@ -101,8 +101,8 @@ public record ProcessStatus(
   }
 
   /**
-   * Reads a file of the kernel at once. {@link Files#readString} begins with a single byte, and
-   * some of these files have no more to give after the first read.
+   * Reads a file of the kernel with a large first read. {@link Files#readString} first reads a
+   * single byte, and some of these files return nothing after the first read.
    */
   static String read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {

@@ -23,8 +23,8 @@ public final class Signals {
   }
 
   /**
-   * Kills all processes of a group. An agent that hangs is ended so, often on a machine that is
-   * overloaded. It therefore does not wait for jnr-posix to be loaded, and works where that fails.
+   * Kills all processes of a group. This ends hung agents, often on an overloaded machine. So it
+   * does not wait for jnr-posix to load, and works even if jnr-posix fails to load.
    *
    * @param leader the process that leads the group, which may have ended
    * @return whether the group has a process that this user may kill
@@ -39,10 +39,10 @@ public final class Signals {
   }
 
   /**
-   * Sends a signal to one process, but not to a later one that was given the same number.
+   * Sends a signal to one process, but not to a later process that has reused its id.
    *
-   * @return whether that process is there
-   * @throws PosixException if this user may not send signals to it
+   * @return whether the process exists
+   * @throws PosixException if this user may not send signals to the process
    */
   public static boolean send(ProcessIdentity process, Signal signal) throws PosixException {
     if (!process.isPresent()) {

@@ -25,15 +25,15 @@ public final class Spawn {
   /** POSIX_SPAWN_SETSID, and POSIX_SPAWN_SETSIGMASK with the initial mask, which is empty. */
   private static final int FLAGS = 0x80 | 0x08;
 
-  /** More than each of the two structures of {@code posix_spawn} has. */
+  /** An upper bound for the size of each of the two structures of {@code posix_spawn}. */
   private static final int STRUCTURE_BYTES = 512;
 
   private static final int STREAMS = 3;
 
-  /** The arguments and then the variables, each with a zero byte at its end. */
+  /** The arguments and then the environment variables, as C strings. */
   private final byte[] texts;
 
-  /** Where each text begins; -1 ends the arguments, and the variables. */
+  /** The offset of each string. A -1 follows the last argument and the last variable. */
   private final int[] starts;
 
   private final int arguments;
@@ -54,7 +54,7 @@ public final class Spawn {
     arguments = argv.size();
   }
 
-  /** Empty if the system lacks the means, the path is relative, or C cannot hold a text. */
+  /** Empty if the system lacks the calls, the path is relative, or a text is invalid in C. */
   public static Optional<Spawn> of(List<String> argv, Map<String, String> environment) {
     boolean fits = POSSIBLE && argv.getFirst().startsWith("/");
     List<String> variables = new ArrayList<>(environment.size());
@@ -71,7 +71,7 @@ public final class Spawn {
   /**
    * Starts the program. The caller has to wait for the process, and close both of its outputs.
    *
-   * @return empty if nothing has run, for whatever reason
+   * @return the process; empty if the program was not started, for whatever reason
    */
   public Optional<Process> start() {
     try (Arena arena = Arena.ofConfined()) {
@@ -81,7 +81,7 @@ public final class Spawn {
           && SpawnCalls.PIPE2.call(pipes.address() + (long) made * Long.BYTES, O_CLOEXEC) == 0) {
         made++;
       }
-      // Each pipe has its end for reading first.
+      // Each pipe has two descriptors: first its read end, then its write end.
       int[] ends = pipes.toArray(JAVA_INT);
       int pid = made == STREAMS ? spawn(arena, ends[0], ends[3], ends[5]) : 0;
       for (int end = 0; end < 2 * made; end++) {
@@ -93,7 +93,7 @@ public final class Spawn {
     }
   }
 
-  /** Returns the id of the process, or 0. */
+  /** Returns the id of the new process, or 0 on a failure. */
   private int spawn(Arena arena, int... streams) {
     long attributes = arena.allocate(2L * STRUCTURE_BYTES, Long.BYTES).address();
     long actions = attributes + STRUCTURE_BYTES;

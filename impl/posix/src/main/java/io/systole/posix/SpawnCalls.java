@@ -42,7 +42,7 @@ enum SpawnCalls {
           .map(MemorySegment::address)
           .orElse(0L);
 
-  /** Whether the system has all of them: glibc 2.34 and Linux 5.3 do. */
+  /** Whether the system has all these functions, as glibc 2.34 and Linux 5.3 do. */
   static boolean exist() {
     if (Arrays.stream(values()).anyMatch(function -> function.address == 0)) {
       return false;

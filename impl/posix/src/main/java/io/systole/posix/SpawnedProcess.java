@@ -12,16 +12,16 @@ import java.lang.foreign.MemorySegment;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** A child that {@link Spawn} has started. It is reaped by whoever first sees its end. */
+/** A child that {@link Spawn} has started. The first call that notices its end reaps it. */
 final class SpawnedProcess extends Process {
   private static final int WNOHANG = 1;
   private static final int SIGKILL = 9;
   private static final int SIGNAL_BITS = 0x7f;
 
-  /** The status of a child that something else has reaped. It must not read as a success. */
+  /** The exit code of a child that other code has reaped. It must not look like a success. */
   private static final int UNKNOWN_STATUS = 255;
 
-  /** A wait looks for an interrupt this often. */
+  /** A wait checks for an interrupt at least this often. */
   private static final int LONGEST_POLL_MILLIS = 100;
 
   private final int pid;
@@ -70,7 +70,7 @@ final class SpawnedProcess extends Process {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      // Without a free descriptor this is a plain pause.
+      // If no descriptor is free, the poll below only sleeps.
       int end = SpawnCalls.openProcess(pid);
       boolean _ =
           SpawnCalls.isReadable(
@@ -108,7 +108,7 @@ final class SpawnedProcess extends Process {
     return false;
   }
 
-  /** Its output stays readable. The id cannot be another's, since the process is not reaped. */
+  /** Kills the process; its output stays readable. The id cannot be reused before the reaping. */
   @Override
   public synchronized void destroy() {
     if (isAlive()) {
@@ -120,7 +120,7 @@ final class SpawnedProcess extends Process {
     return (word & SIGNAL_BITS) == 0 ? (word >> 8) & 0xff : 128 + (word & SIGNAL_BITS);
   }
 
-  /** The end of a pipe for reading. For one thread. */
+  /** The read end of a pipe. Not thread-safe. */
   private static final class Pipe extends InputStream {
     private static final int CHUNK = 8192;
 

@@ -13,16 +13,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Makes the threads of daemons. The kernel refuses a thread when it has no free process id, which
- * any service on the machine can cause. So a thread for routine work is made at the start and kept,
- * and one for a single request is made in a way that lets the caller refuse that request.
+ * Creates the threads of daemons. The kernel refuses a thread when it has no free process id, which
+ * any service on the machine can cause. So threads for routine work are created at startup and
+ * kept. If a thread for a single request can't be created, the caller can refuse that request.
  */
 public final class Threads {
   private static final int IDLE_SECONDS = 60;
 
   private Threads() {}
 
-  /** The system has no thread to give. */
+  /** The system has refused to create a thread. */
   public static final class NoThreadException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -36,14 +36,14 @@ public final class Threads {
     return kept(name, Integer.MAX_VALUE);
   }
 
-  /** The same. It rejects a task while {@code maxWaiting} others wait. */
+  /** One thread that runs tasks in order, and rejects a task while {@code maxWaiting} wait. */
   public static ThreadPoolExecutor kept(String name, int maxWaiting) {
     return started(
         new ThreadPoolExecutor(
             1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(maxWaiting), named(name)));
   }
 
-  /** Threads that run tasks at their time. A cancelled task is forgotten at once. */
+  /** Threads for scheduled tasks. A cancelled task is removed at once. */
   public static ScheduledThreadPoolExecutor timers(String name, int count) {
     ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(count, named(name));
     timers.setRemoveOnCancelPolicy(true);
@@ -51,8 +51,8 @@ public final class Threads {
   }
 
   /**
-   * A thread for each running task, of which {@code kept} always exist. It throws a {@link
-   * RejectedExecutionException} if the system has no further one.
+   * A pool with a thread for each running task, of which {@code kept} always exist. It throws a
+   * {@link RejectedExecutionException} if the system refuses a further thread.
    */
   public static Executor pool(String name, int kept) {
     return pool(named(name), kept);
@@ -116,7 +116,7 @@ public final class Threads {
     return Thread.ofPlatform().daemon().name(name).factory();
   }
 
-  /** A failure here would spoil the class that has the executor as a constant, for good. */
+  /** Never fails: an error in a static initializer would make that class unusable forever. */
   private static <T extends ThreadPoolExecutor> T started(T executor) {
     try {
       int _ = executor.prestartAllCoreThreads();

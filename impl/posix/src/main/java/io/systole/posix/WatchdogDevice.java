@@ -17,21 +17,21 @@ import java.time.Duration;
 
 /**
  * A watchdog of the kernel: it resets the machine when nothing was written to its device for some
- * time. To open it, to set its timeout and to close it without the magic character feed it too. A
- * file or a pipe may stand in its place; it has no timeout to set.
+ * time. Opening it, setting its timeout and closing it without the magic character also feed it. A
+ * file or a pipe may be used in its place, and has no timeout to set.
  *
  * <p>Source: the kernel's documentation, {@code watchdog-api}.
  */
 public final class WatchdogDevice {
 
-  /** {@code _IOWR('W', 6, int)}: sets the timeout in seconds, and returns the one that holds. */
+  /** {@code _IOWR('W', 6, int)}: sets the timeout in seconds, and returns the effective value. */
   private static final long WDIOC_SETTIMEOUT = 0xC004_5706L;
 
   /** {@code _IOR('W', 0, struct watchdog_info)}. PowerPC has another bit for the direction. */
   private static final long WDIOC_GETSUPPORT =
       System.getProperty("os.arch", "").startsWith("ppc") ? 0x4028_5700L : 0x8028_5700L;
 
-  /** {@code struct watchdog_info}, which begins with the driver's options. */
+  /** The size of {@code struct watchdog_info}, which begins with the driver's options. */
   private static final int INFO_BYTES = 40;
 
   private static final int O_WRONLY = 1;
@@ -39,7 +39,7 @@ public final class WatchdogDevice {
   private static final int FILE_TYPE = 0xF000;
   private static final int CHARACTER_DEVICE = 0x2000;
 
-  /** Any byte but the next one feeds. */
+  /** Any byte except the magic close character feeds the watchdog. */
   private static final byte FOOD = 'F';
 
   /** Written before closing, this byte signals to the device that the close is deliberate. */
@@ -70,11 +70,11 @@ public final class WatchdogDevice {
   }
 
   /**
-   * Opens a device, which counts from then on. A pipe is opened when it has a reader.
+   * Opens a device, which starts its timer. Opening a pipe blocks until the pipe has a reader.
    *
-   * @param timeout after which it resets the machine; whole seconds
-   * @throws PosixException if it is not there, if another process has it, if it would wait longer
-   *     than {@code timeout}, or if the end of this process would stop it
+   * @param timeout the time after which the device resets the machine, in whole seconds
+   * @throws PosixException if the device is missing, is used by another process, would wait longer
+   *     than {@code timeout}, or would stop at the end of this process
    */
   public static WatchdogDevice open(Path path, Duration timeout) throws PosixException {
     int descriptor =
@@ -100,7 +100,7 @@ public final class WatchdogDevice {
     }
   }
 
-  /** Has the device count from the beginning. */
+  /** Restarts the device's timer. */
   public void feed() throws PosixException {
     write(FOOD);
   }

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Points zstd-jni to its native library in the image. By itself it copies the library to {@code
- * /tmp}, which may be read-only or allow no programs.
+ * Points zstd-jni to its native library in the image. Otherwise zstd-jni copies the library to
+ * {@code /tmp}, which may be read-only or mounted noexec.
  */
 public final class ZstdLibrary {
 

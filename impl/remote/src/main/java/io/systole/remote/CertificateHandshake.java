@@ -8,7 +8,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 
-/** TLS with a certificate on each side. Any certificate that the authority has signed counts. */
+/** TLS with a certificate on each side. Any certificate signed by the authority is accepted. */
 public record CertificateHandshake(SSLContext context) implements Handshake {
   @Override
   public Streams connect(Socket socket) throws IOException {

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
-/** How the two ends of a connection prove who they are. */
+/** How the two ends of a connection authenticate each other. */
 public interface Handshake {
   /** The encrypted streams of a socket. */
   record Streams(InputStream in, OutputStream out) {}
@@ -20,9 +20,9 @@ public interface Handshake {
     }
   }
 
-  /** The cluster node's part. */
+  /** Runs the client's side of the handshake, on the cluster node. */
   Streams connect(Socket socket) throws IOException;
 
-  /** The remote node's part. */
+  /** Runs the server's side of the handshake, on the remote node. */
   Streams accept(Socket socket) throws IOException;
 }

@@ -4,11 +4,11 @@ import com.google.common.primitives.Ints;
 import io.systole.xml.Element;
 import java.util.Objects;
 
-/** Names and numbers of the protocol. Its prefix is the former name of Pacemaker's executor. */
+/** Constants of the remote protocol. "lrmd" is the former name of Pacemaker's executor. */
 public final class Lrmd {
   public static final int PORT = 3121;
 
-  /** Pacemaker 2.1 and 3.0 accept it. A 3.0 node would ask a newer client for schemas. */
+  /** Pacemaker 2.1 and 3.0 accept this version. With a newer one, 3.0 would ask for schemas. */
   public static final String VERSION = "1.1";
 
   public static final String TYPE = "lrmd_remote_msg_type";
@@ -16,7 +16,7 @@ public final class Lrmd {
   public static final String OPERATION = "lrmd_op";
   public static final String RESOURCE = "lrmd_rsc_id";
 
-  /** Chosen by who asks for an operation, and repeated in its result. */
+  /** An id that the requester of an operation chooses, and that the result repeats. */
   public static final String TOKEN = "lrmd_rsc_userdata_str";
 
   /** In the reply to a registration: the state in which the remote node wants to begin. */
@@ -35,7 +35,7 @@ public final class Lrmd {
 
   public static final String UNWATCH = "systole_unwatch";
 
-  /** In a notification of a watch: what is watched now, or what has ended. */
+  /** In a notification of a watch: the watched processes or unit, or the one that has ended. */
   public static final String SUBJECT = "systole_subject";
 
   public static final String EVIDENCE = "systole_evidence";
@@ -43,13 +43,13 @@ public final class Lrmd {
   /** Only between Systole's daemons: the child of a registration that asks for a join. */
   public static final String JOIN = "systole_join";
 
-  /** The code of a registration whose join wants to resume a connection that is over. */
+  /** The error code for a registration whose join tries to resume an ended connection. */
   public static final int NOT_RESUMED = -116;
 
   /** The request with a message for the executor of a joined node. It has no reply. */
   public static final String RELAY = "systole_relay";
 
-  /** The notification with the messages of that executor. */
+  /** The notification with messages from the executor of a joined node. */
   public static final String NEWS = "systole_news";
 
   private Lrmd() {}

@@ -45,7 +45,7 @@ public final class MessageChannel {
    * Queues a message.
    *
    * @param type {@code request}, {@code reply} or {@code notify}
-   * @param id of the request; 0 for a notification
+   * @param id the id of the request; 0 for a notification
    */
   public void send(String type, String id, Element message) {
     if (!unsent.offer(message.with(Lrmd.TYPE, type).with(Lrmd.ID, id))) {
@@ -53,7 +53,7 @@ public final class MessageChannel {
     }
   }
 
-  /** Passes each message on, until the connection ends. */
+  /** Passes each received message to {@code receiver}, until the connection ends. */
   public void receive(Consumer<Element> receiver) {
     try {
       while (true) {
@@ -69,7 +69,7 @@ public final class MessageChannel {
     }
   }
 
-  /** Ends the connection. The first reason counts. */
+  /** Ends the connection. Only the reason of the first call is kept. */
   public void close(String reason) {
     ended.complete(reason);
     try {

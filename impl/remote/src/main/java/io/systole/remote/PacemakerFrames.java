@@ -16,10 +16,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Frames of Pacemaker's remote protocol. A header of 40 bytes in the sender's byte order: a mark
- * that shows that order, the version, the sender's count (8 bytes), flags (8 bytes), the size of
- * the whole, where the payload begins, its compressed size (0 if it is plain), its plain size. Then
- * XML that ends with a zero byte.
+ * Frames of Pacemaker's remote protocol. A frame has a header of 40 bytes in the sender's byte
+ * order, then XML that ends with a zero byte. The header has a byte order mark, the version, the
+ * sender's message count (8 bytes), flags (8 bytes), the total size, the payload's offset, its
+ * compressed size (0 if it is plain), and its plain size.
  */
 public final class PacemakerFrames {
 
@@ -32,9 +32,9 @@ public final class PacemakerFrames {
   private PacemakerFrames() {}
 
   /**
-   * The next message; empty if the peer has ended the conversation.
+   * The next message; empty if the peer has closed the connection.
    *
-   * @throws IOException if it is no frame, too long, or no XML
+   * @throws IOException if the input is no frame, too long, or no XML
    */
   public static Optional<Element> read(InputStream in, XmlLimits limits) throws IOException {
     byte[] header = in.readNBytes(HEADER);
@@ -57,9 +57,9 @@ public final class PacemakerFrames {
   }
 
   /**
-   * Writes a message, in the order of bytes that nearly all machines have. Header and payload are
-   * two writes and so two records of TLS: Pacemaker's tools wait for the socket between them, and
-   * would not see a payload that came in the header's record.
+   * Writes a message in little-endian byte order. Header and payload are two writes, and so two TLS
+   * records: Pacemaker's tools wait on the socket between the two, and would miss a payload that
+   * came in the header's record.
    */
   public static void write(OutputStream out, long count, Element message) throws IOException {
     byte[] text = Xml.write(message).getBytes(StandardCharsets.UTF_8);
@@ -98,7 +98,7 @@ public final class PacemakerFrames {
     return readGrowing(in, plain);
   }
 
-  /** Memory grows with what has arrived, and not with what was announced. */
+  /** Reads a payload. Memory grows with the bytes received, not with the announced length. */
   private static byte[] readGrowing(InputStream in, int length) throws IOException {
     byte[] have = new byte[Math.min(length, CHUNK)];
     int count = 0;

@@ -23,10 +23,10 @@ import java.util.function.Consumer;
  * threads may make them. Each operation runs once: repeating it is up to the caller.
  */
 public final class RemoteLink {
-  /** How long a remote executor may take for what needs no agent. */
+  /** How long a remote executor may take for a request that runs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** All of them may be asked for at once, and must not fill the channel's queue. */
+  /** All watches may be requested at once, and their requests must not fill the send queue. */
   private static final int MAX_WATCHES = 1000;
 
   private static final String NOTIFY_ONLY_US = "2";
@@ -35,7 +35,7 @@ public final class RemoteLink {
   private final MessageChannel channel;
   private final AtomicInteger requests = new AtomicInteger();
 
-  /** By the id of a request, or the token of an operation. One per waiting thread. */
+  /** The awaited answers, by request id or operation token. One per waiting thread. */
   private final Map<String, CompletableFuture<Element>> awaited = new ConcurrentHashMap<>();
 
   private final Map<String, AgentName> registered = new ConcurrentHashMap<>();
@@ -43,7 +43,7 @@ public final class RemoteLink {
   /** The tokens of the awaited operations whose timeout the remote executor has paused. */
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
 
-  /** By resource, the receivers of the notifications of its watch. */
+  /** The receiver of watch notifications for each resource. */
   private final Map<String, Consumer<Element>> watches = new ConcurrentHashMap<>();
 
   private volatile boolean welcomed;
@@ -52,7 +52,7 @@ public final class RemoteLink {
   /**
    * One run of an agent.
    *
-   * @param parameters an {@code <attributes>}
+   * @param parameters the agent's parameters, as an {@code <attributes>} element
    */
   public record Operation(
       String resource, AgentName agent, String action, Element parameters, Duration timeout) {}
@@ -61,7 +61,7 @@ public final class RemoteLink {
     this.channel = channel;
   }
 
-  /** Connects. Nothing can be asked before {@link #register}. */
+  /** Connects. The first request must be {@link #register}. */
   public static RemoteLink connect(InetSocketAddress address, Handshake handshake, Duration timeout)
       throws IOException {
     Socket socket = new Socket();
@@ -80,9 +80,9 @@ public final class RemoteLink {
   }
 
   /**
-   * Takes the remote executor over from whoever had it.
+   * Registers with the remote executor, which replaces any previous client.
    *
-   * @param tunnel receives what the tools of the remote node send; it must not block
+   * @param tunnel the receiver of messages from the remote node's tools; it must not block
    * @return the state in which the remote node wants to begin; empty text if it names none
    */
   public String register(String name, Consumer<TunnelMessage> tunnel) throws IOException {
@@ -90,9 +90,9 @@ public final class RemoteLink {
   }
 
   /**
-   * The same with a {@link Lrmd#JOIN}.
+   * Registers with the remote executor, optionally with a {@link Lrmd#JOIN}.
    *
-   * @param news receives each {@link Lrmd#NEWS}
+   * @param news the receiver of each {@link Lrmd#NEWS}
    */
   public String register(
       String name, Optional<Element> join, Consumer<TunnelMessage> tunnel, Consumer<Element> news)
@@ -136,7 +136,7 @@ public final class RemoteLink {
     channel.close(reason);
   }
 
-  /** Returns if the remote executor answers in time. Otherwise the connection ends. */
+  /** Pings the remote executor. Without an answer in time, closes the connection and throws. */
   public void poke(Duration timeout) throws IOException {
     int _ = request(command(POKE, Element.of("lrmd_rsc")), timeout);
   }
@@ -144,20 +144,20 @@ public final class RemoteLink {
   /**
    * Runs an agent.
    *
-   * @return the {@code <lrmd_notify>} with the result; empty if the remote executor lives, but has
-   *     none in time
-   * @throws Handshake.RejectedException if the remote executor does not take the operation
+   * @return the {@code <lrmd_notify>} with the result; empty if the remote executor still answers,
+   *     but sends no result in time
+   * @throws Handshake.RejectedException if the remote executor refuses the operation
    */
   public Optional<Element> execute(Operation operation) throws IOException {
     return execute(operation, Duration.ZERO);
   }
 
-  /** The same for an operation that may wait there for as long as {@code queued}. */
+  /** Runs an agent whose operation may wait in the remote queue for up to {@code queued}. */
   public Optional<Element> execute(Operation operation, Duration queued) throws IOException {
     return execute(operation, queued, operation.timeout().plus(PATIENCE));
   }
 
-  /** The same with the time after which a missing result causes a poke. */
+  /** Runs an agent, and pings the remote executor if no result comes within {@code overdue}. */
   Optional<Element> execute(Operation operation, Duration queued, Duration overdue)
       throws IOException {
     Element resource = Element.of("lrmd_rsc", Lrmd.RESOURCE, operation.resource());
@@ -188,9 +188,7 @@ public final class RemoteLink {
     }
   }
 
-  /**
-   * A paused operation is awaited while the remote executor answers, since that bounds the pause.
-   */
+  /** Awaits a paused operation as long as the remote executor answers, as it limits the pause. */
   private Optional<Element> result(
       String token, CompletableFuture<Element> result, Duration timeout, Duration queued)
       throws IOException {
@@ -205,7 +203,7 @@ public final class RemoteLink {
     return Optional.empty();
   }
 
-  /** Asks for a watch without waiting. A remote executor without watches is not asked. */
+  /** Requests a watch without waiting. Does nothing if the remote executor has no watches. */
   public void watch(String resource, AgentName agent, Consumer<Element> receiver) {
     if (canWatch && (watches.size() < MAX_WATCHES || watches.containsKey(resource))) {
       watches.put(resource, receiver);

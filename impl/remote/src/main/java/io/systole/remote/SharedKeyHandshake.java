@@ -30,7 +30,7 @@ import org.bouncycastle.tls.crypto.impl.bc.BcTlsCrypto;
 /** TLS 1.3 with a pre-shared key. */
 @SuppressWarnings({"JdkObsolete", "rawtypes"}) // the library's interfaces have raw vectors
 public final class SharedKeyHandshake implements Handshake {
-  /** The most that TLS can carry. */
+  /** The longest key that TLS can carry. */
   private static final int MAX_KEY_BYTES = 65_535;
 
   private static final String IDENTITY = "lrmd";
@@ -88,7 +88,7 @@ public final class SharedKeyHandshake implements Handshake {
     return new BcTlsCrypto(new SecureRandom());
   }
 
-  /** Those with the hash that the key is used with. */
+  /** The cipher suites with SHA-256, the hash that the shared key is used with. */
   private static int[] suites() {
     return new int[] {CipherSuite.TLS_CHACHA20_POLY1305_SHA256, CipherSuite.TLS_AES_128_GCM_SHA256};
   }
@@ -116,8 +116,8 @@ public final class SharedKeyHandshake implements Handshake {
     }
 
     /**
-     * pacemaker-remoted has only the second mode, without forward secrecy, where its system forbids
-     * DHE-PSK.
+     * Also offers psk_ke, without forward secrecy: pacemaker-remoted has only that mode if its
+     * system forbids DHE-PSK.
      */
     @Override
     public short[] getPskKeyExchangeModes() {
@@ -155,7 +155,7 @@ public final class SharedKeyHandshake implements Handshake {
       return sharedKey();
     }
 
-    /** Asked for only if the client has not proved that it has the key. */
+    /** The library calls this only if the client has not proved that it has the key. */
     @Override
     public TlsCredentials getCredentials() throws IOException {
       throw new TlsFatalAlert(AlertDescription.decrypt_error);

@@ -4,7 +4,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * A step in the conversation of a tool on a remote node with a daemon of the cluster.
+ * A message between a tool on a remote node and a daemon of the cluster.
  *
  * @param element the {@code <lrmd_ipc_proxy>}
  */
@@ -14,7 +14,7 @@ public record TunnelMessage(Element element) {
   /** The session of the remote executor itself. */
   public static final String OWN_SESSION = "0";
 
-  /** Servers whose name begins so speak Systole's IPC. The rest of the name is the role. */
+  /** The prefix of the names of servers that use Systole's IPC. The role follows it. */
   public static final String NATIVE = "systole-";
 
   private static final int WANTS_RESPONSE = 0x200;
@@ -28,7 +28,7 @@ public record TunnelMessage(Element element) {
     return new TunnelMessage(of("new", session).element.with("lrmd_ipc_server", server));
   }
 
-  /** Only a host of release 58dfd4b1 or older reads {@code user}. */
+  /** Only a cluster node with release 58dfd4b1 or older reads {@code user}. */
   public static TunnelMessage request(String session, String id, String user, Element body) {
     return new TunnelMessage(
         of("request", session)

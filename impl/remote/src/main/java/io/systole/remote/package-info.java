@@ -1,4 +1,4 @@
-/** The protocol between a cluster node and a remote executor, as pacemaker-remoted speaks it. */
+/** The protocol between a cluster node and a remote executor, as pacemaker-remoted uses it. */
 @NullMarked
 package io.systole.remote;
 

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
  * starts quickly.
  *
  * <p>Run as {@code serve ADDRESS PORT RESOURCE NODE}, or as {@code ask ADDRESS PORT RESOURCE NODE},
- * which ends with status 0 if just that server answers there.
+ * which exits with 0 if the server at that address has this resource and node name.
  */
 public final class HttpService {
 
@@ -52,7 +52,7 @@ public final class HttpService {
     }
   }
 
-  /** One request a connection: whoever asks wants to know who is there now. */
+  /** Answers one request per connection, so that each request reaches the current server. */
   private static void answer(Socket client, byte[] body) {
     try (client) {
       client.setSoTimeout(TIMEOUT_MILLIS);

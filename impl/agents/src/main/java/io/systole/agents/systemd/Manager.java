@@ -19,7 +19,7 @@ import org.freedesktop.dbus.types.UInt32;
 @DBusInterfaceName("org.freedesktop.systemd1.Manager")
 public interface Manager extends DBusInterface {
 
-  /** Has systemd send signals, which it does only while somebody wants them. */
+  /** Has systemd send signals, which it does only while it has a subscriber. */
   @DBusMemberName("Subscribe")
   void subscribe();
 
@@ -27,7 +27,7 @@ public interface Manager extends DBusInterface {
   @DBusMemberName("Reload")
   void reload();
 
-  /** The object of a unit, also of one that has no file. */
+  /** Returns the D-Bus object of a unit, even if the unit has no file. */
   @DBusMemberName("LoadUnit")
   DBusPath loadUnit(String name);
 
@@ -50,15 +50,15 @@ public interface Manager extends DBusInterface {
   /** A file of a unit. */
   final class UnitFile extends Struct {
 
-    /** Its path. */
+    /** The path of the unit file. */
     @Position(0)
     public final String path;
 
-    /** Whether its unit is started at boot, such as {@code enabled}. */
+    /** Whether the unit is started at boot, such as {@code enabled}. */
     @Position(1)
     public final String state;
 
-    /** Called by the library. */
+    /** Called by the D-Bus library. */
     public UnitFile(String path, String state) {
       this.path = path;
       this.state = state;
@@ -71,7 +71,7 @@ public interface Manager extends DBusInterface {
     private final String job;
     private final String result;
 
-    /** Called by the library with what the signal carries. */
+    /** Called by the D-Bus library with the arguments of the signal. */
     public JobRemoved(String path, UInt32 id, DBusPath job, String unit, String result)
         throws DBusException {
       super(path, id, job, unit, result);

@@ -27,8 +27,8 @@ import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.Variant;
 
 /**
- * One connection to systemd, for one thread. Calls wait for their answers, so whoever has no time
- * to wait interrupts the thread.
+ * One connection to systemd, for one thread. Calls block until their reply. To end a call early,
+ * interrupt the thread.
  */
 public final class Systemd implements AutoCloseable {
 
@@ -39,7 +39,7 @@ public final class Systemd implements AutoCloseable {
   /** The active states of a unit that does not run. */
   public static final ImmutableSet<String> STOPPED = ImmutableSet.of("inactive", "failed");
 
-  /** A job that is in the way of ours is replaced by it. */
+  /** The job mode in which a new job replaces a conflicting job. */
   private static final String MODE = "replace";
 
   private final DBusConnection connection;
@@ -47,11 +47,11 @@ public final class Systemd implements AutoCloseable {
   private final Manager manager;
   private final Signals signals;
 
-  /** Kept, since a logger that nobody holds forgets its level. */
+  /** Held in a field, since an unreferenced logger is collected and loses its level. */
   private static final Logger LIBRARY = Logger.getLogger("org.freedesktop.dbus");
 
   static {
-    // It reports each connection, which here is each operation.
+    // The library logs each connection, and each operation opens a connection.
     LIBRARY.setLevel(Level.WARNING);
   }
 
@@ -63,18 +63,18 @@ public final class Systemd implements AutoCloseable {
   }
 
   /**
-   * A unit at one moment.
+   * The state of a unit at one moment.
    *
-   * @param load whether there is such a unit, such as {@code loaded} or {@code not-found}
-   * @param active what it does, such as {@code active} or {@code failed}
-   * @param description from its file
+   * @param load the load state, such as {@code loaded} or {@code not-found}
+   * @param active the active state, such as {@code active} or {@code failed}
+   * @param description the description from the unit file
    */
   public record State(String load, String active, String description) {}
 
   /**
-   * A change of a unit, by a signal that anybody may have sent.
+   * A signal that a unit has changed. Any client of the bus may have sent it.
    *
-   * @param ended see {@link #hasEnded}
+   * @param ended whether the unit is stopped and has no job, see {@link #hasEnded}
    */
   public record News(String sender, String path, boolean ended) {}
 
@@ -120,11 +120,11 @@ public final class Systemd implements AutoCloseable {
    * @param bus the socket of the system's bus
    * @param isOver whether the operation was cancelled. The library can lose an interrupt, and no
    *     unit may start after its start was reported as failed
-   * @throws SystemdException if nobody listens there
+   * @throws SystemdException if the bus cannot be reached
    */
   public static Systemd connect(Path bus, BooleanSupplier isOver) throws SystemdException {
     if (!Files.exists(bus)) {
-      // The library would wait until there is one.
+      // The library would wait until the socket exists.
       throw new SystemdException("no D-Bus: there is no socket " + bus);
     }
     try {
@@ -152,7 +152,7 @@ public final class Systemd implements AutoCloseable {
         });
   }
 
-  /** Has systemd send what happens to units, for {@link #change} and {@link #awaitChange}. */
+  /** Subscribes to the signals of jobs and units, for {@link #change} and {@link #awaitChange}. */
   public void subscribe() throws SystemdException {
     ask(
         "subscribe to systemd's signals",
@@ -198,12 +198,12 @@ public final class Systemd implements AutoCloseable {
     return ask("find systemd on the bus", () -> owner().equals(news.sender()));
   }
 
-  /** The object by which signals name a unit. */
+  /** The D-Bus object path by which signals name a unit. */
   public String path(String unit) throws SystemdException {
     return ask("find " + unit, () -> manager.loadUnit(unit).getPath());
   }
 
-  /** Whether a unit is stopped and has no job. During a restart it has one. */
+  /** Whether a unit is stopped and has no job. A restarting unit has a job. */
   public boolean hasEnded(String unit) throws SystemdException {
     return ask("ask for the state of " + unit, () -> hasEnded(properties(unit).GetAll(UNIT)));
   }
@@ -227,9 +227,9 @@ public final class Systemd implements AutoCloseable {
   }
 
   /**
-   * Starts, stops or restarts a unit and waits until that has ended.
+   * Starts, stops or restarts a unit and waits until the job has ended.
    *
-   * @return the result of the job; {@code done} is the good one
+   * @return the result of the job; {@code done} means success
    */
   public String change(String unit, Change change) throws SystemdException, InterruptedException {
     DBusPath job =
@@ -249,11 +249,11 @@ public final class Systemd implements AutoCloseable {
     }
   }
 
-  /** Waits until something has happened to a unit since the last call. */
+  /** Waits for a change of a unit. A change since the last call counts too. */
   public void awaitChange(String unit) throws SystemdException, InterruptedException {
     String path = path(unit);
     while (!Signals.next(signals.changes).equals(path)) {
-      // It was about another unit.
+      // The signal was about another unit.
     }
   }
 

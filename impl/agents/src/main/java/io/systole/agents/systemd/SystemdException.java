@@ -1,6 +1,6 @@
 package io.systole.agents.systemd;
 
-/** systemd could not be asked, or refused. */
+/** A request to systemd has failed: systemd was unreachable, or has refused. */
 public final class SystemdException extends Exception {
 
   private static final long serialVersionUID = 1L;

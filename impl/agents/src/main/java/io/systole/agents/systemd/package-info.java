@@ -1,4 +1,4 @@
-/** systemd as it is reached by D-Bus. Nothing else uses the library for D-Bus. */
+/** Access to systemd by D-Bus. No other package uses the D-Bus library. */
 @NullMarked
 package io.systole.agents.systemd;
 

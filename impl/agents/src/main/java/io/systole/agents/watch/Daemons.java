@@ -19,9 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The processes of a machine that have no parent of their own, at one moment. An agent leaves such
- * processes behind, and init starts them. Workers are not among them: their parent looks after
- * them.
+ * A snapshot of the machine's daemons: the processes that init has started, or that an agent has
+ * left behind as orphans. Their worker processes are left out, since the daemon supervises them.
  */
 record Daemons(ImmutableList<Daemon> all) {
   /** The most processes that are watched for one resource. */
@@ -31,9 +30,9 @@ record Daemons(ImmutableList<Daemon> all) {
   private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
 
   /**
-   * One of them.
+   * One daemon process.
    *
-   * @param resource as its environment names it; empty if it has cleared or overwritten that
+   * @param resource the resource that its environment names; empty if the variable was overwritten
    */
   record Daemon(long pid, long startTicks, String name, String resource) {
     @Override
@@ -61,7 +60,7 @@ record Daemons(ImmutableList<Daemon> all) {
     return new Daemons(found.build());
   }
 
-  /** An orphan goes to init, or to an ancestor of the executor that has asked for orphans. */
+  /** The processes that may adopt orphans: init and the ancestors of the executor. */
   private static Set<Long> adopters(Map<Long, ProcessStatus> table) {
     Set<Long> adopters = new HashSet<>(Set.of(1L));
     ProcessStatus status = table.get(ProcessHandle.current().pid());
@@ -72,8 +71,8 @@ record Daemons(ImmutableList<Daemon> all) {
   }
 
   /**
-   * Those that name the resource, or that name none and were born during its operations. So a
-   * process may be taken for the wrong resource, which costs one monitor when it ends.
+   * A resource's daemons: their environment names it, or names no resource and they started during
+   * its operations. A wrong match only costs one extra monitor when the process ends.
    */
   ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
     return all.stream()

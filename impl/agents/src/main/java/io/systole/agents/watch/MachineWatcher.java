@@ -17,7 +17,7 @@ public final class MachineWatcher implements Watcher {
   private Optional<UnitWatcher> units = Optional.empty();
 
   /**
-   * Makes one for the life of the process.
+   * Creates a watcher that lasts as long as the process.
    *
    * @param unitOf the unit of systemd that an agent stands for, if any
    * @param bus the socket of the system's D-Bus

@@ -21,19 +21,19 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Watches the {@link Daemons} of resources with one thread. It searches them once, when a watch
- * begins, and each reports its end once. So workers that come and go cause nothing.
+ * Watches the {@link Daemons} of resources with one thread. It searches for them once, when a watch
+ * begins, and reports the end of each once. So short-lived workers cause no reports.
  */
 final class ProcessWatcher {
-  /** The watches take at most this part of the descriptors. Agents need the others. */
+  /** Watches use at most a quarter of the file descriptors. Agents need the rest. */
   private static final int DESCRIPTOR_SHARE = 4;
 
   private static final int MAX_PROCESSES = 16_384;
 
-  /** A search reads all processes. A pause of so many times its length follows it. */
+  /** A search reads all processes, so a pause follows: this factor times the search's length. */
   private static final int PAUSE_PER_SEARCH = 9;
 
-  /** To {@code kill -0} a process is alive until it is reaped, so the hint waits for that. */
+  /** The longest wait for an ended process to be reaped: {@code kill -0} still finds a zombie. */
   private static final long REAPING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final int REAPING_LOOK_MILLIS = 2;
@@ -44,7 +44,7 @@ final class ProcessWatcher {
   private final int mostProcesses = mostProcesses();
   private final Queue<Runnable> requests = new ConcurrentLinkedQueue<>();
 
-  // For the thread alone.
+  // Used only by the watcher's thread.
   private final Map<String, Listener> unsearched = new LinkedHashMap<>();
   private final ListMultimap<String, Watched> watched =
       MultimapBuilder.hashKeys().arrayListValues().build();
@@ -53,7 +53,7 @@ final class ProcessWatcher {
 
   private record Watched(String resource, Daemon daemon, Listener listener) {}
 
-  /** Its thread lasts as long as the process. */
+  /** Starts the watcher's thread, which lasts as long as the process. */
   ProcessWatcher(StartTimes starts, Logger log) throws IOException {
     this.starts = starts;
     this.log = log;
@@ -109,7 +109,7 @@ final class ProcessWatcher {
     return unsearched.isEmpty() ? -1 : Math.clamp(untilSearch, 0, Integer.MAX_VALUE);
   }
 
-  /** Returns whether the end was reported. */
+  /** Reports a process's end unless it still awaits reaping. Returns whether it was reported. */
   private boolean report(Watched one, long endedAt) {
     if (System.nanoTime() - endedAt < REAPING_NANOS && isListed(one.daemon())) {
       return false;
@@ -138,7 +138,7 @@ final class ProcessWatcher {
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
-          // Its process may have ended after the last monitor had looked.
+          // The resource's process may have ended since the last monitor.
           one.getValue().foundNothing();
         }
       }

@@ -26,8 +26,8 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Notes when the operations ran that may have started a resource's processes. A daemon can change
- * its environment, user, session and cgroup, but not the moment of its birth.
+ * Records when the operations ran that may have started a resource's processes. A daemon can change
+ * its environment, user, session and cgroup, but not its start time.
  *
  * <p>Each resource has a file, so the next executor finds the processes too. A line has the first
  * and the last clock tick of an operation. Other lines are ignored.
@@ -37,19 +37,19 @@ public final class StartTimes {
       ImmutableSet.of(
           Task.START, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT, Task.MIGRATE_FROM);
 
-  /** The start, and the latest operations after it. */
+  /** The most operations recorded per resource: the start, and the latest after it. */
   static final int MAX_SPANS = 8;
 
   private final Path folder;
   private final Logger log;
 
-  /** The folder should be in memory. It is made when it is needed. */
+  /** The folder should be on a memory file system. It is created when it is needed. */
   public StartTimes(Path folder, Logger log) {
     this.folder = folder;
     this.log = log;
   }
 
-  /** Runs a call. Its result comes after its time was noted. */
+  /** Runs a call. The result completes only after the call's time span is recorded. */
   public AgentRun around(AgentCall call, Supplier<AgentRun> start) {
     try {
       if (call.task() == Task.STOP) {
@@ -69,7 +69,7 @@ public final class StartTimes {
     return start.get();
   }
 
-  /** The spans of time, in clock ticks since the machine started. */
+  /** The time spans of a resource's operations, in clock ticks since the machine's boot. */
   ImmutableList<Range<Long>> of(String resource) throws IOException {
     ImmutableList.Builder<Range<Long>> spans = ImmutableList.builder();
     try {

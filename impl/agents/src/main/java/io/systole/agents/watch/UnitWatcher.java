@@ -23,7 +23,7 @@ final class UnitWatcher {
   private final Logger log;
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
-  // For the thread alone.
+  // Used only by the watcher's thread.
   private final Map<String, Watched> watched = new HashMap<>();
   private Optional<Systemd> connection = Optional.empty();
   private boolean away;
@@ -34,10 +34,10 @@ final class UnitWatcher {
     final Listener listener;
     String path = "";
 
-    /** systemd repeats the state of a unit with each change of another property. */
+    /** The last known state. systemd repeats it with each change of another property. */
     boolean ended;
 
-    /** Each failed attempt to reach systemd would repeat the subject. */
+    /** The subject last reported, so that failed attempts to reach systemd do not repeat it. */
     Optional<String> reported = Optional.empty();
 
     Watched(String unit, Listener listener) {
@@ -60,7 +60,7 @@ final class UnitWatcher {
     }
   }
 
-  /** Its thread lasts as long as the process. */
+  /** Starts the watcher's thread, which lasts as long as the process. */
   UnitWatcher(Path bus, Logger log) throws IOException {
     this.bus = bus;
     this.log = log;
@@ -95,7 +95,7 @@ final class UnitWatcher {
     }
   }
 
-  /** Other tasks do not put off the next attempt to reach systemd. */
+  /** The next task. Queued tasks do not delay the next attempt to reach systemd. */
   private Runnable next() throws InterruptedException {
     if (!away) {
       return tasks.take();
@@ -105,7 +105,7 @@ final class UnitWatcher {
     return Objects.requireNonNullElse(task, (Runnable) this::attach);
   }
 
-  /** A unit may have ended before the subscription, so its state is read once after that. */
+  /** Subscribes, then reads the state of each new unit, which may have ended earlier. */
   private void attach() {
     try {
       for (Watched one : watched.values()) {

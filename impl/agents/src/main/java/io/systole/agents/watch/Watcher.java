@@ -5,19 +5,19 @@ import io.systole.kernel.AgentName;
 /** Watches the resources of one machine. No method blocks. Safe for any thread. */
 public interface Watcher {
 
-  /** Receives the news of one watch, on any thread. It may be called after the watch has ended. */
+  /** Receives the events of one watch, on any thread, possibly even after the watch has ended. */
   interface Listener {
     /**
-     * The subject of the watch is known, or has changed.
+     * Reports the processes or the unit being watched, at first and after each change.
      *
-     * @param subject such as "process 812 (nginx)"; empty if there is nothing to watch
+     * @param subject a text such as "process 812 (nginx)"; empty if there is nothing to watch
      */
     void watching(String subject);
 
-    /** A process or the unit has ended. The text says which. */
+    /** A process or the unit has ended. The text names which. */
     void ended(String evidence);
 
-    /** A new watch has found no process. The resource may have none, or it has just ended. */
+    /** A new watch has found no process. The resource may have none, or may just have ended. */
     default void foundNothing() {
       ended("no process was found");
     }

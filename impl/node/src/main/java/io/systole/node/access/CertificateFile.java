@@ -15,17 +15,17 @@ import java.util.Optional;
 /**
  * A file with certificates that a node uses.
  *
- * @param use {@code store}, {@code remote}, {@code remote-nodes} or {@code console}
+ * @param use the purpose: {@code store}, {@code remote}, {@code remote-nodes} or {@code console}
  */
 public record CertificateFile(String use, Path file) {
 
   /** The name of the console's certificate, beside the node's configuration. */
   public static final String OF_CONSOLE = "console.crt";
 
-  /** So long before the end the warnings begin. */
+  /** How long before a certificate's expiry the warnings begin. */
   public static final Duration NOTICE = Duration.ofDays(30);
 
-  /** The node's own certificates and those of their authorities. */
+  /** The files with the node's own certificates and with their authorities' certificates. */
   public static ImmutableList<CertificateFile> all(NodeConfiguration node) {
     ImmutableList.Builder<CertificateFile> all = ImmutableList.builder();
     node.coordination()
@@ -49,13 +49,13 @@ public record CertificateFile(String use, Path file) {
         : ImmutableList.of(own, new CertificateFile(use, files.authority()));
   }
 
-  /** When the first of its certificates expires. */
+  /** The earliest expiry among the certificates in the file. */
   public Instant end() throws IOException {
     return Collections.min(
         PemFiles.certificates(file).stream().map(one -> one.getNotAfter().toInstant()).toList());
   }
 
-  /** A sentence about an end that has passed or is near. */
+  /** A warning if a certificate in the file has expired or expires soon. */
   public Optional<String> warning(Instant now) throws IOException {
     Instant end = end();
     return end.isAfter(now.plus(NOTICE))

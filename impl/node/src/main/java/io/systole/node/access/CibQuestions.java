@@ -6,18 +6,18 @@ import io.systole.xml.Element;
 import java.util.ServiceLoader;
 
 /**
- * Computes plans and states on the whole CIB for a user who may read a part of it. The module admin
- * provides it as a service to the CIB manager. Source: ADR 58.
+ * Computes plans and states on the whole CIB for a user who may read only a part of it. The module
+ * admin provides this service to the CIB manager. Source: ADR 58.
  */
 public interface CibQuestions {
 
-  /** The child of {@code <query>} that has a question. */
+  /** The name of the child of {@code <query>} that contains a question. */
   String QUESTION = "question";
 
-  /** The attribute of a question that needs the {@link Controller}, and so takes long. */
+  /** The attribute that marks a question as slow, because it needs the {@link Controller}. */
   String ASKS_AGENTS = "asks-agents";
 
-  /** The reply to a question. */
+  /** The name of the element that answers a question. */
   String ANSWER = "filtered-answer";
 
   /** An attribute of a question whose answer the CIB manager shall keep current. */
@@ -30,12 +30,12 @@ public interface CibQuestions {
   /** The result or the refusal, without the names and values that the user may not read. */
   Element answer(Element question, Cib whole, CibUser user, Controller controller);
 
-  /** The same without a cluster. */
+  /** Answers a question without a cluster, so no agents can be asked. */
   default Element answer(Element question, Cib whole, CibUser user) {
     return answer(question, whole, user, Controller.NONE);
   }
 
-  /** This node's controller. It blocks until the nodes have answered. */
+  /** Access to this node's controller. A request blocks until the nodes have answered. */
   @FunctionalInterface
   interface Controller {
 

@@ -13,27 +13,27 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
 /**
- * Which connections may try to log in, and when. Who does not know a password must not keep out
- * those who do: this machine, addresses from which somebody has logged in, and all others have
- * places of their own, and each wrong password makes its address wait longer.
+ * Limits which connections may try to log in, and when. Clients without a password must not lock
+ * out real users. So this machine, addresses with an earlier login, and all other addresses have
+ * separate connection limits, and each wrong password makes its address wait longer.
  */
 public final class LoginRules {
 
-  /** Most connections that have logged in. */
+  /** The most connections that may be logged in at once. */
   public static final int MAX_SESSIONS = 64;
 
-  /** Most connections of one origin that have not logged in yet. */
+  /** The most connections of one {@code Origin} that have not logged in yet. */
   public static final int MAX_LOGINS = 16;
 
-  /** Most addresses of which anything is remembered. */
+  /** The most addresses whose login state is remembered. */
   public static final int MAX_ADDRESSES = 10_000;
 
   public static final Duration FIRST_DELAY = Duration.ofMillis(250);
 
-  /** Shorter than a login may take, so that a right password always comes to its turn. */
+  /** Shorter than the login timeout, so that a correct password is always checked in time. */
   static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
 
-  /** After so long without a wrong password an address is as it was at first. */
+  /** After this time without a wrong password, the failures of an address are forgotten. */
   public static final Duration FORGOTTEN = Duration.ofMinutes(10);
 
   private static final int IPV6_NETWORK_BYTES = 8;
@@ -61,14 +61,12 @@ public final class LoginRules {
     boolean known;
   }
 
-  /**
-   * @param nanoClock a clock that only goes forward
-   */
+  /** @param nanoClock a monotonic clock in nanoseconds */
   public LoginRules(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /** A place for a new connection, if one is free for where it comes from. */
+  /** Reserves a slot for a new connection; empty if its origin has reached the limit. */
   public synchronized Optional<Place> connected(InetAddress from) {
     InetAddress network = network(from);
     Address address = addresses.computeIfAbsent(network, _ -> new Address());
@@ -93,7 +91,7 @@ public final class LoginRules {
     }
   }
 
-  /** A machine may have any address of its network in IPv6. */
+  /** The key for a client: in IPv6 its /64 network, as a machine may use any address in it. */
   public static InetAddress network(InetAddress from) {
     if (!(from instanceof Inet6Address) || from.isLoopbackAddress()) {
       return from;
@@ -107,7 +105,7 @@ public final class LoginRules {
     }
   }
 
-  /** The place of one connection, until it is closed. */
+  /** The slot that one connection occupies until it is closed. */
   public final class Place implements AutoCloseable {
 
     private final Address address;
@@ -124,7 +122,7 @@ public final class LoginRules {
       return origin;
     }
 
-    /** One password of an address is checked at a time, in the order in which they came. */
+    /** The lock by which an address's passwords are checked one at a time, in order of arrival. */
     public Semaphore turn() {
       return address.turn;
     }
@@ -143,7 +141,7 @@ public final class LoginRules {
       }
     }
 
-    /** The password was wrong. */
+    /** Records a wrong password. */
     public void failed() {
       synchronized (LoginRules.this) {
         address.failures++;

@@ -32,14 +32,14 @@ final class PemFiles {
       Pattern.compile(
           "-----BEGIN ([A-Z]+ )?PRIVATE KEY-----(.*?)-----END [A-Z ]+-----", Pattern.DOTALL);
 
-  /** The keys and their parameters, which the JDK's reader of certificates does not skip. */
+  /** Matches key and parameter blocks, which the JDK's certificate reader does not skip. */
   private static final Pattern NO_CERTIFICATE =
       Pattern.compile(
           "-----BEGIN [A-Z ]*(KEY|PARAMETERS)-----.*?-----END [A-Z ]+-----\\s*", Pattern.DOTALL);
 
   private PemFiles() {}
 
-  /** At least one certificate, in the order of the file. */
+  /** The certificates of a file, in their order. Fails if there are none. */
   static List<X509Certificate> certificates(Path file) throws IOException {
     byte[] bytes =
         NO_CERTIFICATE.matcher(text(file)).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
@@ -91,7 +91,7 @@ final class PemFiles {
     }
   }
 
-  /** PKCS#8 is one of the older formats together with the name of its algorithm. */
+  /** Converts a PKCS#1 or SEC1 key to PKCS#8, which adds the identifier of the algorithm. */
   private static byte[] wrapped(byte[] older, PublicKey known) throws IOException {
     ASN1Primitive key = ASN1Primitive.fromByteArray(older);
     if (key == null) {

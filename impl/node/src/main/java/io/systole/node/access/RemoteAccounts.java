@@ -41,8 +41,8 @@ public final class RemoteAccounts {
   private final Path file;
 
   /**
-   * Lines with passwords that have matched, under a key that only this object has. Clients such as
-   * etcdctl log in for each call, and allow two seconds for it.
+   * Caches successful logins, hashed with a key that only this object has. Clients such as etcdctl
+   * log in for each call, and allow only two seconds for the login.
    */
   private final Cache<HashCode, Boolean> matched =
       CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED).build();
@@ -66,7 +66,7 @@ public final class RemoteAccounts {
   }
 
   /**
-   * Whether there is such a user with such a password.
+   * Whether the user exists and the password is correct.
    *
    * @throws IOException if the file can't be read, or if everyone can read or change it
    */
@@ -77,7 +77,7 @@ public final class RemoteAccounts {
             .filter(line -> !line.startsWith("#") && line.contains(":"))
             .toList();
     Optional<String> found = lines.stream().filter(line -> line.startsWith(user + ":")).findFirst();
-    // Where there is no such user, another account is compared, so that it takes the same time.
+    // For an unknown user, check against another account, so that the timing reveals nothing.
     String compared = found.orElse(lines.isEmpty() ? NOBODY : lines.getFirst());
     HashCode attempt = keyed.hashUnencodedChars(user + "\n" + compared + "\n" + password);
     boolean admitted =

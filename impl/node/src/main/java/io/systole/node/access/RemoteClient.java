@@ -25,7 +25,7 @@ public final class RemoteClient implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** Connects: with certificates by TLS, to a server that their authority has signed. */
+  /** Connects. With certificates it uses TLS, and their authority must have signed the server's. */
   public static RemoteClient connect(
       InetSocketAddress server, Optional<NodeConfiguration.Certificates> certificates)
       throws IOException {

@@ -28,9 +28,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS with certificates in both directions: a client needs one signed by the node's authority to
- * reach the login. The configuration can also select TLS without certificates. That protects
- * against eavesdropping, but not against a man in the middle.
+ * TLS with certificates in both directions: to reach the login, a client needs a certificate signed
+ * by the node's authority. The configuration can also select TLS without certificates. That
+ * protects against eavesdropping, but not against a man in the middle.
  */
 public final class RemoteTls {
 
@@ -57,8 +57,8 @@ public final class RemoteTls {
   }
 
   /**
-   * The JDK knows suites without certificates and has them switched off. Switches them on for this
-   * process, in which nothing has spoken TLS yet; a socket still has to ask for them.
+   * Enables the cipher suites without certificates, which the JDK disables by default. Must be
+   * called before this process first uses TLS. A socket still has to select these suites.
    */
   public static void allowAnonymous() {
     Security.setProperty(
@@ -98,7 +98,7 @@ public final class RemoteTls {
         context.getServerSocketFactory().createServerSocket(port, BACKLOG, address);
   }
 
-  /** A context that shows the certificate, and trusts what the authority has signed. */
+  /** A context that presents the certificate, and trusts certificates signed by the authority. */
   public static SSLContext context(NodeConfiguration.Certificates files)
       throws IOException, GeneralSecurityException {
     KeyStore own = empty();
@@ -143,7 +143,7 @@ public final class RemoteTls {
     }
   }
 
-  /** The key gives root on every remote node. */
+  /** Refuses a key file that is not private, since the key gives root on every remote node. */
   private static void checkMode(Path key) throws Handshake.RejectedException {
     Optional<String> exposure;
     try {
@@ -156,7 +156,7 @@ public final class RemoteTls {
     }
   }
 
-  /** Gives each connection the certificates of its time. */
+  /** A server socket that uses the current certificate files for each new connection. */
   private static final class RenewingServer extends ServerSocket {
 
     private final RenewingContext context;

@@ -14,9 +14,9 @@ import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
 /**
- * The TLS context of a port. It follows its files, and is asked for each connection. While the
- * files are unusable, as between the writes of a certificate and of its key, the last context
- * stays. Safe to use from any thread.
+ * Supplies the TLS context for each connection of a port, and reloads it when its files change.
+ * While the files are unusable, as between the writes of a certificate and of its key, the last
+ * context stays. Safe to use from any thread.
  */
 public final class RenewingContext implements Supplier<SSLContext> {
 
@@ -39,7 +39,7 @@ public final class RenewingContext implements Supplier<SSLContext> {
     return context;
   }
 
-  /** Why the present files are not used, if they are not. */
+  /** The reason why the current files are not used; empty if they are used. */
   public synchronized Optional<String> fault() {
     renew();
     return fault;
@@ -61,7 +61,7 @@ public final class RenewingContext implements Supplier<SSLContext> {
     }
   }
 
-  /** A renewal may keep the size and the time of a file, so the bytes count. */
+  /** A hash of the files' contents, since a renewal may keep a file's size and time. */
   private static String contents(Certificates files) {
     try {
       StringBuilder all = new StringBuilder(PrivateFiles.exposure(files.key()).orElse(""));

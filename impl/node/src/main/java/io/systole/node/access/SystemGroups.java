@@ -10,26 +10,26 @@ import io.systole.ipc.IpcException;
 import io.systole.posix.Memberships;
 import io.systole.posix.Memberships.Groups;
 
-/** Which groups a user is in, as this machine knows it. */
+/** Looks up the system groups of a user, for the CIB's access control lists (ACLs). */
 public final class SystemGroups {
 
   private SystemGroups() {}
 
   /**
-   * A user with his groups. Waits if the system has to be asked.
+   * A user with all groups. Blocks if the system has to be asked.
    *
-   * @throws IpcException if the lists are about groups, and the lookup of their members fails
+   * @throws IpcException if the ACLs name groups, and the lookup of the user's groups fails
    */
   public static CibUser user(String name, Cib cib) throws IpcException {
     return user(name, "", cib, Memberships.system().of(name));
   }
 
   /**
-   * A user with his groups, for lists that apply.
+   * A user with all groups, for a check against the CIB's ACLs.
    *
-   * @param effective a group that he is known to be in; empty if none is known
-   * @throws IpcException if the lists are about groups, and it is not known who is in them: to pass
-   *     over what is denied to a group would show what is hidden
+   * @param effective a group that the user is known to be in; empty if none is known
+   * @throws IpcException if the ACLs name groups, and the user's groups are unknown: ignoring a
+   *     group's denials would reveal hidden content
    */
   public static CibUser user(String name, String effective, Cib cib, Groups groups)
       throws IpcException {
@@ -47,7 +47,7 @@ public final class SystemGroups {
     return user(name, effective, groups);
   }
 
-  /** A user with as many of his groups as are known. */
+  /** A user with those groups that are known. A failed lookup is no error here. */
   public static CibUser user(String name, String effective, Groups groups) {
     ImmutableSortedSet.Builder<String> all = ImmutableSortedSet.naturalOrder();
     if (groups instanceof Groups.Known known) {
@@ -59,7 +59,7 @@ public final class SystemGroups {
     return new CibUser(name, all.build());
   }
 
-  /** A user with no other groups than the lists name, for messages to other nodes. */
+  /** A user with only the groups that the ACLs name, for messages to other nodes. */
   public static CibUser withinLists(CibUser user, Cib cib) {
     ImmutableSet<String> named = named(cib);
     return CibUser.of(user.name(), user.groups().stream().filter(named::contains).toList());

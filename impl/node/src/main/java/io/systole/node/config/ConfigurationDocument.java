@@ -16,16 +16,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Reads the text of {@code systole.xml}. Editors write UTF-8 with a byte order mark, UTF-16, or
- * what the file's first line declares; all of it is read. Where the text can't be read, the message
- * names the cause, which the XML parser does not know.
+ * Reads the text of {@code systole.xml}. It accepts the encodings that editors write: UTF-8 with a
+ * byte order mark, UTF-16, or the encoding that the first line declares. If the text can't be read,
+ * the error names the cause, which the XML parser does not know.
  */
 final class ConfigurationDocument {
 
-  /** The file is written by hand. */
+  /** The limits are small, since the file is written by hand. */
   private static final XmlLimits LIMITS = new XmlLimits(1 << 20, 8, 64, 10_000);
 
-  /** Every declaration of an encoding is within so many bytes. */
+  /** The number of leading bytes that are searched for a declaration of the encoding. */
   private static final int DECLARATION = 200;
 
   private ConfigurationDocument() {}
@@ -68,7 +68,7 @@ final class ConfigurationDocument {
     return "is not well-formed: " + fault.getMessage();
   }
 
-  /** As much of the file as may have been parsed. */
+  /** The beginning of the file, up to the parser's size limit. */
   private static byte[] start(Path file) throws ConfigurationException {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(LIMITS.maxBytes());

@@ -18,26 +18,26 @@ import java.util.regex.Pattern;
  * An element of {@code systole.xml}. It reads attributes by the types of {@code
  * schemas/systole.rnc}, and refuses the same values as that schema, but starts much faster.
  *
- * @param file where it stands, an absolute path
+ * @param file the absolute path of the file that contains the element
  */
 record ConfigurationElement(Path file, Element element) {
 
-  /** Compiled only for a file that has a duration, since every start reads a file. */
+  /** A lazy holder: every start reads the file, but only a duration needs the pattern. */
   private static final class Durations {
 
-    /** Long times have fewer digits, so that a duration always fits into a count of nanoseconds. */
+    /** Large units allow fewer digits, so that a duration always fits a long of nanoseconds. */
     static final Pattern PATTERN =
         Pattern.compile("0*([1-9][0-9]{0,8})(ms|s|)|0*([1-9][0-9]{0,5})(min|h)");
   }
 
-  /** Declares a namespace, as editors add it with a reference to a schema. */
+  /** The prefix of namespace declarations, which editors add with a reference to a schema. */
   private static final String NAMESPACE = "xmlns:";
 
   boolean has(String attribute) {
     return element.has(attribute);
   }
 
-  /** The elements of that name in this one. */
+  /** The child elements with this name. */
   ImmutableList<ConfigurationElement> children(String name) {
     ImmutableList.Builder<ConfigurationElement> found = ImmutableList.builder();
     for (Element child : element.children(name)) {
@@ -46,7 +46,7 @@ record ConfigurationElement(Path file, Element element) {
     return found.build();
   }
 
-  /** The element of that name, which may be given once or not at all. */
+  /** The child element with this name, if any. More than one is an error. */
   Optional<ConfigurationElement> child(String name) throws ConfigurationException {
     ImmutableList<ConfigurationElement> all = children(name);
     if (all.size() > 1) {
@@ -95,7 +95,7 @@ record ConfigurationElement(Path file, Element element) {
     return value;
   }
 
-  /** The value without the white space that a type of the schema does not count. */
+  /** An attribute's value without surrounding white space, which the schema's types ignore. */
   Optional<String> typed(String attribute) {
     Optional<String> value = element.attribute(attribute);
     return value.isEmpty() ? value : Optional.of(value.get().trim());
@@ -149,7 +149,7 @@ record ConfigurationElement(Path file, Element element) {
     return "min".equals(parts.group(4)) ? Duration.ofMinutes(count) : Duration.ofHours(count);
   }
 
-  /** A path from the file's folder on; empty if it is not given. */
+  /** An attribute as a path, resolved against the file's folder; empty if it is not given. */
   Optional<Path> path(String attribute) throws ConfigurationException {
     Optional<String> value = element.attribute(attribute);
     return value.isEmpty() ? Optional.empty() : Optional.of(resolve(attribute, value.get()));
@@ -171,7 +171,7 @@ record ConfigurationElement(Path file, Element element) {
     }
   }
 
-  /** A value that is not allowed, with those that are. */
+  /** The error for an invalid value. It names the allowed values. */
   ConfigurationException wrong(String attribute, String allowed) {
     return error(
         lenientFormat(

@@ -4,16 +4,14 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import java.nio.file.Path;
 
-/** A node's configuration that can't be used, with the place, the reason and what is allowed. */
+/** An error in a node's configuration, with its location, the reason and the allowed values. */
 public final class ConfigurationException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
   private final int line;
 
-  /**
-   * @param line in the file, from 1; 0 if it is about the file as a whole
-   */
+  /** @param line the line number, from 1; 0 if the error concerns the whole file */
   public ConfigurationException(Path file, int line, String reason) {
     this(line, line == 0 ? file + ": " + reason : file + ":" + line + ": " + reason);
   }
@@ -23,12 +21,12 @@ public final class ConfigurationException extends Exception {
     this.line = line;
   }
 
-  /** In the file, from 1; 0 if it is about the file as a whole. */
+  /** The line number, from 1; 0 if the error concerns the whole file. */
   int line() {
     return line;
   }
 
-  /** The same fault, followed by others of the same file, each on a line of its own. */
+  /** This error, followed by other errors of the same file, one per line. */
   ConfigurationException with(ImmutableList<String> others) {
     return others.isEmpty()
         ? this

@@ -28,9 +28,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads {@code systole.xml}, and refuses what it does not know rather than ignore it. It accepts
- * what {@code schemas/systole.rnc} accepts, without the schema: each daemon and command waits for
- * it.
+ * Reads {@code systole.xml}, and refuses unknown elements and attributes. It accepts the same files
+ * as {@code schemas/systole.rnc}, but does not load that schema, which would delay the start of
+ * each daemon and command.
  */
 final class ConfigurationReader {
 
@@ -54,7 +54,7 @@ final class ConfigurationReader {
     }
   }
 
-  /** The faults on other lines. Only the schema finds all, and it is compiled only for them. */
+  /** The errors on other lines. Only the schema finds them all, so it is compiled just for this. */
   private static ImmutableList<String> others(Element root, int line) {
     if (!root.is("systole")) {
       return ImmutableList.of();

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 /**
  * The element {@code <coordination>} of {@code systole.xml}.
  *
- * @param port of the etcd interface; 0 if there is none
- * @param peerPort at which the other replicas reach this one
- * @param accounts the file of passwords; with it every client has to log in
- * @param users of the etcd interface, by name
+ * @param port the port of the etcd interface; 0 if there is none
+ * @param peerPort the port at which the other replicas reach this replica
+ * @param accounts the file of passwords; if it is set, every client has to log in
+ * @param users the users of the etcd interface, by name
  */
 public record CoordinationSettings(
     String address,
@@ -29,13 +29,13 @@ public record CoordinationSettings(
   /**
    * The element {@code <user>}.
    *
-   * @param prefix of the keys that the user may use
-   * @param byCertificate whether the name is that of a certificate, and not of an account
+   * @param prefix the prefix of the keys that the user may use
+   * @param byCertificate whether the user's name is that of a certificate, and not of an account
    * @param timedLeases whether the user's leases outlast the fencing of their node
    */
   public record User(String prefix, boolean byCertificate, boolean timedLeases) {}
 
-  /** The limit for keys and leases. */
+  /** The most bytes that keys and leases may occupy. */
   public long maxBytes() {
     return size.maxBytes();
   }
@@ -88,7 +88,7 @@ public record CoordinationSettings(
     return port;
   }
 
-  /** Whether an attribute with two values has the other one than its default. */
+  /** Whether an attribute with two allowed values is {@code other} and not its default. */
   private static boolean chooses(
       ConfigurationElement element, String name, String usual, String other)
       throws ConfigurationException {

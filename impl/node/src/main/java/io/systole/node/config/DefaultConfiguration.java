@@ -15,13 +15,13 @@ import java.util.function.Predicate;
 /** The configuration of a node that has only a {@code corosync.conf}, as front ends write it. */
 public final class DefaultConfiguration {
 
-  /** Where an installed node has its configuration, if it has one. */
+  /** The path of an installed node's configuration. The file is optional. */
   public static final Path FILE = Path.of("/etc/systole/systole.xml");
 
   public static final Path STATE = Path.of("/var/lib/systole");
   public static final Path RUN = Path.of("/run/systole");
 
-  /** The key of remote nodes. */
+  /** The default file of the key that is shared with remote nodes. */
   public static final Path REMOTE_KEY = Path.of("/etc/pacemaker/authkey");
 
   private DefaultConfiguration() {}
@@ -38,7 +38,7 @@ public final class DefaultConfiguration {
     return Hosts.system().ownName();
   }
 
-  /** Whether this machine is a node although it lacks the file. */
+  /** Whether the file is missing and the default configuration applies in its place. */
   public static boolean standsInFor(Path file) {
     try {
       return inPlaceOf(file).isPresent();

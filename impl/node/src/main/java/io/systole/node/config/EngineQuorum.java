@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /**
  * How an engine counts votes, and how long it takes to do so after a node is lost.
  *
- * @param tieBreakers with {@code auto_tie_breaker}, the ids of nodes. Of two halves, the one with
- *     the first of them that was a member keeps quorum
+ * @param tieBreakers the node ids for {@code auto_tie_breaker}. In an even split, the first listed
+ *     node that was a member gives its half the quorum
  */
 public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
 
@@ -31,7 +31,7 @@ public record EngineQuorum(Voting voting, EngineTimes times, ImmutableList<Long>
 
   private static final int DEFAULT_SYNC_MILLIS = 30_000;
 
-  /** The node that orders the messages delivers its own until it notices that it is alone. */
+  /** For JGroups, whose sequencer node delivers its own messages until it notices it is alone. */
   public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
     return new EngineQuorum(
         new Voting(

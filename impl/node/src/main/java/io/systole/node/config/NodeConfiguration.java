@@ -13,17 +13,17 @@ import java.util.function.Function;
 /**
  * The startup settings of a node, from {@code systole.xml}. All paths are absolute.
  *
- * @param file where it was read
+ * @param file the file from which the settings were read
  * @param cluster the cluster's name
  * @param node this node's name
- * @param state folder of what must outlive a restart
- * @param run folder of the sockets
- * @param log folder of the logs
- * @param group whose members may use the sockets, besides root and the daemons' user
- * @param trace folder into which every machine's steps are written, if that is wanted
+ * @param state the folder of the data that must outlive a restart
+ * @param run the folder of the sockets
+ * @param log the folder of the logs
+ * @param group the group whose members may use the sockets, besides root and the daemons' user
+ * @param trace the folder for traces of all state machines' steps, if tracing is on
  * @param remote how tools on other machines reach the CIB, if they may
- * @param remoteNodes how cluster nodes and remote nodes prove who they are
- * @param coordination the store for applications, if the node has one
+ * @param remoteNodes how cluster nodes and remote nodes authenticate each other
+ * @param coordination the settings of the store for applications, if the node has a store
  */
 @RecordBuilder
 public record NodeConfiguration(
@@ -47,17 +47,17 @@ public record NodeConfiguration(
   public enum EngineType {
     JGROUPS,
     COROSYNC,
-    /** None: this is a remote node. Its only member is the node itself. */
+    /** No engine: this is a remote node. The list of members has only the node itself. */
     REMOTE
   }
 
   /**
-   * The engine under the cluster.
+   * The settings of the cluster's engine.
    *
    * @param expectedVotes how many nodes the cluster has when all are there
    * @param twoNode whether one node of two may act alone, once it has fenced the other
    * @param keyFile the cluster's secret, for authentication and encryption
-   * @param members all nodes of the cluster, this one included; empty if the engine knows them
+   * @param members all nodes of the cluster, including this node; empty if the engine knows them
    * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
    * @param quorum the votes and times on which watchdog fencing relies
    * @param file {@code corosync.conf}, which may change while the node runs
@@ -94,8 +94,8 @@ public record NodeConfiguration(
   /**
    * A node as its peers reach it.
    *
-   * @param id its number in the CIB
-   * @param addresses one per link
+   * @param id the node's number in the CIB
+   * @param addresses the node's addresses, one per link
    */
   public record Member(NodeName node, long id, ImmutableList<String> addresses, int port) {
 
@@ -103,19 +103,19 @@ public record NodeConfiguration(
       this(node, id, ImmutableList.of(address), port);
     }
 
-    /** That of the first link, or the empty string. */
+    /** The address of the first link, or the empty string. */
     public String address() {
       return addresses.isEmpty() ? "" : addresses.getFirst();
     }
   }
 
   /**
-   * Where agents lie that did not come with the image.
+   * The locations of agents that are not part of the image.
    *
    * @param ocf folders that have {@code resource.d} in them
    * @param fence folders that have {@code fence_*} in them
-   * @param variables what the environment of all agents has besides
-   * @param services where the machine's own services are found
+   * @param variables additional environment variables for all agents
+   * @param services the locations of the machine's init scripts and of systemd
    */
   public record Agents(
       ImmutableList<Path> ocf,
@@ -123,7 +123,7 @@ public record NodeConfiguration(
       ImmutableSortedMap<String, String> variables,
       ServiceSettings services) {
 
-    /** Without variables, on a node that leaves the machine's own services alone. */
+    /** Settings without variables, and without access to init scripts and systemd units. */
     public Agents(ImmutableList<Path> ocf, ImmutableList<Path> fence) {
       this(ocf, fence, ImmutableSortedMap.of(), ServiceSettings.NONE);
     }
@@ -132,13 +132,14 @@ public record NodeConfiguration(
   /**
    * How the supervisor watches the roles.
    *
-   * @param pingInterval from one ping to the next
-   * @param pingTimeout after which a role that did not answer is stuck
-   * @param startTimeout until a role that was started must answer
-   * @param stopTimeout until a role that was asked to stop is killed
-   * @param restartsPerMinute more of them, all roles together, and the node gives up
-   * @param shutdownEscalation until a node that leaves stops without its cluster's consent
-   * @param watchdog that resets the node if the supervisor does not feed it
+   * @param pingInterval the time from one ping to the next
+   * @param pingTimeout the time after which a role that did not answer counts as stuck
+   * @param startTimeout the time within which a newly started role must answer
+   * @param stopTimeout the time after which a role that was asked to stop is killed
+   * @param restartsPerMinute the most restarts of all roles together; with more, the node gives up
+   * @param shutdownEscalation the time after which a leaving node stops without the cluster's
+   *     consent
+   * @param watchdog the device that resets the node if the supervisor does not feed it
    * @param restartTrigger the file that restarts the machine at once when a {@code b} is written to
    *     it, as {@code /proc/sysrq-trigger} does
    */
@@ -169,37 +170,33 @@ public record NodeConfiguration(
     }
   }
 
-  /**
-   * A device that resets the node when it was not fed for a while.
-   *
-   * @param timeout how long that is
-   */
+  /** A device that resets the node when it was not fed for the length of its timeout. */
   public record Watchdog(Path device, Duration timeout) {
 
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
   }
 
   /**
-   * How tools on other machines reach the CIB. The ports are the CIB's matter.
+   * How tools on other machines reach the CIB. The ports are configured in the CIB.
    *
-   * @param address where TLS listens
-   * @param accounts the file of those who may log in
-   * @param anonymous whether TLS is spoken without certificates, as Pacemaker's older tools do
-   * @param certificates for TLS, if it is wanted
+   * @param address the address on which the TLS port listens
+   * @param accounts the file of the accounts that may log in
+   * @param anonymous whether TLS is used without certificates, as by Pacemaker's older tools
+   * @param certificates the files for TLS with certificates, if configured
    */
   public record Remote(
       String address, Path accounts, boolean anonymous, Optional<Certificates> certificates) {}
 
   /**
-   * Files in PEM.
+   * The PEM files for TLS.
    *
-   * @param certificate this node's, with those between it and the authority
-   * @param key its private key
-   * @param authority who has signed the certificates of those who may connect
+   * @param certificate this node's certificate, with any intermediate certificates
+   * @param key the certificate's private key
+   * @param authority the certificate of the authority that signs the peers' certificates
    */
   public record Certificates(Path certificate, Path key, Path authority) {}
 
-  /** A node that nobody reaches from another machine. */
+  /** A configuration without remote access to the CIB and without a store for applications. */
   public NodeConfiguration(
       Path file,
       String cluster,
@@ -229,7 +226,7 @@ public record NodeConfiguration(
         Optional.empty());
   }
 
-  /** The same node with another way to reach it. */
+  /** A copy with other settings for remote access to the CIB. */
   public NodeConfiguration with(Optional<Remote> other) {
     return with(engine, other);
   }
@@ -239,7 +236,7 @@ public record NodeConfiguration(
   }
 
   /**
-   * The same node with the engine as its file describes it now.
+   * A copy with the engine's settings read anew from {@code corosync.conf}, if that is used.
    *
    * @throws ConfigurationException if that file is wrong, or lacks this node
    */
@@ -262,7 +259,7 @@ public record NodeConfiguration(
     return new ConfigurationReader(file).read();
   }
 
-  /** Where the role that is called {@code role} listens. */
+  /** The path of a role's socket. */
   public Path socket(String role) {
     return run.resolve(role + ".sock");
   }
@@ -272,7 +269,7 @@ public record NodeConfiguration(
     return engine.members().stream().filter(member -> member.node().equals(node)).findFirst();
   }
 
-  /** Whether the node has its machine to itself, as the usual run folder shows. */
+  /** Whether this is the machine's only node. That is assumed if it uses the default run folder. */
   public boolean isOnlyNode() {
     return run.equals(DefaultConfiguration.RUN);
   }

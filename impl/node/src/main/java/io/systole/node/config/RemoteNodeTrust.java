@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The element {@code <remote-nodes>} of {@code systole.xml}.
  *
- * @param keyFile counts where there are no certificates
+ * @param keyFile the file of the shared key, which is used if there are no certificates
  */
 public record RemoteNodeTrust(Path keyFile, Optional<NodeConfiguration.Certificates> certificates) {
   static final RemoteNodeTrust DEFAULT =

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The room and the history that {@code <coordination>} gives the store.
+ * The size limits and the history length that {@code <coordination>} sets for the store.
  *
- * @param maxBytes of keys and leases
+ * @param maxBytes the most bytes of keys and leases
  * @param history how long a revision stays readable, unless a client compacts it earlier
- * @param applications by prefix: the bytes of its own room, or 0 if it shares the rest
+ * @param applications the quota in bytes per key prefix; 0 if the prefix shares the remaining space
  */
 public record StoreSize(
     long maxBytes, Duration history, ImmutableSortedMap<String, Long> applications) {
@@ -21,7 +21,7 @@ public record StoreSize(
   private static final int MAX_MEBIBYTES = 2048;
   private static final Duration DEFAULT_HISTORY = Duration.ofHours(1);
 
-  /** The prefix of each user is an application too. */
+  /** Reads the sizes. The key prefix of each user counts as an application too. */
   static StoreSize read(ConfigurationElement given, Collection<String> userPrefixes)
       throws ConfigurationException {
     long maxBytes = bytes(given, DEFAULT_MEBIBYTES);

@@ -9,10 +9,10 @@ import java.util.Optional;
 /** Reads the element {@code <supervision>} of {@code systole.xml}. */
 final class SupervisionReader {
 
-  /** A single feed that comes late must not reset the node. */
+  /** The least feeds per watchdog timeout, so that one late feed does not reset the node. */
   private static final int FEEDS_PER_TIMEOUT = 5;
 
-  /** The interval for those who count on a quick reaction. */
+  /** The default ping interval with a watchdog, or with a shortened ping timeout. */
   private static final Duration URGENT_PINGS = Duration.ofSeconds(1);
 
   private SupervisionReader() {}

@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Copies of the configuration where Pacemaker's front ends look for them: {@code cib.xml}, and
- * those before it as {@code cib-N.raw}. Front ends also replace and delete {@code cib.xml}. To
- * detect that, a record lists the digests that the file may have; it is true at each moment of a
- * write.
+ * Writes copies of the configuration where Pacemaker's front ends look for them: the current copy
+ * as {@code cib.xml}, and earlier copies as {@code cib-N.raw}. Front ends also replace and delete
+ * {@code cib.xml}. To detect that, a record file lists the digests that {@code cib.xml} may have.
+ * The list is correct at each moment of a write.
  */
 public final class Checkpoints {
   /** Where Pacemaker keeps its CIB. */
@@ -32,7 +32,7 @@ public final class Checkpoints {
   /** How many earlier copies are kept. */
   public static final int KEPT = 100;
 
-  /** In place of a digest if there is no file. */
+  /** The placeholder for the digest of a missing file. */
   private static final String NONE = "none";
 
   private final Path folder;
@@ -41,11 +41,11 @@ public final class Checkpoints {
 
   /** The state in which {@code cib.xml} was found. */
   public enum Finding {
-    /** Nothing is written without the folder. */
+    /** The folder does not exist, so nothing is written. */
     NO_FOLDER,
-    /** The file is Pacemaker's own, and is left alone. */
+    /** The file has a signature, so Pacemaker wrote it. It is left alone. */
     SIGNED,
-    /** There is a file, but no record of one. */
+    /** The file exists, but there is no record of its digest. */
     UNRECORDED,
     UNCHANGED,
     REPLACED,
@@ -84,19 +84,19 @@ public final class Checkpoints {
     return present.equals(NONE) ? Finding.DELETED : Finding.REPLACED;
   }
 
-  /** Records the file as it is now, or that there is none. */
+  /** Records the file's current digest, or its absence, as the expected state. */
   public void accept() throws IOException {
     record(ImmutableList.of(digest()));
   }
 
-  /** Makes {@code cib.xml} a copy of this CIB, and returns what had become of the one before. */
+  /** Makes {@code cib.xml} a copy of this CIB, and returns the state of the previous file. */
   public Finding write(Cib cib) throws IOException {
     if (written.equals(Optional.of(new Written(cib.version(), modified())))) {
       return Finding.UNCHANGED;
     }
     Finding found = look();
     if (found == Finding.NO_FOLDER || found == Finding.SIGNED) {
-      // Whoever makes the folder again has deleted nothing.
+      // Drop the record, so that the file does not count as deleted if the folder is created again.
       Files.deleteIfExists(record);
       return found;
     }
@@ -114,7 +114,7 @@ public final class Checkpoints {
 
   private void replace(byte[] copy) throws IOException {
     Path fresh = folder.resolve(".cib.new");
-    // The folder may be another user's, so nothing is written through a link in it.
+    // The folder may belong to another user, so never write through a link in it.
     Files.deleteIfExists(fresh);
     try (OutputStream out =
         PrivateFiles.stream(

@@ -5,7 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The files of a node. What is made here can be read by its owner alone. */
+/** Access to the files of a node. New files and folders are readable only by their owner. */
 public interface Disk {
 
   /** Opens a folder, and makes it if it is not there. */
@@ -13,7 +13,7 @@ public interface Disk {
 
   boolean exists(Path path);
 
-  /** The free room on the disk of a folder that exists. */
+  /** The free space on the disk of an existing folder. */
   default long freeBytes(Path folder) throws IOException {
     return Long.MAX_VALUE;
   }
@@ -29,7 +29,7 @@ public interface Disk {
   /**
    * Does work on a disk that may hang, for a caller that must go on.
    *
-   * @throws IOException also if the work does not end in time. It may still be done later
+   * @throws IOException also if the work does not end in time. The work may still finish later
    */
   default <T> T inTime(Work<T> work) throws IOException {
     return work.run();
@@ -41,7 +41,7 @@ public interface Disk {
     T run() throws IOException;
   }
 
-  /** A file that stays the same when it is renamed. */
+  /** An open file. The handle stays valid when the file is renamed. */
   interface OpenFile extends Closeable {
 
     /** Appends bytes. They survive the end of the process, but not a power loss. */
@@ -49,7 +49,7 @@ public interface Disk {
 
     long size() throws IOException;
 
-    /** Needs no room on the disk. */
+    /** Truncates the file. This needs no free space on the disk. */
     void empty() throws IOException;
 
     /** Locks the file until it is closed. Returns false if another holder has it. */

@@ -26,12 +26,12 @@ public final class LocalDisk implements Disk {
   /** The limit of {@link #inTime}. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** The second one takes work while the first has not yet returned to the pool. */
+  /** Two threads, so that new work can start before the first thread is back in the pool. */
   private static final Executor THREADS = Threads.pool("disk", 2);
 
   private final Duration patience;
 
-  /** Opens when the last overdue work ends. Its task is not kept, since that holds the result. */
+  /** Opens when the last overdue work ends. Keeping its task instead would retain its result. */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
   public LocalDisk() {
@@ -42,7 +42,7 @@ public final class LocalDisk implements Disk {
     this.patience = patience;
   }
 
-  /** Fails at once while earlier work is overdue, so a disk that hangs collects no threads. */
+  /** Fails at once while earlier work is overdue, so that threads do not pile up on a hung disk. */
   @Override
   public <T> T inTime(Work<T> work) throws IOException {
     if (overdue.getCount() > 0) {

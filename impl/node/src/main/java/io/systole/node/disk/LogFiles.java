@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the logs of a node small. A log is copied and emptied, since processes that hold it open
- * outlive this one. A line that is written between the two steps is lost.
+ * Rotates the logs of a node. A log is copied and truncated, not renamed, since other processes
+ * keep it open. A line that is written between the two steps is lost.
  */
 public final class LogFiles {
   static final long MAX_BYTES = 10 << 20;
   static final int COPIES = 4;
 
-  /** Other programs may use the same folder. */
+  /** The names of Systole's logs. Other programs may have logs in the same folder. */
   private static final ImmutableList<String> NAMES =
       ImmutableList.of(
           "supervisor",

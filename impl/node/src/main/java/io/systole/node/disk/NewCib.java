@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The first CIB of a cluster that {@code systole cluster setup} has made. The command leaves a mark
- * in the folder of the node's CIB, and the node's first start removes it. The CIB has no term, so
- * that of any running cluster overrules it.
+ * The first CIB of a cluster that {@code systole cluster setup} has made. The command leaves a
+ * marker file in the folder of the node's CIB, and the node's first start removes that file. This
+ * CIB has no term, so the CIB of any running cluster overrules it.
  */
 public final class NewCib {
 
-  /** The name of the mark. */
+  /** The name of the marker file. */
   public static final String FILE = "new-cluster";
 
   /** The resource defaults. Without a stickiness, services move whenever a node joins. */
@@ -53,7 +53,7 @@ public final class NewCib {
     Files.deleteIfExists(folder.resolve(FILE));
   }
 
-  /** Its settings, for a sentence. */
+  /** The first CIB's defaults and options, as text for a message. */
   public static String defaultsInWords() {
     Joiner.MapJoiner pairs = Joiner.on(", ").withKeyValueSeparator('=');
     return pairs.join(words(DEFAULTS, ResourceOption::word))

@@ -15,7 +15,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Corrects who may use what a node has stored: an earlier version let everybody read most of it.
+ * Corrects the permissions of a node's stored files. An earlier version let everybody read most.
  */
 public final class NodeFolders {
 
@@ -28,17 +28,15 @@ public final class NodeFolders {
   private static final ImmutableSet<String> OURS =
       ImmutableSet.of("cib", "cib-history", "executor", JournalFiles.FOLDER, PLANS, "secrets");
 
-  /** Not for us, but in the root of each file system. */
+  /** A folder that is not Systole's, but exists in the root of each file system. */
   private static final String LOST_AND_FOUND = "lost+found";
 
-  /** The bit of a folder, such as {@code /tmp}, that many users share on purpose. */
+  /** The sticky bit. It marks a folder, such as {@code /tmp}, that users share on purpose. */
   private static final int STICKY = 01000;
 
   private NodeFolders() {}
 
-  /**
-   * Corrects what is there. What can't be corrected is a warning, and the node starts all the same.
-   */
+  /** Corrects the existing files. A failure only logs a warning, and the node still starts. */
   public static void correct(NodeConfiguration configuration, Logger log) {
     try {
       for (String failure : new LocalDisk().inTime(() -> corrected(configuration))) {
@@ -50,8 +48,8 @@ public final class NodeFolders {
   }
 
   /**
-   * Makes a folder for sockets or for what agents keep. Everybody may pass it, since what is in it
-   * has modes of its own, and only the daemons' user may put something there.
+   * Creates a folder for sockets or for agents' files. Everybody may enter it, since its entries
+   * have their own modes. Only the daemons' user may create entries.
    */
   public static void makePassable(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
@@ -79,10 +77,10 @@ public final class NodeFolders {
   }
 
   /**
-   * Corrects a folder. If it has something of other programs, only what is ours: a mistake in the
-   * configuration must not close the rest.
+   * Corrects a folder's permissions. If it has files of other programs, only Systole's files are
+   * changed: a mistake in the configuration must not make the other files inaccessible.
    *
-   * @param neutral what may be there besides
+   * @param neutral the test for further entries that do not count as files of other programs
    */
   private static ImmutableList<String> correct(
       Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts the basis of a decision to and from XML. */
+/** Converts the recorded inputs of a decision ({@code Basis}) to and from XML. */
 final class BasisCodec {
 
   private BasisCodec() {}

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An event that a daemon records. A service is a resource that is part of no other one. A text that
- * is not known is empty.
+ * An event that a daemon records. A "service" is a resource that is not part of another resource.
+ * Unknown text values are empty.
  */
 public sealed interface ClusterEvent {
 
-  /** The id of a primitive, from that of one of its instances such as {@code db:1}. */
+  /** The id of a primitive, given the id of an instance such as {@code db:1}. */
   static String primitive(String instance) {
     int colon = instance.lastIndexOf(':');
     return colon < 0 ? instance : instance.substring(0, colon);
@@ -21,7 +21,7 @@ public sealed interface ClusterEvent {
    * The configuration has a new version.
    *
    * @param origin the node that received the request; empty if a replica copied the whole CIB
-   * @param automatic whether it has only values that the cluster and its agents write
+   * @param automatic whether the change has only values that the cluster and its agents write
    * @param omitted the number of objects and settings that the difference leaves out
    */
   record ConfigurationChanged(
@@ -37,8 +37,8 @@ public sealed interface ClusterEvent {
    * The membership has changed.
    *
    * @param nodes the reachable nodes
-   * @param members those of them whose controller takes part
-   * @param joined those of them that were not reachable before
+   * @param members the reachable nodes whose controller takes part
+   * @param joined the reachable nodes that were not reachable before
    */
   record ViewChanged(
       String view,
@@ -51,8 +51,8 @@ public sealed interface ClusterEvent {
   /**
    * There is evidence that a node has lost its power, so the engine is asked to expel it.
    *
-   * @param devices those that report it off; none if a fencing has just succeeded
-   * @param silentMillis since its last heartbeat
+   * @param devices the fence devices that report the node off; none if a fencing has just succeeded
+   * @param silentMillis the time since the node's last heartbeat
    */
   record NodeFoundOff(String node, ImmutableList<String> devices, long silentMillis)
       implements ClusterEvent {}
@@ -60,9 +60,9 @@ public sealed interface ClusterEvent {
   /**
    * A node takes part again, after a boot or an orderly stop.
    *
-   * @param lastRun present if the node had not stopped in order
-   * @param survivors then the nodes that still knew results from before this start
-   * @param needed then all that the services of the cluster need
+   * @param lastRun the node's previous run, if that run did not end with an orderly stop
+   * @param survivors with a last run: the nodes that still had results from before this start
+   * @param needed with a last run: all primitives that the cluster's services need
    */
   record NodeStarted(
       String node,
@@ -73,7 +73,7 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * The last running nodes were lost. No daemon records this; it follows from their starts.
+   * The last running nodes were lost. This event is not recorded, but derived from their starts.
    *
    * @param lastSign the last time at which a node is known to have run
    */
@@ -86,10 +86,11 @@ public sealed interface ClusterEvent {
   /**
    * A node is no longer reachable.
    *
-   * @param expected whether it was shut down or fenced before
+   * @param expected whether the node was shut down or fenced before
    * @param quorate whether the remaining nodes have quorum
    * @param detectionMillis the longest time that the engine needs to notice a loss
-   * @param epoch in which it left, or 0. Views begin anew when all nodes have stopped
+   * @param epoch the epoch in which the node left, or 0. View ids restart when all nodes have
+   *     stopped
    */
   record NodeLeft(
       String view,
@@ -105,17 +106,17 @@ public sealed interface ClusterEvent {
    * The scheduler plans to change a resource or to fence a node.
    *
    * @param subject the resource or the node
-   * @param service empty for a node
+   * @param service the resource's service; empty for a node
    * @param text the action and its reason, as {@code systole plan} prints them
-   * @param basis empty if an older version has recorded it
+   * @param basis the facts behind the decision; empty if an older version has recorded the event
    */
   record Decided(String subject, String service, String text, Optional<Basis> basis)
       implements ClusterEvent {}
 
   /**
-   * An operation has ended, or a recurring one has another result.
+   * An operation has ended, or the result of a recurring operation has changed.
    *
-   * @param interrupted has the resource if this result takes it from its service
+   * @param interrupted the resource, if this result means that it stops working for its service
    */
   record OperationEnded(
       String resource,
@@ -136,8 +137,8 @@ public sealed interface ClusterEvent {
   /**
    * An operation has failed, and is tried again without a recovery.
    *
-   * @param failures how many in a row there are
-   * @param limit how many in a row are tolerated
+   * @param failures the number of consecutive failures
+   * @param limit the number of consecutive failures that are tolerated
    */
   record FailureTolerated(OperationEnded failure, long failures, long limit)
       implements ClusterEvent {}
@@ -152,7 +153,7 @@ public sealed interface ClusterEvent {
    * A fencing has ended.
    *
    * @param client the program and the node that asked, as {@code PROGRAM@NODE}
-   * @param started in whole seconds
+   * @param started the start of the fencing, in whole seconds
    */
   record FencingEnded(
       String fencing,
@@ -167,7 +168,7 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * A health check of the recording node has another result.
+   * The result of a health check of the recording node has changed.
    *
    * @param color green, yellow or red
    */
@@ -204,11 +205,11 @@ public sealed interface ClusterEvent {
       boolean failed, int code, int status, long tookMillis, String reason, String output) {}
 
   /**
-   * The origin of a result.
+   * The call that a result belongs to.
    *
-   * @param id the same on all nodes; empty if an older version has recorded it
-   * @param round of a notification, such as {@code pre-promote}
-   * @param copied whether the recording node has only seen it in the CIB, and so later
+   * @param id the call's id, equal on all nodes; empty if an older version has recorded the result
+   * @param round the phase of a notification, such as {@code pre-promote}
+   * @param copied whether the recording node only saw the result in the CIB, and so with a delay
    */
   record Call(String id, String round, boolean copied) {
 
@@ -222,7 +223,7 @@ public sealed interface ClusterEvent {
    * @param family one of the resources that constraints tie to the subject; empty for a node
    * @param owed whether the ledger had duties of an earlier plan for that family
    * @param steps the operations that carry the decision out, unless they have begun
-   * @param news none if those duties bind the family
+   * @param news the changes since the previous plan; none if earlier duties bind the family
    */
   record Basis(
       Instant planned, String family, boolean owed, ImmutableList<Step> steps, News news) {}
@@ -231,10 +232,11 @@ public sealed interface ClusterEvent {
   record Step(String operation, String node) {}
 
   /**
-   * The differences between the inputs of a plan and of the one before it. The lists have nodes.
+   * The differences between the inputs of a plan and of the previous plan. Each list has node
+   * names.
    *
-   * @param earlierVersion of the configuration; empty for the first plan of a scheduler
-   * @param cleared those that have lost a fail count
+   * @param earlierVersion the previous configuration's version; empty for a scheduler's first plan
+   * @param cleared the nodes on which a fail count was cleared
    */
   record News(
       String earlierVersion,
@@ -257,14 +259,14 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A run of a node that did not end in order.
+   * A run of a node that ended without an orderly stop.
    *
-   * @param lastSign the last time at which it is known to have run
-   * @param epoch the term of the CIB that it had stored
+   * @param lastSign the last time at which the node is known to have run
+   * @param epoch the term of the CIB that the node had stored
    */
   record LastRun(Instant lastSign, long epoch) {}
 
-  /** The fate of a change at its deadline. */
+  /** The outcome for a configuration change at its revert deadline. */
   enum RevertOutcome {
     /** All services worked, so the change stays. */
     KEPT,
@@ -272,7 +274,7 @@ public sealed interface ClusterEvent {
     REVERTED,
     /** The change stays, because somebody has changed the configuration since. */
     SUPERSEDED,
-    /** The change stays, because no node has the configuration before it. */
+    /** The change stays, because no node has the earlier configuration. */
     NO_HISTORY
   }
 }

@@ -5,7 +5,7 @@ import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** The stored form of the difference of two configurations. */
+/** Converts the difference of two configurations to and from the XML of the journal. */
 final class DifferenceCodec {
 
   private DifferenceCodec() {}

@@ -12,9 +12,9 @@ public interface EventJournal extends AutoCloseable {
   EventJournal NONE = _ -> {};
 
   /**
-   * Records events with the present time.
+   * Records events with the current time.
    *
-   * @param events called later on the journal's thread, in the order of these calls
+   * @param events a supplier that is called later on the journal's thread, in order of recording
    */
   void recordAll(Supplier<List<? extends ClusterEvent>> events);
 
@@ -22,7 +22,7 @@ public interface EventJournal extends AutoCloseable {
     recordAll(() -> List.of(event));
   }
 
-  /** The node's mark, if this journal lasts. */
+  /** The node's run marker; empty if this journal is not stored on disk. */
   default Optional<RunMark> mark() {
     return Optional.empty();
   }

@@ -17,9 +17,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Appends events to a node's files. One thread turns them into lines, and another one writes these.
- * So a disk that hangs holds back a bounded amount of text, and none of the CIBs from which events
- * are computed. Events that find no room are counted, and the count is recorded later.
+ * Appends events to a node's files. One thread turns events into lines, and another writes the
+ * lines. So a hung disk retains only a bounded amount of text, and none of the CIBs from which
+ * events are computed. Events that do not fit the queues are dropped, and their count is recorded
+ * later.
  */
 public final class FileJournal implements EventJournal {
 
@@ -42,12 +43,12 @@ public final class FileJournal implements EventJournal {
   private final ThreadPoolExecutor encoder = thread("journal");
   private final ThreadPoolExecutor writer = thread("journal-disk");
 
-  /** Guarded by itself. */
+  /** The lines that wait for the disk. The builder is its own lock. */
   private final StringBuilder waiting = new StringBuilder();
 
   private volatile boolean closed;
 
-  // For the writer's thread alone.
+  // Used only by the writer's thread.
   private boolean mayBeTorn = true;
   private boolean failing;
 
@@ -74,7 +75,7 @@ public final class FileJournal implements EventJournal {
     this.log = log;
   }
 
-  /** Touches no file before the first event. */
+  /** Opens a journal. No file is touched before the first event. */
   public static EventJournal open(Path state, JournalEntry.Recorder recorder, Logger log) {
     JournalFiles files = new JournalFiles(state);
     return new FileJournal(
@@ -118,7 +119,7 @@ public final class FileJournal implements EventJournal {
         events.get().forEach(event -> enqueue(line(time, event)));
       }
     } catch (RuntimeException | StackOverflowError e) {
-      // Not a warning, which would be another event.
+      // Not logged as a warning, since each warning is recorded as another event.
       log.log(Level.INFO, "an event is missing in the journal: " + e, e);
       dropped.incrementAndGet();
     }

@@ -15,10 +15,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The file {@code running} in the journal's folder. It names the boot, and its date is the last
- * sign of life.
+ * The run marker as the file {@code running} in the journal's folder. Its content is the boot id,
+ * and its modification time is the node's last sign of life.
  *
- * @param disk runs its tasks in order
+ * @param disk the executor for file access, which must run its tasks in order
  */
 record FileRunMark(Path folder, Executor disk, InstantSource clock, Logger log) implements RunMark {
 
@@ -66,7 +66,7 @@ record FileRunMark(Path folder, Executor disk, InstantSource clock, Logger log) 
       try {
         work.on(file);
       } catch (IOException e) {
-        // The journal warns of a failing disk, and does so only once.
+        // No warning here: the journal already warns of a failing disk, and does so only once.
         log.log(Level.FINE, "can't use " + file, e);
       }
     });

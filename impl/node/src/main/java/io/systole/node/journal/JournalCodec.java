@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public final class JournalCodec {
 
-  /** An older version would take a copy for a second operation, so it has a name of its own. */
+  /** A result copied from the CIB has its own tag, or older versions would count it twice. */
   private static final String COPY = "operation-seen";
 
   private static final String TOLERATED = "failure-tolerated";
@@ -306,7 +306,7 @@ public final class JournalCodec {
         .build();
   }
 
-  /** Reads attributes. One that is no number throws {@link IllegalArgumentException}. */
+  /** Reads attributes. A malformed number throws {@link IllegalArgumentException}. */
   private record Fields(Element element) {
 
     String text(String name) {

@@ -5,8 +5,8 @@ import java.time.Instant;
 /**
  * A recorded event.
  *
- * @param id the same on all nodes that record this event
- * @param time by the clock of the recording node
+ * @param id the event's id, equal on all nodes that record this event
+ * @param time the time by the clock of the recording node
  * @param node the recording node
  * @param role the recording daemon
  */
@@ -15,7 +15,7 @@ public record JournalEntry(String id, Instant time, String node, String role, Cl
   /**
    * Gives an event its id.
    *
-   * @param sequence distinguishes the events of one daemon within a millisecond
+   * @param sequence a counter that distinguishes the events of one daemon within a millisecond
    */
   public static JournalEntry of(
       Instant time, Recorder recorder, long sequence, ClusterEvent event) {
@@ -44,7 +44,7 @@ public record JournalEntry(String id, Instant time, String node, String role, Cl
   /**
    * The writer of one series of files.
    *
-   * @param name of the files; unique on its node
+   * @param name the base name of the files, unique on its node
    */
   public record Recorder(String node, String role, String name) {}
 }

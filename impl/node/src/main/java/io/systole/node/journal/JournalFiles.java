@@ -32,7 +32,7 @@ public final class JournalFiles {
   /** The folder's name in the state folder. */
   public static final String FOLDER = "journal";
 
-  /** A file of this size replaces the older one. */
+  /** A file that reaches this size is rotated: it replaces the {@code .old} file. */
   static final long MAX_FILE_BYTES = 4 << 20;
 
   /** Another format gets another suffix, so that no version misreads the files of another. */
@@ -64,7 +64,7 @@ public final class JournalFiles {
           newest.offer(line);
         }
       } catch (NoSuchFileException rotated) {
-        // Its lines are in the older file now, and the next reading finds them there.
+        // The file was just rotated. The next read finds its lines in the older file.
       }
     }
     return newest.journal();
@@ -74,7 +74,7 @@ public final class JournalFiles {
     return entry.time().toEpochMilli() + " " + Xml.write(JournalCodec.write(entry)) + "\n";
   }
 
-  /** The lines survive the end of the process. A loss of power may tear the last ones. */
+  /** Appends lines. They survive the end of the process, but a power loss may cut the last ones. */
   void append(String name, String lines) throws IOException {
     Path file = PrivateFiles.folder(folder).resolve(name + SUFFIX);
     if (Files.exists(file) && Files.size(file) >= MAX_FILE_BYTES) {
@@ -86,7 +86,7 @@ public final class JournalFiles {
     }
   }
 
-  /** The older file of each recorder comes first. */
+  /** The journal's files, with each recorder's older file before its current file. */
   private List<Path> files() throws IOException {
     List<Path> files = new ArrayList<>();
     try (DirectoryStream<Path> found =

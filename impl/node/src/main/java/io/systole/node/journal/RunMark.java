@@ -5,26 +5,26 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A mark on the disk that a node takes part in the cluster. A loss of power leaves it behind. No
- * method blocks on a disk or fails.
+ * A marker on disk that exists while a node takes part in the cluster. A power loss leaves it
+ * behind, which reveals the crash. No method blocks on a disk or fails.
  */
 public interface RunMark {
 
   /**
-   * The mark of a run that was not ended in order.
+   * The marker left behind by a run that ended without an orderly stop.
    *
-   * @param lastSign the last time at which it was renewed
+   * @param lastSign the last time at which the marker was renewed
    */
   record Left(String boot, Instant lastSign) {}
 
   /**
-   * Sets the mark.
+   * Sets the marker.
    *
-   * @param found receives the earlier mark, on another thread
+   * @param found the receiver of the earlier marker, called on another thread
    */
   void set(String boot, Consumer<Optional<Left>> found);
 
-  /** Gives the mark the present time. */
+  /** Sets the marker's time to now. */
   void renew();
 
   void remove();

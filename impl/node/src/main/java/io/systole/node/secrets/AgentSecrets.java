@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Removes the secrets that an agent was given from the text that it has printed. */
 public final class AgentSecrets {
 
-  /** A shorter value is hidden only as a whole word, or no text would stay readable. */
+  /** A shorter secret is hidden only as a whole word, or else no text would stay readable. */
   private static final int SHORTEST_PART = 4;
 
   /** The characters at which a shell splits a value, or which its trace escapes. */
@@ -54,7 +54,7 @@ public final class AgentSecrets {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** The result without secrets in its reason, its standard error and its report. */
+  /** The result without secrets in its reason, its standard error and its timeout report. */
   public AgentResult hiddenIn(AgentResult result) {
     return new AgentResult(
         result.status(),
@@ -67,8 +67,8 @@ public final class AgentSecrets {
   }
 
   /**
-   * The lines of commands without secrets. A shell splits and quotes a value, and a command may
-   * have a secret that is no parameter.
+   * Hides secrets in command lines. It also matches values that a shell has split or quoted, and
+   * secrets that are no parameter.
    */
   public String hiddenInCommands(String text) {
     ImmutableList<String> forms =
@@ -90,7 +90,7 @@ public final class AgentSecrets {
     return SecretRule.STANDARD.text(new AgentSecrets(forms).hiddenIn(text));
   }
 
-  /** Also hides them in the standard output, where a person reads that. */
+  /** Hides secrets in the standard output too, for results whose output a person reads. */
   public AgentResult hiddenInAll(AgentResult result) {
     return values.isEmpty()
         ? result

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Puts {@link SecretNames#HIDDEN} in the place of secrets before a value is shown to people. It
- * applies {@link SecretRule} to messages and changes. Where a change leaves the name of an {@code
- * <nvpair>} out, its value counts as one.
+ * Replaces secrets with {@link SecretNames#HIDDEN} before a value is shown to people. It applies
+ * {@link SecretRule} to messages and changes. If a change omits the name of an {@code <nvpair>},
+ * the pair's value counts as a secret.
  */
 public final class HiddenSecrets {
 
@@ -24,7 +24,7 @@ public final class HiddenSecrets {
 
   private HiddenSecrets() {}
 
-  /** The same value without the secrets that it holds itself. What is in it is given here later. */
+  /** Hides the secrets that a value holds directly. The caller passes nested values separately. */
   public static Object in(Object value) {
     return switch (value) {
       case Element element -> element(element, false);
@@ -67,9 +67,7 @@ public final class HiddenSecrets {
         .orElse(element.is(PAIR) && element.has(VALUE));
   }
 
-  /**
-   * @param secret whether the values in it are secrets, because of an enclosing element
-   */
+  /** @param secret whether an enclosing element makes all values in this element secret */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
     Element shown =

@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * Reads small files for an event loop. While their disk fails or hangs, a file has the content that
- * was read last.
+ * Reads small files for an event loop. While the disk fails or hangs, the last content that was
+ * read of a file is returned.
  */
 public final class RememberedFiles implements Secrets.Reader {
 

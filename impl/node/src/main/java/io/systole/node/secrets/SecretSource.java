@@ -3,10 +3,10 @@ package io.systole.node.secrets;
 import com.google.common.collect.ImmutableSortedMap;
 import java.util.Map;
 
-/** Has the values of the parameters that are kept out of the CIB. */
+/** Supplies the values of the parameters that are kept out of the CIB. */
 public interface SecretSource {
 
-  /** The value, if it is the one that was set. */
+  /** Returns a secret's value. Fails if the value is missing or damaged. */
   String checked(String resource, String parameter) throws Secrets.SecretException;
 
   /** Returns the parameters with each {@link Secrets#ELSEWHERE} replaced by the secret value. */

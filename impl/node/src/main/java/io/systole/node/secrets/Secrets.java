@@ -26,12 +26,12 @@ import java.util.stream.Stream;
  */
 public final class Secrets implements SecretSource {
 
-  /** The value in the CIB of a parameter whose value is elsewhere. */
+  /** The placeholder that the CIB has for a parameter whose value is stored outside it. */
   public static final String ELSEWHERE = "lrm://";
 
   private static final String SIGN = ".sign";
 
-  /** Names are parts of paths. */
+  /** The allowed names of resources and parameters, which become parts of paths. */
   private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.:-]*";
 
   private final Path folder;
@@ -43,7 +43,7 @@ public final class Secrets implements SecretSource {
     Optional<String> content(Path file) throws IOException;
   }
 
-  /** Something that a secret is not: there, whole, or nameable. */
+  /** A secret is missing, damaged or unreadable, or its name is invalid. */
   public static final class SecretException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -62,27 +62,26 @@ public final class Secrets implements SecretSource {
     this.reader = reader;
   }
 
-  /** Their folder in a node's state folder. */
+  /** The folder of secrets within a node's state folder. */
   public static Path folderIn(Path state) {
     return state.resolve("secrets");
   }
 
-  /** Those in a folder, such as Pacemaker's. */
+  /** The secrets in a folder, such as Pacemaker's. */
   public static Secrets in(Path folder) {
     return new Secrets(folder, Secrets::content);
   }
 
-  /** Those of a node. */
+  /** The secrets of a node. */
   public static Secrets of(NodeConfiguration configuration) {
     return new Secrets(configuration, Secrets::content);
   }
 
-  /** The same for a daemon, which must monitor, stop and fence also when the disk has failed. */
+  /** A node's secrets, cached so that a daemon can monitor, stop and fence if the disk fails. */
   public static Secrets remembered(NodeConfiguration configuration) {
     return new Secrets(configuration, new RememberedFiles(Secrets::content));
   }
 
-  /** Where they are. */
   public Path folder() {
     return folder;
   }
@@ -106,7 +105,7 @@ public final class Secrets implements SecretSource {
 
   private record Stored(String value, boolean intact) {}
 
-  /** Reads in the order that finds the value's digest at every moment of a {@link #set}. */
+  /** The order of reads finds the matching digest even during a concurrent {@link #set}. */
   private Optional<Stored> read(String resource, String parameter) throws SecretException {
     try {
       Optional<String> before = reader.content(sign(resource, parameter));
@@ -139,7 +138,7 @@ public final class Secrets implements SecretSource {
 
   /** The names of the secrets that this node has, as parameters by resource. */
   public ImmutableSetMultimap<String, String> names() throws SecretException {
-    // A folder that cannot be reached is not empty.
+    // Use notExists, so that an inaccessible folder is an error and does not count as empty.
     if (Files.notExists(folder)) {
       return ImmutableSetMultimap.of();
     }
@@ -161,8 +160,8 @@ public final class Secrets implements SecretSource {
   }
 
   /**
-   * Keeps a value on the disk, readable by this user alone. The new digest waits under another name
-   * until the value is replaced, so neither a reader nor a crash finds a value without its digest.
+   * Stores a value on disk, readable only by this user. The new digest has a temporary name until
+   * the value is replaced, so that a value always has its digest, for readers and after a crash.
    */
   public void set(String resource, String parameter, String value) throws SecretException {
     try {
@@ -205,7 +204,7 @@ public final class Secrets implements SecretSource {
     return ofResource(resource).resolve(checkedName(parameter));
   }
 
-  /** The name of a resource or parameter, if a file can have it. */
+  /** Returns the name of a resource or parameter. Fails if it is no safe file name. */
   public static String checkedName(String name) throws SecretException {
     if (!name.matches(NAME)) {
       throw new SecretException("'" + name + "' can't be the name of a secret's file");
@@ -229,7 +228,7 @@ public final class Secrets implements SecretSource {
     return told;
   }
 
-  /** The content of the file beside a value. */
+  /** The hexadecimal MD5 digest of a value, as stored in its {@code .sign} file. */
   public static String digest(String value) {
     try {
       MessageDigest md5 = MessageDigest.getInstance("MD5");

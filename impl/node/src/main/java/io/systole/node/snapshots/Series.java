@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The kinds of snapshots. A node keeps a bounded number of each. */
 public enum Series {
-  /** The input of a plan that found a fault which needs a person. */
+  /** The input of a plan that found a fault which an administrator must correct. */
   ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
   /** The input of a plan that reacts to a lost node or a failed resource. */
   WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
@@ -23,12 +23,12 @@ public enum Series {
     this.limit = limit;
   }
 
-  /** The beginning of the names of its files. */
+  /** The prefix of the file names of this series. */
   public String word() {
     return word;
   }
 
-  /** The option that has the most snapshots of this series; -1 means any number. */
+  /** The option that limits the number of snapshots in this series; -1 means no limit. */
   public ClusterOption limit() {
     return limit;
   }

@@ -3,20 +3,21 @@ package io.systole.node.snapshots;
 import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 
-/** A CIB as a node had it, with all else that a plan for it depends on. It has secrets. */
+/** A CIB as a node had it, with all other inputs of a plan for that CIB. It contains secrets. */
 public record Snapshot(Summary summary, Element cib) {
 
   /**
-   * The part that is read without the CIB.
+   * The part of a snapshot that can be read without its CIB. A "state" is a snapshot without a
+   * plan.
    *
    * @param nowSeconds the time at which the plan evaluated rules, since 1970
-   * @param version of the CIB
+   * @param version the version of the CIB
    * @param dc the name of the DC
    * @param members the nodes that the CIB counts as members
    * @param graph the digest of the transition graph; empty for a state
-   * @param decisions none for a state
+   * @param decisions the plan's decisions; none for a state
    * @param omitted the number of further decisions, which a list of snapshots leaves out
-   * @param ages none for a state, whose failures have the age that their date gives
+   * @param ages the ages of failures; none for a state, where the ages follow from the dates
    */
   public record Summary(
       long nowSeconds,
@@ -34,7 +35,7 @@ public record Snapshot(Summary summary, Element cib) {
       return decisions.stream().anyMatch(one -> one.subjects().contains(subject));
     }
 
-    /** The same with some of its decisions, and without the ages. */
+    /** A copy with only the given decisions, and without the ages of failures. */
     public Summary shortened(ImmutableList<Decision> shown) {
       int more = omitted + decisions.size() - shown.size();
       return new Summary(
@@ -45,10 +46,10 @@ public record Snapshot(Summary summary, Element cib) {
   /**
    * A change of a resource, or the fencing of a node.
    *
-   * @param text as {@code systole plan} prints it
-   * @param subjects the resource and those that contain it, or the node
-   * @param goal the node and role after it. A later plan that finishes it has the same goal. It is
-   *     empty if the resource has that node and role already
+   * @param text the decision as {@code systole plan} prints it
+   * @param subjects the resource and its enclosing resources, or the node
+   * @param goal the node and role after the change; empty if the resource has both already. A later
+   *     plan that finishes the change has the same goal
    */
   public record Decision(String text, ImmutableList<String> subjects, String goal) {
 
@@ -61,9 +62,9 @@ public record Snapshot(Summary summary, Element cib) {
   }
 
   /**
-   * The age of a failure, by the scheduler's clock that never jumps.
+   * The age of a failure, by the scheduler's monotonic clock.
    *
-   * @param dateSeconds the date that the CIB has for it
+   * @param dateSeconds the failure's date in the CIB
    */
   public record FailureAge(String nodeId, long dateSeconds, long ageSeconds) {}
 }

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers the questions about the snapshots of one node, each with a bounded amount of work and
- * text. The answers have secrets.
+ * Answers questions about the snapshots of one node, each with a bounded amount of work and text.
+ * The answers contain secrets.
  */
 public final class SnapshotAnswers {
 
-  /** The question for a piece of a file, and its answer. */
+  /** The tag of the question for a piece of a file, and of its answer. */
   public static final String PIECE = "snapshot-piece";
 
   static final int MAX_PIECE_BYTES = 192 << 10;
@@ -28,7 +28,7 @@ public final class SnapshotAnswers {
   private static final int MAX_PAGE_CHARS = 192 << 10;
   private static final int MAX_PAGE_READ_BYTES = 16 << 20;
 
-  /** The most decisions that a list has of one plan. */
+  /** The most decisions per plan that a list shows. */
   static final int MAX_DECISIONS = 20;
 
   private final SnapshotFiles files;
@@ -45,7 +45,7 @@ public final class SnapshotAnswers {
         .build();
   }
 
-  /** The bytes in the answer to that question. */
+  /** The bytes in the answer to a question for a piece of a file. */
   public static byte[] bytesOf(Element piece) throws IOException {
     try {
       return Base64.getDecoder().decode(piece.attribute("data", ""));
@@ -54,7 +54,7 @@ public final class SnapshotAnswers {
     }
   }
 
-  /** May block. */
+  /** Answers a question for a list or for a piece of a file. May block on the disk. */
   public Element answer(Element question) throws IOException {
     return switch (question.name()) {
       case SnapshotQuery.TAG -> page(SnapshotQuery.of(question)).toXml();
@@ -75,7 +75,7 @@ public final class SnapshotAnswers {
     return Element.of(PIECE, "data", Base64.getEncoder().encodeToString(piece));
   }
 
-  /** A page ends only between two milliseconds, since the next one is asked for by its time. */
+  /** A page never ends within a millisecond, since the next page is requested by its time. */
   private SnapshotPage page(SnapshotQuery query) throws IOException {
     List<SnapshotName> names =
         files.list().stream()
@@ -128,7 +128,7 @@ public final class SnapshotAnswers {
           chars += Xml.write(entries.getLast().toXml()).length();
         }
       } catch (NoSuchFileException pruned) {
-        // A newer file has taken its place since the folder was listed.
+        // The file was deleted to make space for a newer file since the folder was listed.
       } catch (IOException e) {
         damaged.add(name);
       }

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** The content of a file: packed by gzip, one line with {@code <summary>}, and then the CIB. */
+/** Encodes a snapshot file: gzip of one line with {@code <summary>}, followed by the CIB. */
 public final class SnapshotCodec {
 
   private static final int BUFFER_BYTES = 8192;
 
   private SnapshotCodec() {}
 
-  /** The text of the CIB is never in memory as a whole. */
+  /** Compresses a snapshot. The CIB is streamed, so its text is never in memory as a whole. */
   public static byte[] pack(Snapshot snapshot) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (Writer out =
@@ -44,7 +44,7 @@ public final class SnapshotCodec {
   /**
    * Reads a whole file.
    *
-   * @throws IOException if it is cut or changed
+   * @throws IOException if the file is truncated or damaged
    */
   public static Snapshot unpack(byte[] packed) throws IOException {
     try (InputStream in = open(packed)) {

@@ -13,24 +13,24 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The snapshots of a node. Each method may block. The scheduler and the controller both add files;
- * they need no lock, since they add different series and a deletion may be repeated.
+ * The snapshot files of a node. Each method may block. The scheduler and the controller both add
+ * files. They need no lock, since they add different series and a deletion may be repeated.
  *
- * <p>A file is written under its final name. One that a loss of power has cut has another size than
- * its name gives, or a wrong checksum, and readers skip it.
+ * <p>A file is written under its final name. If a power loss truncates it, its size differs from
+ * the size in its name, or its checksum is wrong, and readers skip it.
  */
 public final class SnapshotFiles {
 
   /** The folder's name in the state folder. */
   public static final String FOLDER = NodeFolders.PLANS;
 
-  /** The most that all files take together. */
+  /** The most disk space that all snapshots take together. */
   static final long MAX_BYTES = 128L << 20;
 
-  /** With less free room the files do not grow: the CIB needs the same disk. */
+  /** The free space that snapshots leave on the disk, since the CIB needs the same disk. */
   static final long RESERVE_BYTES = 64L << 20;
 
-  /** Each file counts in whole blocks, which also bounds their number. */
+  /** File sizes are rounded up to whole blocks, which also limits the number of files. */
   private static final int BLOCK_BYTES = 4096;
 
   private static final Comparator<SnapshotName> BY_NUMBER =
@@ -44,7 +44,7 @@ public final class SnapshotFiles {
     this.folder = state.resolve(FOLDER);
   }
 
-  /** The names, in the order in which the files were written. */
+  /** The names of all snapshots, in the order in which the files were written. */
   public List<SnapshotName> list() throws IOException {
     if (!disk.exists(folder)) {
       return List.of();
@@ -56,9 +56,9 @@ public final class SnapshotFiles {
   }
 
   /**
-   * The packed content of a file.
+   * The compressed content of a file.
    *
-   * @throws IOException also if it is incomplete
+   * @throws IOException also if the file is incomplete
    */
   public byte[] read(SnapshotName name) throws IOException {
     if (!disk.exists(folder)) {
@@ -120,7 +120,7 @@ public final class SnapshotFiles {
     return surplus;
   }
 
-  /** The node may be about to lose its power, and then its last plans are wanted most. */
+  /** Syncs the file: the node may be about to lose power, and then its last plans matter most. */
   private static void write(FileLayer files, String file, byte[] packed) throws IOException {
     try {
       files.write(file, packed);

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a file: {@code SERIES-NUMBER-MILLIS-BYTES.v1.gz}. It has all that the limits need, so
- * no file is opened for them. Another format gets another suffix.
+ * The name of a snapshot file: {@code SERIES-NUMBER-MILLIS-BYTES.v1.gz}. The limits can be enforced
+ * from the names alone, without opening a file. Another format gets another suffix.
  *
- * @param number rises with each file of a node, whatever its clock does
- * @param millis since 1970
+ * @param number a counter that rises with each file of a node, whatever the node's clock does
+ * @param millis the snapshot's time, since 1970
  * @param bytes the size of the complete file
  */
 public record SnapshotName(Series series, long number, long millis, int bytes) {
@@ -19,7 +19,7 @@ public record SnapshotName(Series series, long number, long millis, int bytes) {
   private static final Pattern FORM =
       Pattern.compile("([a-z-]+)-(\\d{1,18})-(\\d{1,18})-(\\d{1,9})" + Pattern.quote(SUFFIX));
 
-  /** Empty if it is no name of a snapshot in this format. */
+  /** Parses a file name; empty if it does not name a snapshot of this format. */
   public static Optional<SnapshotName> parse(String file) {
     Matcher parts = FORM.matcher(file);
     if (!parts.matches()) {
@@ -39,7 +39,7 @@ public record SnapshotName(Series series, long number, long millis, int bytes) {
     return label() + "-" + millis + "-" + bytes + SUFFIX;
   }
 
-  /** The name for people, such as {@code pe-warn-17}. */
+  /** The short name for display, such as {@code pe-warn-17}. */
   public String label() {
     return series.word() + "-" + number;
   }

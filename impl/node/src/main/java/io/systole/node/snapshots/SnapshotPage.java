@@ -8,10 +8,10 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * The answer of one node to a {@link SnapshotQuery}, or its first part.
+ * One page of a node's answer to a {@link SnapshotQuery}.
  *
- * @param damaged the files of the asked times that cannot be read
- * @param restMillis the time at which the next part begins, if there is one
+ * @param damaged the files within the queried times that cannot be read
+ * @param restMillis the time at which the next page begins, if there is a next page
  */
 public record SnapshotPage(
     ImmutableList<Entry> entries, ImmutableList<SnapshotName> damaged, Optional<Long> restMillis) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * Asks a node for a list of its snapshots.
  *
- * @param millis the times since 1970, as bounded ranges
- * @param states whether states count too, and not only plans
- * @param subject the resource or node that a plan has to decide on
- * @param limit the most entries
+ * @param millis the times to list, as bounded ranges of milliseconds since 1970
+ * @param states whether snapshots without a plan are listed too
+ * @param subject the resource or node about which each listed plan must have a decision
+ * @param limit the most entries to return
  */
 public record SnapshotQuery(
     ImmutableRangeSet<Long> millis,
@@ -21,7 +21,7 @@ public record SnapshotQuery(
     Order order,
     int limit) {
 
-  /** The name of its element. */
+  /** The tag of the query's XML element. */
   public static final String TAG = "snapshots";
 
   /** The order of a list by time. */
@@ -30,7 +30,7 @@ public record SnapshotQuery(
     OLDEST_FIRST
   }
 
-  /** The times from one to another, both included. Empty if the first is the later one. */
+  /** The range between two times, both included. Empty if the start is after the end. */
   public static ImmutableRangeSet<Long> span(long fromMillis, long toMillis) {
     long from = Math.max(0, fromMillis);
     return from > toMillis
@@ -38,7 +38,7 @@ public record SnapshotQuery(
         : ImmutableRangeSet.of(Range.closed(from, toMillis));
   }
 
-  /** The part of this query that begins at a time, for so many further entries. */
+  /** The query for the next page: from {@code restMillis} on, for {@code further} entries. */
   public SnapshotQuery continuedAt(long restMillis, int further) {
     Range<Long> rest =
         order == Order.OLDEST_FIRST ? Range.atLeast(restMillis) : Range.atMost(restMillis);

@@ -1,4 +1,4 @@
-/** The kept inputs of plans and the kept states of a node: their form and their files. */
+/** Snapshots of a node's CIB, as inputs of plans or as states: their format and their files. */
 @NullMarked
 package io.systole.node.snapshots;
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * One run of {@code validate-all} with values that the CIB does not have yet.
  *
- * @param resource the id under which nodes know it
+ * @param resource the id under which nodes know the resource
  * @param host the cluster node whose executor receives the call
  * @param remote the remote node behind that host on which the agent runs; empty for the host itself
- * @param parameters with the {@code CRM_meta_*}; a stored secret is its placeholder
+ * @param parameters the parameters, including {@code CRM_meta_*}; stored secrets are placeholders
  */
 public record ValidationCall(
     String resource,
@@ -23,13 +23,13 @@ public record ValidationCall(
 
   public static final String ACTION = "validate-all";
 
-  /** The request to an executor. */
+  /** The tag of the request to an executor. */
   public static final String TAG = "validate";
 
-  /** The question to the controllers. Its children are calls. */
+  /** The tag of the question to all controllers. Its children are calls. */
   public static final String QUESTION = "validations";
 
-  /** The request that has a controller ask this question. */
+  /** The tag of the request that has one controller send that question to all. */
   public static final String REQUEST = "ask-agents";
 
   /** The most calls in one question. */

@@ -9,17 +9,17 @@ import java.util.Optional;
 /**
  * The result of a {@link ValidationCall}.
  *
- * @param exitCode of the agent; empty if it has given no verdict, as after a timeout
- * @param reason the agent's words without secrets, or why there is no verdict
+ * @param exitCode the agent's exit code; empty if it has given no verdict, as after a timeout
+ * @param reason the agent's message without secrets, or the reason why there is no verdict
  */
 public record ValidationResult(Optional<Integer> exitCode, String reason) {
 
   public static final String TAG = "validated";
 
-  /** A node's answer to the question. It has a result for each of its calls, in their order. */
+  /** The tag of a node's answer. It has one result per call of that node, in the calls' order. */
   public static final String ANSWER = "validation-results";
 
-  /** The results of all calls share one message of the controllers' group. */
+  /** Reasons are cut to this length, since all results share one message among the controllers. */
   private static final int MAX_REASON = 500;
 
   public static ValidationResult of(int exitCode, String reason) {
@@ -30,7 +30,7 @@ public record ValidationResult(Optional<Integer> exitCode, String reason) {
     return new ValidationResult(Optional.empty(), reason);
   }
 
-  /** A remote node may have sent any text. */
+  /** Parses a result. The reason is sanitised, since a remote node may have sent any text. */
   public static ValidationResult read(Element result) {
     return new ValidationResult(
         result.attribute("rc-code").map(Ints::tryParse),
