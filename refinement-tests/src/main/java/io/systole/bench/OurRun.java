@@ -3,8 +3,6 @@ package io.systole.bench;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.Schedule;
-import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

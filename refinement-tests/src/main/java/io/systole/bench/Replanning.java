@@ -8,7 +8,6 @@ import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
-import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -8,7 +8,9 @@ public final class CibException extends Exception {
   private final int line;
   private final String reason;
 
-  /** @param line the line of the error, from 1; 0 if the element was made in memory */
+  /**
+   * @param line the line of the error, from 1; 0 if the element was made in memory
+   */
   public CibException(int line, String reason) {
     super(reason);
     this.reason = reason;

@@ -4,7 +4,8 @@
  * <p>{@link io.systole.posix.Accounts}, {@link io.systole.posix.Limits} and {@link
  * io.systole.posix.Signals} use jnr-posix, which is loaded at their first call. Nothing that every
  * process does when it starts may call them. {@link io.systole.posix.Library} calls C functions by
- * the Foreign Function API. {@link io.systole.posix.ProcessIdentity} needs no native code. The reasons are in decision 21.
+ * the Foreign Function API. {@link io.systole.posix.ProcessIdentity} needs no native code. The
+ * reasons are in decision 21.
  */
 @NullMarked
 package io.systole.posix;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
-import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +43,7 @@ final class NativeTest {
 
     public static void main(String[] args) throws Exception {
       var _ = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
-      
+
       var _ = Signal.TERM;
       var _ = Limits.Resource.CORE;
       var _ = new Accounts.User("root", 0, 0);

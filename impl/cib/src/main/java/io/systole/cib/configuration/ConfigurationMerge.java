@@ -41,7 +41,9 @@ public final class ConfigurationMerge {
   private final Ownership givenOwners;
   private final Equivalence equivalence;
 
-  /** @param addsNodes whether to add new cluster nodes, which a running cluster would fence */
+  /**
+   * @param addsNodes whether to add new cluster nodes, which a running cluster would fence
+   */
   public ConfigurationMerge(Element cib, Element wantedCib, boolean addsNodes) {
     this.cib = cib;
     this.wantedCib = wantedCib;
@@ -156,7 +158,9 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /** @param own the section's current objects, without the parts for which {@code stays} holds */
+  /**
+   * @param own the section's current objects, without the parts for which {@code stays} holds
+   */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);

@@ -62,7 +62,9 @@ public final class Equivalence {
     return essence(element, false);
   }
 
-  /** @param hasSibling whether a sibling has the same name; the id of a set then orders the sets */
+  /**
+   * @param hasSibling whether a sibling has the same name; the id of a set then orders the sets
+   */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
     Set<String> kinds = new TreeSet<>();

@@ -22,7 +22,9 @@ final class CibEditor {
 
   private CibEditor() {}
 
-  /** @param budget the XPath budget that all edits of a change share */
+  /**
+   * @param budget the XPath budget that all edits of a change share
+   */
   static Element apply(Element root, CibEdit edit, XPathBudget budget)
       throws EditRefused, CibException {
     CibSection section =

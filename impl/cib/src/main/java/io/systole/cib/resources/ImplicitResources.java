@@ -37,7 +37,6 @@ final class ImplicitResources {
     return primitive.build();
   }
 
-
   static Element op(String resource, String task, String interval, String timeout) {
     String id = resource + "-" + task + "-interval-" + interval;
     return Element.builder("op")

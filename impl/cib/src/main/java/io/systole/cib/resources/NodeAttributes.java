@@ -22,7 +22,9 @@ public final class NodeAttributes {
   private final RuleInput input;
   private final String clusterName;
 
-  /** @param clusterName the option {@code cluster-name}; empty if it is not set */
+  /**
+   * @param clusterName the option {@code cluster-name}; empty if it is not set
+   */
   public NodeAttributes(AttributeSets sets, RuleInput input, String clusterName) {
     this.sets = sets;
     this.input = input;

@@ -17,7 +17,9 @@ public final class ResourceOptions {
   private final AttributeSets sets;
   private final Optional<Element> defaults;
 
-  /** @param configuration the {@code <configuration>} that has the resource defaults */
+  /**
+   * @param configuration the {@code <configuration>} that has the resource defaults
+   */
   public ResourceOptions(AttributeSets sets, Element configuration) {
     this.sets = sets;
     this.defaults = configuration.child("rsc_defaults");

@@ -72,7 +72,9 @@ public final class RuleReasons {
         shown.get(), holds ? RuleStatus.IN_EFFECT : otherwise, reason, ImmutableList.of());
   }
 
-  /** @param ofResource the resource's settings, from which the condition may take its value */
+  /**
+   * @param ofResource the resource's settings, from which the condition may take its value
+   */
   private static String attribute(
       Shown<Element> condition,
       String name,

@@ -41,7 +41,9 @@ public final class SecretRule {
 
   private final Predicate<String> further;
 
-  /** @param further selects names that are secret in addition to those of {@link SecretNames} */
+  /**
+   * @param further selects names that are secret in addition to those of {@link SecretNames}
+   */
   public SecretRule(Predicate<String> further) {
     this.further = further;
   }

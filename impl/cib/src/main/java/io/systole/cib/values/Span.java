@@ -36,7 +36,9 @@ public record Span(long years, long months, long days, long seconds) {
     return empty ? Optional.empty() : Optional.of(span);
   }
 
-  /** @param time whether the time part of the duration has begun, so that M means minutes */
+  /**
+   * @param time whether the time part of the duration has begun, so that M means minutes
+   */
   private Span plus(long count, String unit, boolean time) {
     return switch (unit) {
       case "Y" -> new Span(years + count, months, days, seconds);

@@ -70,6 +70,21 @@ final class LoginRulesTest {
   }
 
   @Test
+  void refusedStrangersDoNotDisplaceAKnownClient() {
+    LoginRules.Place known = place("192.0.2.7");
+    assertTrue(known.succeeded());
+    known.close();
+    for (int i = 0; i < LoginRules.MAX_LOGINS; i++) {
+      place("198.51.100." + i);
+    }
+    for (int i = 0; i < LoginRules.MAX_ADDRESSES; i++) {
+      assertEquals(Optional.empty(), connected("2001:db8:0:" + i + "::1"));
+    }
+    place("127.0.0.1");
+    assertTrue(connected("192.0.2.7").isPresent());
+  }
+
+  @Test
   void strangersDoNotTakeThePlacesOfLocalAndKnownClients() {
     LoginRules.Place known = place("192.0.2.7");
     assertTrue(known.succeeded());

@@ -27,7 +27,9 @@ public final class Canonical {
   private final StringBuilder out;
   private final UnaryOperator<Object> shown;
 
-  /** @param shown a function that replaces a value before it is written, at any depth */
+  /**
+   * @param shown a function that replaces a value before it is written, at any depth
+   */
   Canonical(StringBuilder out, UnaryOperator<Object> shown) {
     this.out = out;
     this.shown = shown;

@@ -61,7 +61,9 @@ public final class LoginRules {
     boolean known;
   }
 
-  /** @param nanoClock a monotonic clock in nanoseconds */
+  /**
+   * @param nanoClock a monotonic clock in nanoseconds
+   */
   public LoginRules(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }

@@ -11,7 +11,9 @@ public final class ConfigurationException extends Exception {
 
   private final int line;
 
-  /** @param line the line number, from 1; 0 if the error concerns the whole file */
+  /**
+   * @param line the line number, from 1; 0 if the error concerns the whole file
+   */
   public ConfigurationException(Path file, int line, String reason) {
     this(line, line == 0 ? file + ": " + reason : file + ":" + line + ": " + reason);
   }

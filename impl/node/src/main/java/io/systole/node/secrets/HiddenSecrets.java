@@ -67,7 +67,9 @@ public final class HiddenSecrets {
         .orElse(element.is(PAIR) && element.has(VALUE));
   }
 
-  /** @param secret whether an enclosing element makes all values in this element secret */
+  /**
+   * @param secret whether an enclosing element makes all values in this element secret
+   */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
     Element shown =

@@ -13,7 +13,9 @@ final class BansSection {
   private final View view;
   private final String prefix;
 
-  /** @param prefix only constraints whose id begins with this prefix are shown */
+  /**
+   * @param prefix only constraints whose id begins with this prefix are shown
+   */
   BansSection(View view, String prefix) {
     this.view = view;
     this.prefix = prefix;

@@ -1,7 +1,6 @@
 package io.systole.scheduler.display;
 
 import io.systole.kernel.Task;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -16,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class ResourceDisplay {
 
   private ResourceDisplay() {}
-
-  
 
   /** Returns the display name of a resource. Instances of an anonymous clone share one. */
   static String name(Resource resource) {

@@ -31,7 +31,9 @@ public final class ClusterHealth {
   /** The resource, or all its instances, for each id in the configuration. */
   private final Supplier<ImmutableListMultimap<String, Resource>> byId;
 
-  /** @param cluster the cluster's state, with running operations recorded as pending */
+  /**
+   * @param cluster the cluster's state, with running operations recorded as pending
+   */
   public ClusterHealth(ClusterState cluster) {
     this(cluster, (_, _) -> false);
   }

@@ -24,7 +24,9 @@ record RefreshedFamilies(Agenda agenda) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /** @param probes the probes, by the resource or connection that they will probably find */
+  /**
+   * @param probes the probes, by the resource or connection that they will probably find
+   */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

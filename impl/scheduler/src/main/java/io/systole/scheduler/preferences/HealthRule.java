@@ -36,27 +36,37 @@ public final class HealthRule {
   }
 
   /** A node's health as the status shows it, from the best to the worst. */
- public enum Color { GREEN, YELLOW, RED }
+  public enum Color {
+    GREEN,
+    YELLOW,
+    RED
+  }
 
- /** The worst color among a node's health attributes; green if the cluster has no strategy. */
- public Color color(Node node) {
- return node.attributes().entrySet().stream()
- .filter(one -> strategy != Options.Health.NONE && one.getKey().startsWith("#health"))
- .map(one -> color(one.getValue()))
- .max(Comparator.naturalOrder())
- .orElse(Color.GREEN);
- }
+  /** The worst color among a node's health attributes; green if the cluster has no strategy. */
+  public Color color(Node node) {
+    return node.attributes().entrySet().stream()
+        .filter(one -> strategy != Options.Health.NONE && one.getKey().startsWith("#health"))
+        .map(one -> color(one.getValue()))
+        .max(Comparator.naturalOrder())
+        .orElse(Color.GREEN);
+  }
 
- /** A number has the worst color whose score it does not exceed. */
- private Color color(String text) {
- String word = text.strip().toLowerCase(Locale.ROOT);
- if (List.of("red", "yellow", "green").contains(word)) { return Color.valueOf(word.toUpperCase(Locale.ROOT)); }
- int score = value(word);
- if (score <= value("red")) { return Color.RED; }
- return score <= value("yellow") && value("yellow") != value("green") ? Color.YELLOW : Color.GREEN;
- }
+  /** A number has the worst color whose score it does not exceed. */
+  private Color color(String text) {
+    String word = text.strip().toLowerCase(Locale.ROOT);
+    if (List.of("red", "yellow", "green").contains(word)) {
+      return Color.valueOf(word.toUpperCase(Locale.ROOT));
+    }
+    int score = value(word);
+    if (score <= value("red")) {
+      return Color.RED;
+    }
+    return score <= value("yellow") && value("yellow") != value("green")
+        ? Color.YELLOW
+        : Color.GREEN;
+  }
 
- void apply(PreferenceBuilder builder) {
+  void apply(PreferenceBuilder builder) {
     if (strategy == Options.Health.NONE) {
       return;
     }

@@ -18,7 +18,9 @@ final class XmlReport implements Report {
   private final Element.Builder root;
   private final ImmutableSet<Section> extras;
 
-  /** @param request the caller's command line */
+  /**
+   * @param request the caller's command line
+   */
   XmlReport(String request, ImmutableSet<Section> extras) {
     this.extras = extras;
     root =

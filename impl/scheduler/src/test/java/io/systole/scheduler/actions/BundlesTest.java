@@ -12,7 +12,6 @@ import io.systole.cib.history.ParameterDigest;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Plans;
-import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.testing.cibs.Resources;

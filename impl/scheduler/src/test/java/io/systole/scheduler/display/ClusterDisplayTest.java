@@ -66,14 +66,31 @@ final class ClusterDisplayTest {
   }
 
   @ParameterizedTest
- @CsvSource({"none, red, ''", "migrate-on-red, RED, RED", "migrate-on-red, yellow, YELLOW", "migrate-on-red, -INFINITY, RED", "migrate-on-red, -5, ''", "progressive, -100, RED", "progressive, -10, YELLOW", "progressive, -9, ''", "progressive, green, ''"})
- void aNumberAsHealthHasTheColorOfItsScore(String strategy, String value, String color) {
- only(Section.NODES);
- String text = shown(CLUSTER.option("node-health-strategy", strategy).option("node-health-red", "-100").option("node-health-yellow", "-10").status("n1", "#health-disk", value));
- assertEquals(!color.isEmpty(), text.contains("(health is " + color), text);
- }
+  @CsvSource({
+    "none, red, ''",
+    "migrate-on-red, RED, RED",
+    "migrate-on-red, yellow, YELLOW",
+    "migrate-on-red, -INFINITY, RED",
+    "migrate-on-red, -5, ''",
+    "progressive, -100, RED",
+    "progressive, -10, YELLOW",
+    "progressive, -9, ''",
+    "progressive, green, ''"
+  })
+  void aNumberAsHealthHasTheColorOfItsScore(String strategy, String value, String color) {
+    only(Section.NODES);
+    String text =
+        shown(
+            CLUSTER
+                .option("node-health-strategy", strategy)
+                .option("node-health-red", "-100")
+                .option("node-health-yellow", "-10")
+                .status("n1", "#health-disk", value));
+    assertEquals(!color.isEmpty(), text.contains("(health is " + color), text);
+  }
 
- @Test void activeResourcesAreShownAndInactiveOnesCounted() {
+  @Test
+  void activeResourcesAreShownAndInactiveOnesCounted() {
     assertEquals(
         """
         Active Resources:
